@@ -52,11 +52,11 @@ const CALL_CONTROL_FOLDERS = [
   'wiring',
 ];
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
-const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
-const MESSAGES = '^web-admin/features/[^/]+/messages[.](en|zh)[.]ts$';
+const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
+const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.](en|zh)[.]ts$';
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
-const RECORDINGS = '^web-admin/features/recordings/';
+const RECORDINGS = '^web-admin/features/recording/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
   '^firmware-config/(defaults|flows|intent|knowledge|sms|speech)/',
@@ -70,7 +70,7 @@ const PANEL_IMPORTS = [
   '^cluster/store/seals/',
   '^cluster/(conversations|outbound|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
-  '^cluster/sm/(profile|reencrypt-fields|sm4)[.]ts$',
+  '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
@@ -98,48 +98,56 @@ const PACKAGE_ROOMS = [
   {
     package: 'cockatiel',
     names: 'cockatiel',
-    room: '^appliance/business/his/interfaces/interface-link[.]ts$',
+    room: '^appliance/business/patients/his/interfaces/interface-link[.]ts$',
   },
   {
     package: 'pkcs11js',
     names: 'pkcs11js',
-    room: '^appliance/(key-vault/token/token|business/consents/signer/token-key)[.]ts$',
+    room: '^appliance/(key-vault/token/token|business/patients/consents/signer/token-key)[.]ts$',
   },
-  { package: 'pkijs', names: 'pkijs|asn1js', room: '^appliance/business/consents/signer/' },
+  { package: 'pkijs', names: 'pkijs|asn1js', room: '^appliance/business/patients/consents/signer/' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
   {
     package: 'prom-client',
     names: 'prom-client',
-    room: '^(appliance/sip-engine/observability|web-admin/features/metrics)/',
+    room: '^(appliance/sip-engine/observability|web-admin/features/console/metrics)/',
   },
-  { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/his/soap/' },
-  { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
+  { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/patients/his/soap/' },
+  { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/telephony/phones/read-csv[.]ts$' },
   {
     package: 'pinyin-pro',
     names: 'pinyin-pro',
-    room: '^(ops/prompts/dictionary|web-admin/features/knowledge/article-store)[.]ts$',
+    room: '^(ops/prompts/dictionary|web-admin/features/patients/knowledge/article-store)[.]ts$',
   },
-  { package: 'sanitize-html', names: 'sanitize-html', room: '^web-admin/features/knowledge/sanitise[.]ts$' },
+  {
+    package: 'sanitize-html',
+    names: 'sanitize-html',
+    room: '^web-admin/features/patients/knowledge/sanitise[.]ts$',
+  },
   {
     package: 'document-converters',
     names: 'mammoth|marked',
-    room: '^web-admin/features/knowledge/convert-article-main[.]ts$',
+    room: '^web-admin/features/patients/knowledge/convert-article-main[.]ts$',
   },
   { package: 'nodemailer', names: 'nodemailer', room: '^cluster/outbound/mail[.]ts$' },
-  { package: 'smpp', names: 'smpp', room: '^(appliance/business/sms/gateways|cluster/sms|ops/lab/sms)/' },
+  {
+    package: 'smpp',
+    names: 'smpp',
+    room: '^(appliance/business/channels/sms/gateways|cluster/sms|ops/lab/sms)/',
+  },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'pdfkit', names: 'pdfkit', room: '^cluster/pdf/create-pdf[.]ts$' },
   {
     package: 'cedar',
     names: '@cedar-policy/[^/]+',
-    room: '^web-admin/features/(recordings|sharing)/policy[.]ts$',
+    room: '^web-admin/features/(recording/recordings|governance/sharing)/policy[.]ts$',
   },
   {
     package: 'fflate',
     names: 'fflate',
-    room: '^web-admin/features/(reports/write-xlsx|consents/evidence-bundle)[.]ts$',
+    room: '^web-admin/features/(workforce/reports/write-xlsx|patients/consents/evidence-bundle)[.]ts$',
   },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },

@@ -15,7 +15,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
-  'signer-main': 'appliance/business/consents/signer/signer-main',
+  'signer-main': 'appliance/business/patients/consents/signer/signer-main',
   public: 'appliance/public/main',
   // It runs outside the hospital, and is not a service of a node.
   'survey-service': 'appliance/survey-service/main',
@@ -27,7 +27,7 @@ const PROGRAMS = {
   host: 'ops/host/main',
   shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
-  'convert-article-main': 'web-admin/features/knowledge/convert-article-main',
+  'convert-article-main': 'web-admin/features/patients/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
 };
 
@@ -59,7 +59,7 @@ const shapes = {
 
 /** The script that hospitals embed. The target is that of old phones and their built-in WeChat browser. */
 const widget = {
-  input: resolve(here, 'web-admin/features/chat/ui/widget/widget-main.ts'),
+  input: resolve(here, 'web-admin/features/channels/chat/ui/widget/widget-main.ts'),
   platform: 'browser',
   output: { file: resolve(here, 'artefacts/programs/chat-widget.js'), format: 'iife', minify: true },
   transform: { target: 'es2017' },

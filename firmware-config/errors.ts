@@ -1,5 +1,5 @@
 /** Error catalogue for firmware-config. */
-import { defineErrors } from '../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const configErrors = defineErrors({
   CONFIG_INVALID: {

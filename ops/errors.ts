@@ -1,5 +1,5 @@
 /** Error catalogue of `ops`: errors from starting or operating a lab site, each with the operator's next action. */
-import { defineErrors } from '../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const opsErrors = defineErrors({
   VAULT_PIN_INPUT: {

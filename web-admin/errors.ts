@@ -1,5 +1,5 @@
 /** Error catalogue of web-admin: the operational errors of panel start-up and requests. */
-import { defineErrors } from '../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const panelErrors = defineErrors({
   PANEL_CANNOT_LISTEN: {

@@ -1,37 +1,37 @@
 /** Creates the features of the business process and connects them to its contracts. Only this file knows them all. */
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { RpcMethods } from '../../cluster/base/local-rpc.js';
-import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import {
   BUSINESS_CONTRACT,
   SELF_SERVICE_CONTRACT,
   type BusinessStatus,
-} from '../../cluster/contracts/business.js';
-import { PUBLIC_CONTRACT } from '../../cluster/contracts/chat.js';
-import { implement } from '../../cluster/contracts/contract.js';
-import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
-import type { InvalidParam } from '../../cluster/contracts/params.js';
-import { LOAD_CONTRACT } from '../../cluster/contracts/surge.js';
-import { CALL_SURVEY_CONTRACT } from '../../cluster/contracts/surveys.js';
+} from '#cluster/contracts/business.js';
+import { PUBLIC_CONTRACT } from '#cluster/contracts/chat.js';
+import { implement } from '#cluster/base/contract.js';
+import { DIALER_CONTRACT } from '#cluster/contracts/dialer.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import { LOAD_CONTRACT } from '#cluster/contracts/surge.js';
+import { CALL_SURVEY_CONTRACT } from '#cluster/contracts/surveys.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import type { SendCheck } from './base/send-check.js';
-import { ChatFeature } from './chat/chat-feature.js';
-import type { DocumentKey } from './consents/consent-documents.js';
-import { ConsentsFeature } from './consents/consents-feature.js';
-import type { ChangeSignal } from './conversations/change-signal.js';
-import { Conversations } from './conversations/conversations.js';
-import { DialerFeature } from './dialer/dialer-feature.js';
-import { CampaignsFeature } from './campaigns/campaigns-feature.js';
+import { ChatFeature } from './channels/chat/chat-feature.js';
+import type { DocumentKey } from './patients/consents/consent-documents.js';
+import { ConsentsFeature } from './patients/consents/consents-feature.js';
+import type { ChangeSignal } from './channels/conversations/change-signal.js';
+import { Conversations } from './channels/conversations/conversations.js';
+import { DialerFeature } from './channels/dialer/dialer-feature.js';
+import { CampaignsFeature } from './channels/campaigns/campaigns-feature.js';
 import { businessErrors } from './errors.js';
-import { HisFeature, type HisOptions } from './his/his-feature.js';
-import { InboxFeature } from './inbox/inbox-feature.js';
-import { RiskFeature } from './risk/risk-feature.js';
-import { OneTimeCodes } from './sms/one-time-codes.js';
-import { PatientMessages } from './sms/patient-messages.js';
-import { SmsFeature } from './sms/sms-feature.js';
-import { SurgeFeature } from './surge/surge-feature.js';
-import { SurveysFeature } from './surveys/surveys-feature.js';
-import { TicketsFeature } from './tickets/tickets-feature.js';
+import { HisFeature, type HisOptions } from './patients/his/his-feature.js';
+import { InboxFeature } from './channels/inbox/inbox-feature.js';
+import { RiskFeature } from './governance/risk/risk-feature.js';
+import { OneTimeCodes } from './channels/sms/one-time-codes.js';
+import { PatientMessages } from './channels/sms/patient-messages.js';
+import { SmsFeature } from './channels/sms/sms-feature.js';
+import { SurgeFeature } from './channels/surge/surge-feature.js';
+import { SurveysFeature } from './channels/surveys/surveys-feature.js';
+import { TicketsFeature } from './patients/tickets/tickets-feature.js';
 
 export interface Business {
   readonly callMethods: RpcMethods;

@@ -1,5 +1,5 @@
 /** Error catalogue of the business process. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const businessErrors = defineErrors({
   BUSINESS_BAD_PARAM: {

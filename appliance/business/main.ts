@@ -5,23 +5,23 @@
  *
  * Invariant: no call waits for this process, and it keeps no state outside the store.
  */
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { serveRpc } from '../../cluster/base/local-rpc.js';
-import { openLog } from '../../cluster/base/log.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { openConnector } from '../../cluster/outbound/open-connector.js';
-import { findSiteRole, isDrSending } from '../../cluster/site-role/site-role-monitor.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import { openStore } from '../../cluster/store/open-store.js';
-import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { businessFiles } from '../../firmware-config/paths/business-files.js';
-import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
-import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { openLog } from '#cluster/base/log.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import { openConnector } from '#cluster/outbound/open-connector.js';
+import { findSiteRole, isDrSending } from '#cluster/site-role/site-role-monitor.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { openStore } from '#cluster/store/open-store.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { businessFiles } from '#firmware-config/paths/business-files.js';
+import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
+import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { BusinessStore } from './base/business-store.js';
 import { composeBusiness } from './compose.js';
-import { openChangeSignal } from './conversations/change-signal.js';
-import { createAdapter } from './his/adapters.js';
+import { openChangeSignal } from './channels/conversations/change-signal.js';
+import { createAdapter } from './patients/his/adapters.js';
 
 const TICK_MS = 5000;
 const BREAKER_OPEN_MS = 8000;

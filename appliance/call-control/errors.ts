@@ -1,5 +1,5 @@
 /** Operating errors that call control returns to clients of its admin socket. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const applianceErrors = defineErrors({
   CALLS_BAD_COMMAND: {

@@ -8,39 +8,39 @@
  */
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';
-import { RealClock, type Clock } from '../../cluster/base/clock.js';
-import { SteadyClock } from '../../cluster/base/steady-clock.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { createIdSource } from '../../cluster/base/ids.js';
-import { serveRpc } from '../../cluster/base/local-rpc.js';
-import { openLog, type Log } from '../../cluster/base/log.js';
-import { systemRng, type Rng } from '../../cluster/base/rng.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import type { SelfServiceContract } from '../../cluster/contracts/business.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import { socketClient } from '../../cluster/contracts/contract.js';
-import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
-import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js';
-import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
-import { findSiteRole, isDrServing, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
-import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
-import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
-import { sipPeersOf } from '../../firmware-config/render/sip-engine-json.js';
-import { businessFiles } from '../../firmware-config/paths/business-files.js';
-import { mixerSocket } from '../../firmware-config/paths/mixer-files.js';
-import { panelFiles } from '../../firmware-config/paths/panel-files.js';
-import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
+import { RealClock, type Clock } from '#cluster/base/clock.js';
+import { SteadyClock } from '#cluster/base/steady-clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { createIdSource } from '#cluster/base/ids.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { openLog, type Log } from '#cluster/base/log.js';
+import { systemRng, type Rng } from '#cluster/base/rng.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import type { SelfServiceContract } from '#cluster/contracts/business.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
+import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
+import type { RelayRecords } from '#cluster/live-state/relay-records.js';
+import { findSiteRole, isDrServing, isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import { createPinningRule } from '#firmware-config/derive/media-networks.js';
+import { sipPeersOf } from '#firmware-config/render/sip-engine-json.js';
+import { businessFiles } from '#firmware-config/paths/business-files.js';
+import { mixerSocket } from '#firmware-config/paths/mixer-files.js';
+import { panelFiles } from '#firmware-config/paths/panel-files.js';
+import { readApplianceConfigs, type ApplianceConfigs } from '#firmware-config/load/read-config.js';
 import {
   findPartner,
   relayInterfaceOf,
   relayLoopbackOf,
   serviceAddressesOf,
-} from '../../firmware-config/derive/site-nodes.js';
-import { openStore } from '../../cluster/store/open-store.js';
-import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
-import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
-import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
-import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
+} from '#firmware-config/derive/site-nodes.js';
+import { openStore } from '#cluster/store/open-store.js';
+import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
+import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
 import { composeCallControl, type CallControlParts } from './compose.js';
 import type { CallControlOptions } from './wiring/parts.js';
@@ -68,13 +68,13 @@ import { checkInWorker } from './config/validate-in-worker.js';
 import { openConfig, type RuntimeConfig, type OpenConfigOptions } from './config/open-config.js';
 import { EnginePeers } from './config/engine-peers.js';
 import { QualificationFollower } from './config/qualification-follower.js';
-import { SignedFile } from '../../cluster/store/config/signed-file.js';
+import { SignedFile } from '#cluster/store/config/signed-file.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
 import { PromptResolver, type PromptLanguage, type SpeakValues } from './prompts/prompt-resolver.js';
-import type { Readings } from '../../firmware-config/intent/model/read-tokens.js';
-import { Voice } from '../../firmware-config/speech/voice.js';
+import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import { Voice } from '#firmware-config/speech/voice.js';
 import { CustomPrompts } from './prompts/custom-prompts.js';
 import { readTrunkPasswords, TrunkSecrets } from './trunks/trunk-secrets.js';
 import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
@@ -83,7 +83,7 @@ import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 import { PhoneMonitor, type PhoneMonitorOptions } from './agents/phone-monitor.js';
 import { RiskLists } from './risk/risk-lists.js';
 import { RiskSync } from './risk/risk-sync.js';
-import { DataKey } from '../../cluster/store/data-key.js';
+import { DataKey } from '#cluster/store/data-key.js';
 
 /**
  * Half the watchdog interval (firmware-config/services/plan-telephony.ts), so that a slow process is not treated as

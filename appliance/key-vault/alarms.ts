@@ -1,6 +1,6 @@
 /** Derives the vault's alarms from its state. Pure. */
-import type { VaultAlarmCode, VaultKey, VaultStatus } from '../../cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES } from '../../cluster/contracts/recorder.js';
+import type { VaultAlarmCode, VaultKey, VaultStatus } from '#cluster/contracts/key-vault.js';
+import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
 import { DAY_MS } from './keys/key-plan.js';
 
 const WARNING_DAYS = [1, 7, 30];

@@ -1,5 +1,5 @@
 /** Error catalogue for the key vault. */
-import { defineErrors, type OperatingError } from '../../cluster/base/errors.js';
+import { defineErrors, type OperatingError } from '#cluster/base/errors.js';
 
 export const vaultErrors = defineErrors({
   VAULT_REFUSED: {

@@ -1,24 +1,24 @@
 /** Assembles the key vault, and implements its two contracts. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { RpcMethods } from '../../cluster/base/local-rpc.js';
-import type { Log } from '../../cluster/base/log.js';
-import { implement, type Handlers } from '../../cluster/contracts/contract.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import type { Log } from '#cluster/base/log.js';
+import { implement, type Handlers } from '#cluster/base/contract.js';
 import {
   KEY_VAULT_CONTRACT,
   type KeyVaultContract,
   type VaultCertificates,
   type VaultStatus,
-} from '../../cluster/contracts/key-vault.js';
-import type { InvalidParam } from '../../cluster/contracts/params.js';
-import { RETENTION_CLASSES } from '../../cluster/contracts/recorder.js';
-import { VAULT_CONSOLE_CONTRACT, type VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
+} from '#cluster/contracts/key-vault.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
+import { VAULT_CONSOLE_CONTRACT, type VaultConsoleContract } from '#cluster/contracts/vault-console.js';
 import {
   expiresWallMsOf,
   formatServiceName,
   type Credentials,
   type ServiceName,
-} from '../../cluster/pki/credentials.js';
+} from '#cluster/pki/credentials.js';
 import { Accesses } from './access/accesses.js';
 import { Approvers } from './access/approvers.js';
 import { AuditWitness } from './access/audit-witness.js';

@@ -1,5 +1,5 @@
 /** Error catalogue of the mixer. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const mixerErrors = defineErrors({
   MIXER_BAD_COMMAND: {

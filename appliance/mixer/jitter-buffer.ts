@@ -1,6 +1,6 @@
 /** Turns the packets of one RTP source, which may be late, reordered or of any length, into 20 ms frames. Pure. */
-import type { RtpAudio } from '../../cluster/base/rtp-packet.js';
-import { decodeALaw, SAMPLES } from '../../cluster/base/tone.js';
+import type { RtpAudio } from '#cluster/base/rtp-packet.js';
+import { decodeALaw, SAMPLES } from '#cluster/base/tone.js';
 
 /** 40 ms. */
 const DELAY_SAMPLES = 2 * SAMPLES;

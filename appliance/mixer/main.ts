@@ -5,14 +5,14 @@
  *
  * Invariant: caller and agent stay connected without this process. It has no keys, no files and no store access.
  */
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { serveRpc } from '../../cluster/base/local-rpc.js';
-import { openLog } from '../../cluster/base/log.js';
-import { systemRng } from '../../cluster/base/rng.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { mixerSocket } from '../../firmware-config/paths/mixer-files.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { mixerSocket } from '#firmware-config/paths/mixer-files.js';
 import { Mixer } from './mixer.js';
 
 async function main(): Promise<void> {

@@ -1,6 +1,6 @@
 /** Adds up 20 ms frames and makes one RTP stream of PCMA from the sums (RFC 3550, RFC 3551). */
-import type { Rng } from '../../cluster/base/rng.js';
-import { encodeALaw, SAMPLES } from '../../cluster/base/tone.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { encodeALaw, SAMPLES } from '#cluster/base/tone.js';
 
 const HEADER_BYTES = 12;
 const PCMA = 8;

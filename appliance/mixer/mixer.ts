@@ -4,13 +4,13 @@
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
-import type { Clock, Timer } from '../../cluster/base/clock.js';
-import type { RpcMethods } from '../../cluster/base/local-rpc.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Rng } from '../../cluster/base/rng.js';
-import { findRtpAudio } from '../../cluster/base/rtp-packet.js';
-import { implement } from '../../cluster/contracts/contract.js';
-import { MIXER_ADDRESS, MIXER_CONTRACT, type MixerConference } from '../../cluster/contracts/mixer.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { findRtpAudio } from '#cluster/base/rtp-packet.js';
+import { implement } from '#cluster/base/contract.js';
+import { MIXER_ADDRESS, MIXER_CONTRACT, type MixerConference } from '#cluster/contracts/mixer.js';
 import { mixerErrors } from './errors.js';
 import { JitterBuffer } from './jitter-buffer.js';
 import { MixEncoder } from './mix-encoder.js';

@@ -1,7 +1,7 @@
 /** Decides which requests and connections the public listener accepts (docs/administrator/web-chat.md#limits). */
 import { isIPv4, isIPv6 } from 'node:net';
-import type { Clock } from '../../cluster/base/clock.js';
-import { RateLimit } from '../../cluster/base/rate-limit.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { RateLimit } from '#cluster/base/rate-limit.js';
 
 const NODE = '';
 /** About what a message and the bot's reply occupy in the store, in addition to the text. */

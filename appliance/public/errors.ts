@@ -1,5 +1,5 @@
 /** Error catalogue of the public listener. Anyone may read these errors, so they reveal nothing about the site. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const publicErrors = defineErrors({
   PUBLIC_NOT_FOUND: {

@@ -7,15 +7,15 @@
  */
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { openLog } from '../../cluster/base/log.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import type { PublicContract } from '../../cluster/contracts/chat.js';
-import { socketClient } from '../../cluster/contracts/contract.js';
-import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { businessFiles } from '../../firmware-config/paths/business-files.js';
-import { publicFiles } from '../../firmware-config/paths/public-files.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { openLog } from '#cluster/base/log.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import type { PublicContract } from '#cluster/contracts/chat.js';
+import { socketClient } from '#cluster/base/contract.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { businessFiles } from '#firmware-config/paths/business-files.js';
+import { publicFiles } from '#firmware-config/paths/public-files.js';
 import { PublicListener } from './public-listener.js';
 
 const REFRESH_MS = 5000;

@@ -4,12 +4,12 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:
 import { createServer, type Server } from 'node:https';
 import type { Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError, type OperatingError } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
-import type { PublicContract, PublicSettings } from '../../cluster/contracts/chat.js';
-import type { Client, ParamsOf } from '../../cluster/contracts/contract.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import type { PublicContract, PublicSettings } from '#cluster/contracts/chat.js';
+import type { Client, ParamsOf } from '#cluster/base/contract.js';
 import { Admission, clientKeyOf } from './admission.js';
 import { publicErrors } from './errors.js';
 

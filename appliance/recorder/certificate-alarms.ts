@@ -1,5 +1,5 @@
 /** Alarms for the recorder's cluster certificate. Pure. */
-import type { CaptureAlarmCode, ServiceAlarm } from '../../cluster/contracts/recorder.js';
+import type { CaptureAlarmCode, ServiceAlarm } from '#cluster/contracts/recorder.js';
 
 const WARNING_MS = 30 * 86_400_000;
 

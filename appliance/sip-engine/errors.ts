@@ -1,5 +1,5 @@
 /** Error catalogue of the SIP engine: configuration, admin commands, sockets, certificates and keys. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const sipErrors = defineErrors({
   SIP_CONFIG_INVALID: {

@@ -6,13 +6,13 @@
  */
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { RealClock, type Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { openLog, type Log } from '../../cluster/base/log.js';
-import { systemRng } from '../../cluster/base/rng.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { RedisContinuity } from '../../cluster/live-state/redis-continuity.js';
-import { RedisOwnershipRecords } from '../../cluster/live-state/redis-ownership-records.js';
+import { RealClock, type Clock } from '#cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { openLog, type Log } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import { RedisContinuity } from '#cluster/live-state/redis-continuity.js';
+import { RedisOwnershipRecords } from '#cluster/live-state/redis-ownership-records.js';
 import type { ContinuityConfig, EngineConfig } from './config/engine-config.js';
 import { engineHelp, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
 import { RunningEngine, type EngineParts } from './running-engine.js';

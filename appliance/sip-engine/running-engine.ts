@@ -4,10 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import type { Clock } from '../../cluster/base/clock.js';
-import { serveRpc, type RpcServer } from '../../cluster/base/local-rpc.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { resolveListens } from './config/address-labels.js';
 import type { EngineConfig } from './config/engine-config.js';
 import { readKeyFile } from './config/read-key-file.js';

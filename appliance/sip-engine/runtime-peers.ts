@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
-import type { Log } from '../../cluster/base/log.js';
-import type { ParamsOf } from '../../cluster/contracts/contract.js';
-import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { ConfigProblems } from './config/config-problems.js';
 import type { EngineConfig, FallbackConfig } from './config/engine-config.js';
 import { validateConfig } from './config/validate-config.js';

@@ -1,5 +1,5 @@
 /** Error catalogue of the speech process. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const speechErrors = defineErrors({
   SPEECH_BAD_PARAM: {

@@ -1,6 +1,6 @@
 /** Keeps the latest events in memory for a client that polls with a cursor. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { SPEECH_LISTEN_MS, type SpeechEvent, type SpeechEvents } from '../../cluster/contracts/speech.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { SPEECH_LISTEN_MS, type SpeechEvent, type SpeechEvents } from '#cluster/contracts/speech.js';
 
 const KEPT_MS = 30_000;
 

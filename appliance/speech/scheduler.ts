@@ -2,14 +2,14 @@
  * Decides which utterance the recogniser works on next. Waiting callers come first and have a slot of their own, so that
  * they never wait for a transcript. An utterance that has waited too long is skipped and counted.
  */
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import {
   SPEECH_PRIORITIES,
   type SpeechCounts,
   type SpeechPriority,
   type SpeechStatus,
   type Utterance,
-} from '../../cluster/contracts/speech.js';
+} from '#cluster/contracts/speech.js';
 
 export type Outcome = Pick<Utterance, 'text' | 'skipped'>;
 

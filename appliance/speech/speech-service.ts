@@ -1,9 +1,9 @@
 /** Connects the streams, the scheduler and the recogniser, and implements the contract. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Handlers } from '../../cluster/contracts/contract.js';
-import type { SpeechContract, SpeechStart, SpeechStatus } from '../../cluster/contracts/speech.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { SpeechContract, SpeechStart, SpeechStatus } from '#cluster/contracts/speech.js';
 import type { Recogniser } from './engines/recogniser.js';
 import { EventFeed } from './event-feed.js';
 import type { EchoFilter } from './model/clean-text.js';

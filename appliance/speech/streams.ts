@@ -2,10 +2,10 @@
  * Assigns RTP packets to parties and detects their utterances. A party keeps its detector when its tap is replaced, so
  * that an offer to a seat does not cut a word.
  */
-import type { Clock } from '../../cluster/base/clock.js';
-import { findRtpAudio } from '../../cluster/base/rtp-packet.js';
-import { decodeALaw } from '../../cluster/base/tone.js';
-import type { SpeechPriority, SpeechStart, SpeechStream } from '../../cluster/contracts/speech.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { findRtpAudio } from '#cluster/base/rtp-packet.js';
+import { decodeALaw } from '#cluster/base/tone.js';
+import type { SpeechPriority, SpeechStart, SpeechStream } from '#cluster/contracts/speech.js';
 import { PAUSE_MS, VoiceDetector, type VoiceEvent } from './model/voice-detector.js';
 
 export interface StreamsOptions {

@@ -1,5 +1,5 @@
 /** Error catalogue of the outside survey service. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const surveyServiceErrors = defineErrors({
   SURVEY_SERVICE_BAD_REQUEST: {

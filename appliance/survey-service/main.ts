@@ -8,9 +8,9 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { openLog } from '../../cluster/base/log.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { openLog } from '#cluster/base/log.js';
 import { HospitalFolder } from './hospital-folder.js';
 import { createSurveyServer } from './survey-server.js';
 

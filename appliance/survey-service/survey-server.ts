@@ -6,11 +6,11 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import { TOKEN_PATTERN } from '../../cluster/surveys/answers.js';
-import { readFormValues, renderSurveyPage, type FormResponse } from '../../cluster/surveys/form.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import { TOKEN_PATTERN } from '#cluster/surveys/answers.js';
+import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/surveys/form.js';
 import { surveyServiceErrors } from './errors.js';
 import { HospitalFolder } from './hospital-folder.js';
 import { parseRequest } from './parse-request.js';

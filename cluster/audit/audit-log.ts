@@ -4,7 +4,7 @@ import { baseErrors } from '../base/base-errors.js';
 import type { Clock, Timer } from '../base/clock.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
-import { implement } from '../contracts/contract.js';
+import { implement } from '../base/contract.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { StorePort } from '../store/store-port.js';

@@ -2,7 +2,7 @@
  * The copies of all logs in the store. Anyone with write access to the store can change them, so this class promises
  * only the types of what it returns. Reads use the local replica unless stated otherwise.
  */
-import { findInvalidParam } from '../contracts/params.js';
+import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { AuditFilter } from './audit-port.js';

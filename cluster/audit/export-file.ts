@@ -13,8 +13,8 @@ import {
   optional,
   string,
   text,
-} from '../contracts/params.js';
-import type { Schema } from '../contracts/params.js';
+} from '../base/params.js';
+import type { Schema } from '../base/params.js';
 import { allCasOf } from '../base/ca-file.js';
 import type { Credentials } from '../pki/credentials.js';
 import { signValue, type Signature } from '../pki/signature.js';

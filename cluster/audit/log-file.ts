@@ -10,7 +10,7 @@
 import { constants, readSync } from 'node:fs';
 import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findFileText, replaceFile } from './durable-file.js';
+import { findFileText, replaceFile } from '../base/durable-file.js';
 import { Frontier, HASH_BYTES, hashLeaf, type ReadSubtree } from './merkle.js';
 import { splitLines } from './split-lines.js';
 import { findJson } from './verify-log.js';

@@ -1,7 +1,7 @@
 /** Signs the heads of this node's log, and collects the other nodes' co-signatures. */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import type { Client } from '../contracts/contract.js';
+import type { Client } from '../base/contract.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { Signature } from '../pki/signature.js';
 import type { SignedHead } from './audit-types.js';

@@ -1,6 +1,6 @@
 /** The requests that the panels make of each other for the audit log. */
-import { method } from '../contracts/contract.js';
-import { array, integer, text } from '../contracts/params.js';
+import { method } from '../base/contract.js';
+import { array, integer, text } from '../base/params.js';
 import type { Signature } from '../pki/signature.js';
 import type { EarlierRoot, SignedHead } from './audit-types.js';
 import { signedHeadSchema } from './verify-proof.js';

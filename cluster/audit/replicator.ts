@@ -10,7 +10,7 @@ import type { Log } from '../base/log.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditStore } from './audit-store.js';
 import type { SignedHead } from './audit-types.js';
-import { findFileText } from './durable-file.js';
+import { findFileText } from '../base/durable-file.js';
 import type { LocalLog } from './local-log.js';
 import { BATCH_MAX, type LogFile } from './log-file.js';
 import type { OwnHeads } from './own-heads.js';

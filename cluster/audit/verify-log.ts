@@ -1,5 +1,5 @@
 /** Verifies a stream of entries against signed heads, and locates the first problem. The panel and the CLI share it. Pure. */
-import { findInvalidParam } from '../contracts/params.js';
+import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { AuditReport, FoundEntry, LogProblem, LogReport } from './audit-port.js';
 import type { EarlierRoot, Evidence, LogEvidence, StoredEntry, TreeHead } from './audit-types.js';

@@ -1,15 +1,6 @@
 /** Signs and verifies the heads of an audit log, and verifies the proof that a vault receives. Pure. */
 import { canonicalize } from 'json-canonicalize';
-import {
-  array,
-  findInvalidParam,
-  integer,
-  object,
-  oneOf,
-  optional,
-  string,
-  text,
-} from '../contracts/params.js';
+import { array, findInvalidParam, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import { formatServiceName, type Credentials } from '../pki/credentials.js';
 import { findSigner, signValue, type Signature } from '../pki/signature.js';
 import type { AuditProof, SignedHead, TreeHead } from './audit-types.js';

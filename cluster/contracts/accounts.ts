@@ -1,6 +1,6 @@
 /** The methods behind `wardline account`, on the panel's local socket. Other nodes cannot call them. */
-import { method } from './contract.js';
-import { text } from './params.js';
+import { method } from '../base/contract.js';
+import { text } from '../base/params.js';
 
 export const ACCOUNTS_CONTRACT = {
   /** Returns the codes of the second and third founder, which replace any earlier ones. Only in set-up mode. */

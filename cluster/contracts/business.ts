@@ -5,19 +5,15 @@
  *
  * A `ref` is opaque and reveals nothing about the patient, so it may be kept in live state, CDRs and audit entries.
  */
-import type {
-  InterfaceConfig,
-  InterfaceKind,
-  InterfaceUse,
-} from '../../firmware-config/schema/interfaces.js';
+import type { InterfaceConfig, InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import { CHAT_CONTRACT, type ChatStatus } from './chat.js';
 import { CAMPAIGNS_CONTRACT } from './campaigns.js';
 import { CONSENTS_CONTRACT } from './consents.js';
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { HIS_BULK_CONTRACT } from './his-bulk.js';
 import { HIS_REVIEW_CONTRACT } from './his-review.js';
-import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
+import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
 import { SMS_CONTRACT, type SmsStatus } from './sms.js';

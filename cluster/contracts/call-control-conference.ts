@@ -1,7 +1,7 @@
 /** Call control's methods for conferences and call monitoring. */
 import type { ControlParty } from './call-control-status.js';
-import { method } from './contract.js';
-import { oneOf, optional, text } from './params.js';
+import { method } from '../base/contract.js';
+import { oneOf, optional, text } from '../base/params.js';
 
 /** Who hears the supervisor: no party, the agent only, or all parties. */
 export type MonitorMode = 'listen' | 'whisper' | 'barge';

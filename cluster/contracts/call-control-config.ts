@@ -1,11 +1,11 @@
 /** Results of call control's configuration methods. */
-import type { Routing } from '../../firmware-config/schema/routing.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
 import type {
   SeatDuties,
   TelephonyAgent,
   TelephonySeat,
   TelephonyTrunk,
-} from '../../firmware-config/schema/telephony.js';
+} from '#firmware-config/schema/telephony.js';
 
 /** The version of a configuration that a node is using. */
 export interface ControlConfig<Config> {

@@ -1,6 +1,6 @@
 /** What the ACD does for web chats and SMS conversations (docs/developer/inbox.md). It keeps no state about them. */
-import { method, type ParamsOf } from './contract.js';
-import { array, boolean, integer, object, optional, text } from './params.js';
+import { method, type ParamsOf } from '../base/contract.js';
+import { array, boolean, integer, object, optional, text } from '../base/params.js';
 
 const id = text(64);
 

@@ -1,14 +1,10 @@
 /** The methods of call control for phones and trunks. Only `phoneSecrets`, `changeDevices` and `exportConfig` return secrets. */
-import type { DeviceChange, DeviceOptions } from '../../firmware-config/schema/devices.js';
-import type { Routing } from '../../firmware-config/schema/routing.js';
-import type { Settings } from '../../firmware-config/schema/settings.js';
-import type {
-  TelephonyAgent,
-  TelephonySeat,
-  TelephonyTrunk,
-} from '../../firmware-config/schema/telephony.js';
+import type { DeviceChange, DeviceOptions } from '#firmware-config/schema/devices.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
+import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { ConfigVersion } from '../store/config/config-versions-port.js';
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import {
   anyValue,
   array,
@@ -20,7 +16,7 @@ import {
   string,
   text,
   type Schema,
-} from './params.js';
+} from '../base/params.js';
 
 interface Listed {
   /** A fingerprint that the client sends back with a change, to detect concurrent edits. */

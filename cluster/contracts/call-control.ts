@@ -1,8 +1,8 @@
 /** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_COMMAND. */
-import type { Flows } from '../../firmware-config/flows/model/flow-types.js';
-import type { Routing } from '../../firmware-config/schema/routing.js';
-import type { Settings } from '../../firmware-config/schema/settings.js';
-import type { StaffChange } from '../../firmware-config/schema/telephony.js';
+import type { Flows } from '#firmware-config/flows/model/flow-types.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
+import type { StaffChange } from '#firmware-config/schema/telephony.js';
 import type { ConfigVersion } from '../store/config/config-versions-port.js';
 import type { ControlConfig, ControlDirectory, ControlDryRun, RuleReason } from './call-control-config.js';
 import type {
@@ -19,7 +19,7 @@ import type {
 import { CONFERENCE_METHODS } from './call-control-conference.js';
 import { CONVERSATION_METHODS } from './call-control-conversations.js';
 import { DEVICE_METHODS } from './call-control-devices.js';
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import {
   anyValue,
   array,
@@ -32,7 +32,7 @@ import {
   string,
   text,
   type Schema,
-} from './params.js';
+} from '../base/params.js';
 import { phoneCommand } from './phone-control.js';
 import type { LiveTranscript } from './transcript.js';
 

@@ -10,9 +10,19 @@ import {
   type ContactBar,
   type RecipientResult,
   type RecipientState,
-} from '../../firmware-config/schema/campaign-states.js';
-import { method } from './contract.js';
-import { array, boolean, integer, object, oneOf, optional, string, text, type ObjectOf } from './params.js';
+} from '#firmware-config/schema/campaign-states.js';
+import { method } from '../base/contract.js';
+import {
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type ObjectOf,
+} from '../base/params.js';
 
 const SETTINGS = {
   name: text(60),

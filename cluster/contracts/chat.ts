@@ -1,14 +1,14 @@
 /** The web chat's methods of the business process (docs/developer/chat.md). */
-import type { ChatSettings } from '../../firmware-config/schema/chat.js';
+import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { CONSENT_PAGE_CONTRACT } from './consents.js';
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import type {
   Conversation,
   ConversationLanguage,
   ConversationMessage,
   MessageBody,
 } from './conversations.js';
-import { anyValue, boolean, integer, oneOf, optional, string, text, type Schema } from './params.js';
+import { anyValue, boolean, integer, oneOf, optional, string, text, type Schema } from '../base/params.js';
 
 export interface WidgetConfig extends Pick<ChatSettings, 'isEnabled' | 'title' | 'colour'> {
   readonly greeting: Readonly<Record<ConversationLanguage, MessageBody>>;

@@ -9,10 +9,10 @@ import {
   type DocumentKind,
   type SignerRelation,
   type VERIFICATION_RESULTS,
-} from '../../firmware-config/schema/consent-types.js';
-import type { ConsentSettings, ConsentText } from '../../firmware-config/schema/consents.js';
-import { method } from './contract.js';
-import { anyValue, integer, object, oneOf, optional, string, text } from './params.js';
+} from '#firmware-config/schema/consent-types.js';
+import type { ConsentSettings, ConsentText } from '#firmware-config/schema/consents.js';
+import { method } from '../base/contract.js';
+import { anyValue, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import type { Patient } from './patient.js';
 
 export interface Staff {

@@ -1,6 +1,6 @@
 /** Web chats and SMS conversations, and how the panel follows their changes (docs/developer/chat.md). */
-import { method } from './contract.js';
-import { integer } from './params.js';
+import { method } from '../base/contract.js';
+import { integer } from '../base/params.js';
 
 export type ConversationChannel = 'chat' | 'sms';
 export type ConversationState = 'bot' | 'queued' | 'active' | 'ended';

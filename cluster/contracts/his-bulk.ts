@@ -2,8 +2,8 @@
  * Loads a file into the patient index, a slice at a time. The client keeps the position, so no node stores the file, and
  * any node can take the next slice.
  */
-import { method } from './contract.js';
-import { boolean, integer, object, optional, text } from './params.js';
+import { method } from '../base/contract.js';
+import { boolean, integer, object, optional, text } from '../base/params.js';
 
 /** The size of every slice but the last, and so the limit for one record. */
 export const SLICE_BYTES = 1024 * 1024;

@@ -1,6 +1,6 @@
 /** The review list of the business process: messages from hospital systems that were put on no patient's card. */
-import { method } from './contract.js';
-import { oneOf, optional, text } from './params.js';
+import { method } from '../base/contract.js';
+import { oneOf, optional, text } from '../base/params.js';
 import type { Patient } from './patient.js';
 
 /** The value in which a message contradicts the patient that it names. */

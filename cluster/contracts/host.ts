@@ -3,9 +3,9 @@
  * operation: none may run a command or write a path that the caller supplies. An invalid parameter is rejected with
  * HOST_BAD_COMMAND.
  */
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
-import { array, number, oneOf, text } from './params.js';
+import { array, number, oneOf, text } from '../base/params.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
 
 export interface HostServiceStatus {

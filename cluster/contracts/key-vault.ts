@@ -6,8 +6,18 @@
  */
 import type { AuditProof, TreeHead } from '../audit/audit-types.js';
 import type { Signature } from '../pki/signature.js';
-import { method } from './contract.js';
-import { anyValue, array, boolean, integer, object, oneOf, optional, text, type Schema } from './params.js';
+import { method } from '../base/contract.js';
+import {
+  anyValue,
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  text,
+  type Schema,
+} from '../base/params.js';
 import {
   keyPacket,
   retentionClass,

@@ -1,6 +1,6 @@
 /** The host service's methods for adding and replacing the machines and keys of a site. They are part of host.ts. */
-import { method, type ParamsOf } from './contract.js';
-import { integer, oneOf, optional, text } from './params.js';
+import { method, type ParamsOf } from '../base/contract.js';
+import { integer, oneOf, optional, text } from '../base/params.js';
 
 export const INVITATION_KINDS = ['node', 'dr', 'witness', 'vault', 'drVault', 'replacement'] as const;
 

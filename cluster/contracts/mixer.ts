@@ -1,6 +1,6 @@
 /** The contract of the mixer's socket, which only call control uses (docs/developer/conferences.md). */
-import { method } from './contract.js';
-import { array, integer, object, optional, text, type Schema } from './params.js';
+import { method } from '../base/contract.js';
+import { array, integer, object, optional, text, type Schema } from '../base/params.js';
 
 /** The mixer and rtpengine exchange unencrypted PCMA, so they do it only here. */
 export const MIXER_ADDRESS = '127.0.0.1';

@@ -4,8 +4,8 @@ import type { EpochReport } from '../dr/epoch-state.js';
 import type { NodeReport } from '../health/node-report.js';
 import type { LossWindow } from '../health/replica-monitor.js';
 import type { OwnershipStatus } from '../ownership/ownership.js';
-import { method } from './contract.js';
-import { boolean, oneOf, optional, string, text } from './params.js';
+import { method } from '../base/contract.js';
+import { boolean, oneOf, optional, string, text } from '../base/params.js';
 
 export interface NodeServiceStatus extends NodeReport {
   /** Empty if the node has no partner. */

@@ -1,5 +1,5 @@
 /** Commands with which an agent operates the desk phone from the workspace or a CTI client. */
-import { object, oneOf, optional, text, type Schema } from './params.js';
+import { object, oneOf, optional, text, type Schema } from '../base/params.js';
 
 /** An extension or external number as it would be dialled, or a department's queue. */
 export type PhoneDestination = { readonly number: string } | { readonly departmentId: string };

@@ -3,8 +3,8 @@
  * no method changes a recording.
  */
 import type { Signature } from '../pki/signature.js';
-import { method } from './contract.js';
-import { array, integer, object, string, text } from './params.js';
+import { method } from '../base/contract.js';
+import { array, integer, object, string, text } from '../base/params.js';
 import {
   ARCHIVE_CONTRACT,
   type KeyPacket,

@@ -1,6 +1,6 @@
 /** The contract of the SIP engine's admin socket. An invalid parameter is rejected with SIP_BAD_COMMAND. */
-import { method } from './contract.js';
-import { anyValue, array, boolean, integer, optional, text } from './params.js';
+import { method } from '../base/contract.js';
+import { anyValue, array, boolean, integer, optional, text } from '../base/params.js';
 
 /** The fields that other processes read. The response also has diagnostic counters, which may change at any time. */
 export interface EngineStatus {

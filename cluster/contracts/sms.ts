@@ -1,13 +1,13 @@
 /** The SMS methods of the business process (docs/administrator/sms.md). */
-import type { SmsSettings } from '../../firmware-config/schema/sms.js';
+import type { SmsSettings } from '#firmware-config/schema/sms.js';
 import {
   SMS_PURPOSES,
   SMS_STATES,
   type SmsPurpose,
   type SmsState,
-} from '../../firmware-config/schema/sms-states.js';
-import { method } from './contract.js';
-import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
+} from '#firmware-config/schema/sms-states.js';
+import { method } from '../base/contract.js';
+import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 
 export interface SmsEntry {
   readonly id: string;

@@ -4,8 +4,8 @@
  *
  * Spoken text is patient data. It must not reach a log, a CDR, the audit log, a metric or Redis.
  */
-import { method } from './contract.js';
-import { array, integer, object, oneOf, optional, string, text, type Schema } from './params.js';
+import { method } from '../base/contract.js';
+import { array, integer, object, oneOf, optional, string, text, type Schema } from '../base/params.js';
 
 /**
  * In the order in which they are served under overload.

@@ -1,9 +1,9 @@
 /** Surge handling (docs/administrator/surge.md). The business process decides, and call control applies the measures. */
-import type { SmsState } from '../../firmware-config/schema/sms-states.js';
-import type { SurgePlan } from '../../firmware-config/schema/surge.js';
-import { method } from './contract.js';
+import type { SmsState } from '#firmware-config/schema/sms-states.js';
+import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import { method } from '../base/contract.js';
 import type { OutboundState } from './dialer.js';
-import { anyValue, array, integer, object, text } from './params.js';
+import { anyValue, array, integer, object, text } from '../base/params.js';
 
 export interface QueueLoad {
   readonly waiting: number;

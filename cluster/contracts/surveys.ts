@@ -1,7 +1,7 @@
 /** The survey methods of the business process (docs/developer/surveys.md). */
-import type { SurveySettings } from '../../firmware-config/schema/surveys.js';
-import { method } from './contract.js';
-import { anyValue, integer, string, text } from './params.js';
+import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import { method } from '../base/contract.js';
+import { anyValue, integer, string, text } from '../base/params.js';
 
 export interface KeypadSurvey {
   readonly questionnaireId: string;

@@ -1,5 +1,15 @@
 /** A call's transcript, as call control sends it to the agent's page and to the recorder. */
-import { array, boolean, integer, object, oneOf, optional, string, text, type Schema } from './params.js';
+import {
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type Schema,
+} from '../base/params.js';
 
 /** `negated`: a keyword that the speaker denies, as in 没有胸痛. */
 export const MARK_KINDS = ['emergency', 'intent', 'negated'] as const;

@@ -2,8 +2,8 @@
  * The host service's methods for rolling upgrades. They are part of host.ts. The old and the new release call each
  * other with them, so they must stay compatible.
  */
-import { method, type ParamsOf } from './contract.js';
-import { integer, oneOf, text } from './params.js';
+import { method, type ParamsOf } from '../base/contract.js';
+import { integer, oneOf, text } from '../base/params.js';
 
 /**
  * - installed: the release is next to the active one, and accepts this machine's configuration.

@@ -1,7 +1,7 @@
 /** The contract of the key vault's local socket, which only root can use. It serves the `wardline vault` commands. */
-import { method } from './contract.js';
+import { method } from '../base/contract.js';
 import type { ApproverState, VaultCertificates, VaultKey, VaultStatus } from './key-vault.js';
-import { array, boolean, integer, text } from './params.js';
+import { array, boolean, integer, text } from '../base/params.js';
 
 export interface CeremonyRecord {
   readonly siteId: string;

@@ -2,7 +2,7 @@
  * The epoch file. Its first line starts rqlited and its second holds the state, so that a power cut cannot leave the
  * two in disagreement. A node that has never seen a promotion has no such file.
  */
-import { findFileText, replaceFile } from '../audit/durable-file.js';
+import { findFileText, replaceFile } from '../base/durable-file.js';
 import { drErrors } from './errors.js';
 import { FIRST_EPOCH, renderLaunch, type EpochState, type StoreTopology } from './epoch-state.js';
 

@@ -3,7 +3,7 @@
  * identity must change, and merges an outdated replica. It works only from the epoch file, so it continues after a
  * restart at any point.
  */
-import { findFileText } from '../audit/durable-file.js';
+import { findFileText } from '../base/durable-file.js';
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
 import type { Log } from '../base/log.js';

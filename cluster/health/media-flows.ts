@@ -6,7 +6,7 @@ import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { runCommand } from '../base/run-command.js';
 import type { CallControlContract, MediaFlow } from '../contracts/call-control.js';
-import { socketClient } from '../contracts/contract.js';
+import { socketClient } from '../base/contract.js';
 
 const INTERVAL_MS = 3000;
 /** The firewall counts about 30 packets of an audio stream per interval, and at most one of a port sweep. */

@@ -1,5 +1,5 @@
 /** Creates a process's connector, which logs and audits the connections that it refuses. */
-import type { SiteConfig } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { Clock } from '../base/clock.js';
 import { createIdSource } from '../base/ids.js';
 import type { Log } from '../base/log.js';

@@ -1,6 +1,6 @@
 /** The outbound address rule: an address entered in the panel never reaches a Wardline host. Pure. */
 import { BlockList, isIP } from 'node:net';
-import type { SiteConfig } from '../../firmware-config/schema/site.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
 
 /** Plain data, so that a child process can be given it. */
 export interface OutboundPolicy {

@@ -10,7 +10,7 @@ import { baseErrors } from '../base/base-errors.js';
 import { isOperatingError, OperatingError, type OperatingErrorFields } from '../base/errors.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
-import { createClient, type Client, type Contract } from '../contracts/contract.js';
+import { createClient, type Client, type Contract } from '../base/contract.js';
 import {
   checkPinnedServer,
   findServiceName,

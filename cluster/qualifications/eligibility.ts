@@ -1,5 +1,5 @@
 /** Decides whether an agent may take the calls of a queue. Pure; routing and the panel use the same rules. */
-import type { GapReason, LicenceScope, LicenceState } from '../../firmware-config/schema/qualifications.js';
+import type { GapReason, LicenceScope, LicenceState } from '#firmware-config/schema/qualifications.js';
 
 export const DAY_MS = 86_400_000;
 

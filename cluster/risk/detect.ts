@@ -3,7 +3,7 @@
  * history all use `detect`, with different periods.
  */
 import { normaliseNumber, type NumberPlan } from '../base/telephone-number.js';
-import { DETECTORS, type Detector, type RiskRule } from '../../firmware-config/schema/risk.js';
+import { DETECTORS, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
 import { showNumber } from '../store/cdr/call-numbers.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
 import type { Row, Statement } from '../store/store-port.js';

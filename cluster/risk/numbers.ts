@@ -1,6 +1,6 @@
 /** How the risk rules find a telephone number without storing it in clear. */
 import { matchesNumber, type NumberPlan } from '../base/telephone-number.js';
-import { INTERNATIONAL, type RiskList } from '../../firmware-config/schema/risk.js';
+import { INTERNATIONAL, type RiskList } from '#firmware-config/schema/risk.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
 import type { Statement } from '../store/store-port.js';
 

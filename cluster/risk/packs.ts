@@ -1,5 +1,5 @@
 /** Reads the rule packs that apply. */
-import { BUILT_IN_PACK, BUILT_IN_PACK_ID, type RulePack } from '../../firmware-config/schema/risk.js';
+import { BUILT_IN_PACK, BUILT_IN_PACK_ID, type RulePack } from '#firmware-config/schema/risk.js';
 import type { Row, Statement } from '../store/store-port.js';
 
 export interface AppliedPack {

@@ -1,4 +1,4 @@
-/** The tables of reminders and broadcasts (appliance/business/campaigns). `sealed` holds the number and the variables. */
+/** The tables of reminders and broadcasts (appliance/business/channels/campaigns). `sealed` holds the number and the variables. */
 
 const count = (row: 'OLD' | 'NEW', step: string): string => `INSERT INTO campaign_counts
   VALUES (${row}.campaign_id, ${row}.channel, ${row}.state, COALESCE(${row}.result, ''), ${step})

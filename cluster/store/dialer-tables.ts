@@ -1,4 +1,4 @@
-/** The table of automated outbound calls (appliance/business/dialer). `sealed` holds the number and the message. */
+/** The table of automated outbound calls (appliance/business/channels/dialer). `sealed` holds the number and the message. */
 
 export const DIALER_TABLES: readonly string[] = [
   `CREATE TABLE outbound_calls (

@@ -1,5 +1,5 @@
 /**
- * The tables of the HIS integration (appliance/business/his). A `ref`, `key`, `digest` or `target` is a keyed hash.
+ * The tables of the HIS integration (appliance/business/patients/his). A `ref`, `key`, `digest` or `target` is a keyed hash.
  * `sealed` and `result` are encrypted, and `fields` is a JSON object of encrypted values.
  */
 import type { Statement } from './store-port.js';

@@ -1,4 +1,4 @@
-/** Tables of the knowledge base (web-admin/features/knowledge). */
+/** Tables of the knowledge base (web-admin/features/patients/knowledge). */
 
 const COLUMNS = ['title', 'body', 'title_pinyin', 'body_pinyin', 'initials'];
 const NAMES = COLUMNS.join(', ');

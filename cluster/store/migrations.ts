@@ -191,7 +191,7 @@ const RECORDING_INDEX = [
   'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
 ];
 
-/** Approval keys, legal holds and the records of expiry (web-admin/features/keys and retention). */
+/** Approval keys, legal holds and the records of expiry (web-admin/features/recording/keys and retention). */
 const KEY_CUSTODY = [
   `CREATE TABLE approval_keys (
   credential_id TEXT NOT NULL PRIMARY KEY,
@@ -391,7 +391,7 @@ const CRYPTO_PROFILE = `CREATE TABLE crypto_profile (
   attachments_left TEXT NOT NULL DEFAULT '{}'
 )`;
 
-/** The desk phones that have asked for their configuration, and their approvals (web-admin/features/phones). */
+/** The desk phones that have asked for their configuration, and their approvals (web-admin/features/telephony/phones). */
 const PROVISIONING_REQUESTS = `CREATE TABLE provisioning_requests (
   mac TEXT NOT NULL,
   address TEXT NOT NULL,
@@ -403,7 +403,7 @@ const PROVISIONING_REQUESTS = `CREATE TABLE provisioning_requests (
   PRIMARY KEY (mac, address)
 )`;
 
-/** The patient that an agent chose for a call, and the agents' notes (web-admin/features/screen-pop). */
+/** The patient that an agent chose for a call, and the agents' notes (web-admin/features/patients/screen-pop). */
 const SCREEN_POP = [
   `CREATE TABLE call_patients (
   call_id TEXT NOT NULL PRIMARY KEY,
@@ -425,7 +425,7 @@ const SCREEN_POP = [
   'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
 ];
 
-/** A note is open while it is in its author's notes box (web-admin/features/screen-pop/note-drafts.ts). */
+/** A note is open while it is in its author's notes box (web-admin/features/patients/screen-pop/note-drafts.ts). */
 const NOTE_DRAFTS = [
   'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
   'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',

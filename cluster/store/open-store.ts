@@ -1,6 +1,6 @@
 /** Opens the store for a process. Nothing is read or connected until the first request, so opening never fails. */
 import { readFile } from 'node:fs/promises';
-import type { SiteNode } from '../../firmware-config/schema/site.js';
+import type { SiteNode } from '#firmware-config/schema/site.js';
 import type { Clock } from '../base/clock.js';
 import { formatServiceName, readCredentials, type Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';

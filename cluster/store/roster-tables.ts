@@ -1,4 +1,4 @@
-/** The table of the weekly rosters (web-admin/features/staffing). `draft` and `published` are JSON lists of shifts. */
+/** The table of the weekly rosters (web-admin/features/workforce/staffing). `draft` and `published` are JSON lists of shifts. */
 export const ROSTER_TABLES = [
   `CREATE TABLE rosters (
   week TEXT NOT NULL,

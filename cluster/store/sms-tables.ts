@@ -1,4 +1,4 @@
-/** The SMS tables (appliance/business/sms). A `number_hash` is a keyed hash, and `sealed` is encrypted. */
+/** The SMS tables (appliance/business/channels/sms). A `number_hash` is a keyed hash, and `sealed` is encrypted. */
 
 export const SMS_TABLES: readonly string[] = [
   `CREATE TABLE sms_messages (

@@ -1,4 +1,4 @@
-/** The tables of service level targets and quality reviews (web-admin/features/supervision and quality). */
+/** The tables of service level targets and quality reviews (web-admin/features/workforce/supervision and quality). */
 export const SUPERVISION_TABLES = [
   `CREATE TABLE department_settings (
   name TEXT NOT NULL,

@@ -1,4 +1,4 @@
-/** The runs of the surge plan (appliance/business/surge). They contain no personal data. */
+/** The runs of the surge plan (appliance/business/channels/surge). They contain no personal data. */
 
 export const SURGE_TABLES: readonly string[] = [
   // `notified` is the last event of which the reserve agents were told: none, start or end.

@@ -9,7 +9,7 @@ import {
   generateKeyPairSync,
   hkdfSync,
 } from 'node:crypto';
-import type { FormQuestion } from '../../firmware-config/schema/survey-types.js';
+import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
 
 export const COMMENT_LENGTH_MAX = 500;
 /** 128 random bits in base64url. */

@@ -1,5 +1,5 @@
 /** The survey form that patients see. It has no script and loads nothing else, and the same code serves it everywhere. */
-import { QUESTIONS_MAX, type FormQuestion } from '../../firmware-config/schema/survey-types.js';
+import { QUESTIONS_MAX, type FormQuestion } from '#firmware-config/schema/survey-types.js';
 import { COMMENT_LENGTH_MAX } from './answers.js';
 
 /** What a survey link shows. `closed` stands for both an expired link and an unknown one. */

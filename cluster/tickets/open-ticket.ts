@@ -1,5 +1,5 @@
 /** Plans the creation of a ticket, from any channel and in any process. */
-import type { TicketChannel, TicketPriority, TicketType } from '../../firmware-config/schema/tickets.js';
+import type { TicketChannel, TicketPriority, TicketType } from '#firmware-config/schema/tickets.js';
 import { partyHashes } from '../store/cdr/call-numbers.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
 import type { Statement } from '../store/store-port.js';

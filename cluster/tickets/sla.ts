@@ -4,8 +4,8 @@ import {
   TICKET_PRIORITIES,
   type SlaTarget,
   type TicketPriority,
-} from '../../firmware-config/schema/tickets.js';
-import type { Routing } from '../../firmware-config/schema/routing.js';
+} from '#firmware-config/schema/tickets.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
 import { addBusinessMinutes, localTimeIn } from '../base/business-hours.js';
 import type { Row, Statement } from '../store/store-port.js';
 

@@ -1,5 +1,5 @@
 /** Site configs that work unchanged, for the lab site and the example in the docs. */
-import type { Layout } from '../../cluster/base/site-layout.js';
+import type { Layout } from '#cluster/base/site-layout.js';
 
 const LOCATIONS = {
   site: { id: 'site', subnet: '10.77.0.0/24', gateway: '10.77.0.254' },

@@ -6,7 +6,7 @@
  * - Agents: 1001 to 1012, with PINs 4001 to 4012.
  */
 import { createHash } from 'node:crypto';
-import type { Layout } from '../../cluster/base/site-layout.js';
+import type { Layout } from '#cluster/base/site-layout.js';
 import { hashPin, makeHa1, type ScryptCost } from '../secrets/telephony-secrets.js';
 
 const REALM = 'wardline.example';

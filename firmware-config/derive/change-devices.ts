@@ -4,7 +4,7 @@ import { configErrors } from '../errors.js';
 import type { DeviceChange, Devices, PhoneInput } from '../schema/devices.js';
 import type { TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
-import { invalidConfig, type Problem } from '../validate/problems.js';
+import { invalidConfig, type Problem } from '../schema/problems.js';
 import { deviceRevisionOf, omit, optionsOf } from './devices.js';
 
 export interface ChangeContext {

@@ -2,7 +2,7 @@
  * Converts a normalised number of the routing config to the forms in which it is dialled; the inverse of
  * cluster/base/telephone-number.ts. Pure.
  */
-import { hasNoPrefix, normalisePattern, type NumberPlan } from '../../cluster/base/telephone-number.js';
+import { hasNoPrefix, normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { TelephonyTrunk } from '../schema/telephony.js';
 
 /**

@@ -1,5 +1,5 @@
 /** Describes the problems of a flow in the form that all configs share. */
-import type { Problem } from '../validate/problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { Flows } from './model/flow-types.js';
 import type { FlowProblem, FlowProblemCode } from './model/validate-flow.js';
 

@@ -2,13 +2,13 @@
  * Parses a site config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
-import { salvagePorts } from '../../cluster/base/epoch-ports.js';
-import { countNodesAt, layoutOf, LAYOUTS } from '../../cluster/base/site-layout.js';
+import { salvagePorts } from '#cluster/base/epoch-ports.js';
+import { countNodesAt, layoutOf, LAYOUTS } from '#cluster/base/site-layout.js';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkSignIn } from '../validate/check-sign-in.js';
-import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
+import { deepFreeze, invalidConfig, type Problem } from '../schema/problems.js';
 import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
 import type { Site } from '../derive/site-nodes.js';
 

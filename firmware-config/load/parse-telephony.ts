@@ -4,7 +4,7 @@
  */
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { deepFreeze, invalidConfig } from '../validate/problems.js';
+import { deepFreeze, invalidConfig } from '../schema/problems.js';
 import { TelephonyConfigSchema, type Telephony } from '../schema/telephony.js';
 
 /**

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { configErrors } from '../errors.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
-import { deepFreeze, invalidConfig, type ConfigKind } from '../validate/problems.js';
+import { deepFreeze, invalidConfig, type ConfigKind } from '../schema/problems.js';
 import { openSealed } from './sealed-config.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';

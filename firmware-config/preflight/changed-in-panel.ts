@@ -4,9 +4,9 @@
  * config, and recently added emergency numbers would stop working.
  */
 import { existsSync } from 'node:fs';
-import { RealClock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import { runAsOwner } from '../../cluster/base/run-as-owner.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { runAsOwner } from '#cluster/base/run-as-owner.js';
 import { checkTogether } from '../validate/check-together.js';
 import { configErrors } from '../errors.js';
 import { devicesOf } from '../derive/devices.js';

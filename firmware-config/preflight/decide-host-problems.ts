@@ -1,5 +1,5 @@
 /** Decides whether a host can run as a given node. Every problem names the field or component and gives a fix. Pure. */
-import type { Problem } from '../validate/problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';

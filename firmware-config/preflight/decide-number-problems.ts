@@ -2,8 +2,8 @@
  * Reports public emergency numbers that cannot be dialled from internal phones to the author of the config. A node
  * still accepts such a config, because it worked before. Pure.
  */
-import { matchesNumber } from '../../cluster/base/telephone-number.js';
-import type { Problem } from '../validate/problems.js';
+import { matchesNumber } from '#cluster/base/telephone-number.js';
+import type { Problem } from '../schema/problems.js';
 import type { Routing } from '../schema/routing.js';
 
 /** China: police, fire brigade, ambulance. */

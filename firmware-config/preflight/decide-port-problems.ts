@@ -1,7 +1,7 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
-import { salvagePorts } from '../../cluster/base/epoch-ports.js';
+import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import type { DEFAULTS } from '../defaults/defaults.js';
-import type { Problem } from '../validate/problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';

@@ -1,5 +1,5 @@
 /** Checks that the programs started by a node's services exist and are usable. Pure. */
-import type { Problem } from '../validate/problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { REPORT_FONT } from '../schema/report-font.js';
 import { planServices } from '../services/plan-services.js';

@@ -1,5 +1,5 @@
 /** Checks the certificate and password files that the configs refer to and the hospital installs itself. Pure. */
-import type { Problem } from '../validate/problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { planServices } from '../services/plan-services.js';

@@ -1,6 +1,6 @@
 /** Warns about an rtpengine that Wardline has not been tested with. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
 
 /** The versions in Debian 12 and 13. docs/developer/media-relay.md lists the behaviour that Wardline depends on. */
 const TESTED = ['10.5', '12.5'];

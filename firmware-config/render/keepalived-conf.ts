@@ -6,7 +6,7 @@
 import { findPartner, getNode, virtualRouterId, type Site } from '../derive/site-nodes.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';
-import { REALTIME } from '../services/realtime.js';
+import { REALTIME } from '../derive/realtime.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 
 function globalBlock(node: NodeConfig, startupDelaySeconds: number): string[] {

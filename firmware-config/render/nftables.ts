@@ -6,7 +6,7 @@
  * partner arrive mid-stream, and segments of the partner's TCP connections must be answered with RST, or a phone waits
  * minutes before it reconnects. Pure.
  */
-import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
+import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
 import { HL7_PORTS } from '../defaults/hl7-ports.js';
 import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';

@@ -1,5 +1,5 @@
 /** Issues the cluster certificates, store passwords and data key of one host. */
-import { issuingCaOf } from '../../cluster/base/ca-file.js';
+import { issuingCaOf } from '#cluster/base/ca-file.js';
 import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';

@@ -1,6 +1,6 @@
 /** Command-line arguments for rqlited and its Raft guard. Pure. */
-import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
-import { votersOf } from '../../cluster/base/site-layout.js';
+import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
+import { votersOf } from '#cluster/base/site-layout.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';

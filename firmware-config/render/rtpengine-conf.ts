@@ -11,7 +11,7 @@ import {
   relayLoopbackOf,
   type Site,
 } from '../derive/site-nodes.js';
-import { REALTIME } from '../services/realtime.js';
+import { REALTIME } from '../derive/realtime.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { SiteNode } from '../schema/site.js';
 

@@ -7,7 +7,7 @@ import {
   DEFAULT_RECORDING_POLICY,
   RECORDING_MODES,
   RETENTION_ORDER,
-} from '../../cluster/base/recording-policy.js';
+} from '#cluster/base/recording-policy.js';
 import { id, names, strict, version } from './fields.js';
 
 const numberPattern = Type.String({

@@ -3,7 +3,7 @@
  * keys are rejected. A field's `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
-import { LAYOUT_NAMES } from '../../cluster/base/site-layout.js';
+import { LAYOUT_NAMES } from '#cluster/base/site-layout.js';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { address, count, milliseconds, path, port, strict, version } from './fields.js';
 import { SignInSchema } from './sign-in.js';

@@ -13,7 +13,7 @@ import {
   X509Certificate,
   type KeyObject,
 } from 'node:crypto';
-import { allCasOf, retireCas } from '../../cluster/base/ca-file.js';
+import { allCasOf, retireCas } from '#cluster/base/ca-file.js';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 

@@ -28,7 +28,7 @@ import { planRecorder, planVault } from './plan-recording.js';
 import { planShadow, shadowGatewayFolder } from './plan-shadow.js';
 import { planSpeech } from './plan-speech.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
-import { REALTIME } from './realtime.js';
+import { REALTIME } from '../derive/realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
 import { launchRqlited } from './rqlited-launcher.js';
 import {

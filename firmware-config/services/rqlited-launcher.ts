@@ -3,7 +3,7 @@
  * Raft directory, the peers to recover with, and flags that override the configured ones (cluster/dr/epoch-state.ts).
  * Without the file, rqlited starts as configured. Pure.
  */
-import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '../../cluster/base/snapshot-fault.js';
+import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
 import type { Command } from './service-spec.js';
 
 /**

@@ -3,7 +3,7 @@
  * prepares them. Joining only copies bytes and mixes the few milliseconds in which two clips overlap.
  */
 import { readFile } from 'node:fs/promises';
-import { decodeALaw, encodeALaw } from '../../cluster/base/tone.js';
+import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
 import { aLawWav, WAV_RATE } from './a-law-wav.js';
 import { readText, WORD_PAUSE_MS, type TextToken } from './model/read-text.js';
 import type { SpeechLanguage, ValueSegment } from './model/speech-segment.js';

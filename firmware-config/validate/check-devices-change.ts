@@ -3,13 +3,13 @@ import { isIPv4 } from 'node:net';
 import { withDevices } from '../derive/devices.js';
 import { withStaff, type Staff } from '../derive/staff.js';
 import { sealConfig } from '../load/sealed-config.js';
-import { findLeadingZeros } from '../preflight/leading-zeros.js';
+import { findLeadingZeros } from '../schema/leading-zeros.js';
 import { DevicesSchema, type Devices } from '../schema/devices.js';
 import type { Telephony } from '../schema/telephony.js';
 import { checkDuplicates } from './check-lists.js';
 import { checkAgainstSchema } from './check-schema.js';
 import { checkTelephony, type TelephonyContext } from './check-telephony.js';
-import { invalidConfig, type Problem } from './problems.js';
+import { invalidConfig, type Problem } from '../schema/problems.js';
 
 const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z\d])?$/i;
 

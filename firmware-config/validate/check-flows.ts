@@ -6,7 +6,7 @@ import { sealConfig } from '../load/sealed-config.js';
 import { FlowsConfigSchema, type CheckedFlows } from '../schema/flows.js';
 import { checkDuplicates } from './check-lists.js';
 import { checkAgainstSchema } from './check-schema.js';
-import { invalidConfig } from './problems.js';
+import { invalidConfig } from '../schema/problems.js';
 
 /** Prompts and departments come and go independently of a stored version, so call control checks them on activation. */
 const ANY_REFERENCE = { hasPrompt: () => true, hasDepartment: () => true };

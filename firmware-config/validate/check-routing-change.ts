@@ -1,7 +1,7 @@
 /** Validates a routing config proposed at run time against the unchanged configs. Pure, but slow to load. */
 import { checkTelephony } from './check-telephony.js';
 import { parseRouting } from '../load/parse-routing.js';
-import { invalidConfig } from './problems.js';
+import { invalidConfig } from '../schema/problems.js';
 import { sealConfig } from '../load/sealed-config.js';
 import type { Telephony } from '../schema/telephony.js';
 import { withoutOrphanedQueues } from '../derive/settings.js';

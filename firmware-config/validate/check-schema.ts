@@ -1,7 +1,7 @@
 /** Validates a config against its schema, reporting each problem with its path and a fix. */
 import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
-import type { Problem } from './problems.js';
+import type { Problem } from '../schema/problems.js';
 
 interface SchemaError {
   readonly keyword: string;

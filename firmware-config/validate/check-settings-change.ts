@@ -1,7 +1,7 @@
 /** Validates settings proposed at run time against the unchanged configs. Pure, but slow to load. */
 import { checkAgainstSchema } from './check-schema.js';
 import { checkTelephony, type TelephonyContext } from './check-telephony.js';
-import { invalidConfig } from './problems.js';
+import { invalidConfig } from '../schema/problems.js';
 import { SettingsSchema, type Settings } from '../schema/settings.js';
 import type { Telephony } from '../schema/telephony.js';
 import { sealConfig } from '../load/sealed-config.js';

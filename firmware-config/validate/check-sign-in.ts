@@ -1,5 +1,5 @@
 /** Checks on the sign-in groups that a schema cannot express. Pure. */
-import type { Problem } from './problems.js';
+import type { Problem } from '../schema/problems.js';
 import { findForbiddenCombination } from '../schema/roles.js';
 import type { SignIn, SignInGroup } from '../schema/sign-in.js';
 

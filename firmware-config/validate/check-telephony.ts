@@ -2,10 +2,10 @@
  * Checks on the telephony config that a schema cannot express: duplicate names, and consistency with the routing and
  * site configs. This file does not import the schema validator, which takes half a second of CPU to load. Pure.
  */
-import { matchesNumber, normaliseNumber } from '../../cluster/base/telephone-number.js';
+import { matchesNumber, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { checkDuplicates, isInCycle } from './check-lists.js';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
-import type { Problem } from './problems.js';
+import type { Problem } from '../schema/problems.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';

@@ -10,7 +10,7 @@ import { checkAgainstSchema } from './check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
 import { staffOf, withStaff, type Staff } from '../derive/staff.js';
-import { invalidConfig } from './problems.js';
+import { invalidConfig } from '../schema/problems.js';
 import { SettingsSchema, type Settings } from '../schema/settings.js';
 import type { Telephony } from '../schema/telephony.js';
 import { sealConfig } from '../load/sealed-config.js';

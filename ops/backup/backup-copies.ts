@@ -1,11 +1,11 @@
 /** Keeps every backup on every full node. Each node lists the others' backups, copies what it lacks and prunes its own. */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { waitAtMost } from '../../cluster/audit/retry-loop.js';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Client } from '../../cluster/contracts/contract.js';
+import { waitAtMost } from '#cluster/audit/retry-loop.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
 import { digestFile, type BackupFolder } from './backup-folder.js';
 import type { BackupHost } from './backup-host.js';
 import type { BackupContract, BackupInfo, ListedBackup, NodeBackups } from './contract.js';

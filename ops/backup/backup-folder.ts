@@ -6,7 +6,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { replaceFile } from '../../cluster/audit/durable-file.js';
+import { replaceFile } from '#cluster/base/durable-file.js';
 import { CHUNK_BYTES, type BackupInfo } from './contract.js';
 import { backupErrors } from './errors.js';
 

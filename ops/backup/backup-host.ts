@@ -1,9 +1,9 @@
 /** The files and programs of a node that backups use. */
-import type { Configs } from '../../firmware-config/load/read-config.js';
-import { panelFiles } from '../../firmware-config/paths/panel-files.js';
-import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
-import { formatServiceName } from '../../cluster/pki/credentials.js';
-import type { StoreLogin } from '../../cluster/store/open-store.js';
+import type { Configs } from '#firmware-config/load/read-config.js';
+import { panelFiles } from '#firmware-config/paths/panel-files.js';
+import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { formatServiceName } from '#cluster/pki/credentials.js';
+import type { StoreLogin } from '#cluster/store/open-store.js';
 
 export interface BackupHost {
   readonly siteId: string;

@@ -1,12 +1,12 @@
 /** The plans that make, verify and restore a backup. Each works with the files of its own node. */
 import { rm, stat } from 'node:fs/promises';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import type { ControlConfig } from '../../cluster/contracts/call-control-config.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
-import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
-import type { StorePort } from '../../cluster/store/store-port.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { Findings, Params, Plan, Step, StepContext } from '../runner/plan.js';
 import type { BackupCopies } from './backup-copies.js';
 import {

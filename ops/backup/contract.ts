@@ -1,6 +1,6 @@
 /** The methods that backups add to the panel's local socket, for the `wardline` command and for the other nodes. */
-import { method } from '../../cluster/contracts/contract.js';
-import { array, integer, optional, string, text } from '../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { array, integer, optional, string, text } from '#cluster/base/params.js';
 
 /** Files are transferred in chunks of this size, which in base64 fit one request. */
 export const CHUNK_BYTES = 512 * 1024;

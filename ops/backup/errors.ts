@@ -1,5 +1,5 @@
 /** Error catalogue of backups, restores and the recovery kit. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const backupErrors = defineErrors({
   BACKUP_NOT_FOUND: {

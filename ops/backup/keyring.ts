@@ -3,12 +3,12 @@
  * backups. Keys imported from a recovery kit only open older ones, and come with the data key of their installation.
  */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { BackupKey } from '../../cluster/openpgp/backup.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
-import type { Statement, StorePort } from '../../cluster/store/store-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { BackupKey } from '#cluster/openpgp/backup.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { BackupHost } from './backup-host.js';
 import type { KitFiles } from './contract.js';
 import { backupErrors } from './errors.js';

@@ -22,7 +22,7 @@ const PASSPHRASE_LENGTH_MIN = 16;
 const DIFFERENT_CHARACTERS_MIN = 8;
 
 /** openpgp is large, and most processes never need it. */
-export const loadOpenPgp = () => import('../../cluster/openpgp/backup.js');
+export const loadOpenPgp = () => import('#cluster/openpgp/backup.js');
 
 export const backupKeyName = (keyId: string): string => `backup-key-${keyId}.asc`;
 

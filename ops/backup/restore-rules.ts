@@ -2,9 +2,9 @@
  * How each table is restored (docs/adr/0058). For a table that is not named here, the missing rows are added and the
  * others are kept.
  */
-import type { MergeRule } from '../../cluster/dr/salvage.js';
-import type { Row } from '../../cluster/store/store-port.js';
-import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
+import type { MergeRule } from '#cluster/dr/salvage.js';
+import type { Row } from '#cluster/store/store-port.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 
 /** These tables describe the present, or have their own procedure. */
 export const NOT_COPIED: readonly string[] = [

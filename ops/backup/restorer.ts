@@ -2,34 +2,34 @@
  * Copies the content of a backup into the running store (docs/adr/0058). It deletes only the HIS data that the backup
  * knows to be removed, and every method is safe to repeat.
  */
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import { dropOtherPeople, dropRemoved, flattenMerges } from '../../cluster/dr/merge-patients.js';
-import { dropErased } from '../../cluster/dr/merge-protections.js';
-import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
-import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { dropOtherPeople, dropRemoved, flattenMerges } from '#cluster/dr/merge-patients.js';
+import { dropErased } from '#cluster/dr/merge-protections.js';
+import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '#cluster/dr/salvage.js';
+import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import {
   CIPHERTEXT,
   ENCRYPTED_FIELDS,
   type DataKeyPort,
   type EncryptedField,
-} from '../../cluster/store/data-key-port.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
-import { HASHED_TABLES, rehash } from '../../cluster/store/lookup-hashes.js';
-import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
-import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
-import type { Seals } from '../../cluster/store/seals/seals.js';
+} from '#cluster/store/data-key-port.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { HASHED_TABLES, rehash } from '#cluster/store/lookup-hashes.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
 import {
   accountOf,
   accountRowOf,
   isHistory,
   isSealedTable,
   renameAccount,
-} from '../../cluster/store/seals/sealed-tables.js';
-import { checkSeals } from '../../cluster/store/seals/seal-upkeep.js';
-import { includes, mergeRows, type RowVersion } from '../../cluster/store/seals/row-version.js';
+} from '#cluster/store/seals/sealed-tables.js';
+import { checkSeals } from '#cluster/store/seals/seal-upkeep.js';
+import { includes, mergeRows, type RowVersion } from '#cluster/store/seals/row-version.js';
 import type { Findings } from '../runner/plan.js';
-import { decideRestored } from '../../cluster/store/identity/account-trust.js';
+import { decideRestored } from '#cluster/store/identity/account-trust.js';
 import {
   DROP_UNFINISHED,
   findRestorable,

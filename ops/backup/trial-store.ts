@@ -4,11 +4,11 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
-import type { Clock } from '../../cluster/base/clock.js';
-import { formatServiceName, readCredentials } from '../../cluster/pki/credentials.js';
-import { bootDatabase } from '../../cluster/store/database-file.js';
-import { RqliteClient } from '../../cluster/store/rqlite-client.js';
-import type { StorePort } from '../../cluster/store/store-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { formatServiceName, readCredentials } from '#cluster/pki/credentials.js';
+import { bootDatabase } from '#cluster/store/database-file.js';
+import { RqliteClient } from '#cluster/store/rqlite-client.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { BackupHost } from './backup-host.js';
 import { backupErrors } from './errors.js';
 

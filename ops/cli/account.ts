@@ -1,6 +1,6 @@
 /** `wardline account`: set-up, and recovery where two other people are not available. */
 import type { Command } from 'commander';
-import type { AccountsContract } from '../../cluster/contracts/accounts.js';
+import type { AccountsContract } from '#cluster/contracts/accounts.js';
 import {
   addOverrideOption,
   addPanelCommand,

@@ -1,10 +1,10 @@
 /** `wardline audit`: verifies an export of the audit log, without a site, a network or root. */
 import { readFile } from 'node:fs/promises';
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { FoundEntry, LogProblem, LogReport } from '../../cluster/audit/audit-port.js';
-import { auditErrors } from '../../cluster/audit/errors.js';
-import { fingerprintOf, verifyExport, type ExportReport } from '../../cluster/audit/verify-export.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
+import type { FoundEntry, LogProblem, LogReport } from '#cluster/audit/audit-port.js';
+import { auditErrors } from '#cluster/audit/errors.js';
+import { fingerprintOf, verifyExport, type ExportReport } from '#cluster/audit/verify-export.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 
 interface VerifyFlags {
   readonly ca?: string;

@@ -3,13 +3,13 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
-import { readSite } from '../../firmware-config/load/read-config.js';
-import { renderPki } from '../../firmware-config/render/render-pki.js';
-import { writeRendered } from '../../firmware-config/render/write-rendered.js';
-import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { readSite } from '#firmware-config/load/read-config.js';
+import { renderPki } from '#firmware-config/render/render-pki.js';
+import { writeRendered } from '#firmware-config/render/write-rendered.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import { opsErrors } from '../errors.js';
-import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 
 interface CaOptions {
   readonly site: string;

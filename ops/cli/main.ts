@@ -4,7 +4,7 @@
  * by throwing an operational error or by setting `process.exitCode`.
  */
 import { Command } from 'commander';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { addAccountCommands } from './account.js';
 import { addAuditCommands } from './audit.js';
 import { addBackupCommands } from './backup.js';

@@ -3,17 +3,17 @@ import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { Option, type Command } from 'commander';
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
-import { hostsOf } from '../../firmware-config/derive/site-nodes.js';
-import { configErrors } from '../../firmware-config/errors.js';
-import { readSite } from '../../firmware-config/load/read-config.js';
-import { openSealed } from '../../firmware-config/load/sealed-config.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
-import { findRtpengineWarning } from '../../firmware-config/preflight/rtpengine-version.js';
-import { invalidConfig } from '../../firmware-config/validate/problems.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { hostsOf } from '#firmware-config/derive/site-nodes.js';
+import { configErrors } from '#firmware-config/errors.js';
+import { readSite } from '#firmware-config/load/read-config.js';
+import { openSealed } from '#firmware-config/load/sealed-config.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { findRtpengineWarning } from '#firmware-config/preflight/rtpengine-version.js';
+import { invalidConfig } from '#firmware-config/schema/problems.js';
 import type { SetupResult } from '../init/answers.js';
 import { membershipErrors } from '../membership/errors.js';
 import { readVersions } from '../membership/installed.js';
@@ -50,7 +50,7 @@ async function warnOfRtpengine(): Promise<void> {
 async function readNode(): Promise<NodeConfig> {
   const content = await findFileText(`${DEFAULTS.paths.config}/node.json`);
   if (content === undefined) throw membershipErrors.SITE_NOT_MANAGED();
-  const { parseNode } = await import('../../firmware-config/load/parse-node.js');
+  const { parseNode } = await import('#firmware-config/load/parse-node.js');
   return parseNode(openSealed('node', JSON.parse(content)).config);
 }
 

@@ -1,9 +1,9 @@
 /** What the commands that go through the local panel share: its socket, and following an operation. */
 import type { Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import { socketClient, type Client, type Contract } from '../../cluster/contracts/contract.js';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { socketClient, type Client, type Contract } from '#cluster/base/contract.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
 import type { DescribedOperation, OperationsContract, StepText } from '../runner/contract.js';
 import { isFinished } from '../runner/plan.js';
 

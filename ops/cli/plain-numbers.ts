@@ -1,7 +1,7 @@
 /** Lets an SQL query read and compare the numbers of the latest calls as if they were not encrypted. Pure. */
-import { showNumber } from '../../cluster/store/cdr/call-numbers.js';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
-import type { Row, Statement } from '../../cluster/store/store-port.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
 
 export const LATEST_NUMBERS =
   'SELECT call_id, caller, dialled FROM calls ORDER BY opened_wall_ms DESC LIMIT 20000';

@@ -4,9 +4,9 @@
  */
 import { readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
-import { writeRendered } from '../../firmware-config/render/write-rendered.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { BackupContract, KitFiles } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
 import { assertPanelFiles, assertStrong, kitKeysOf, openKit, sealKit } from '../backup/recovery-kit.js';

@@ -2,8 +2,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
-import { formatServiceName } from '../../cluster/pki/credentials.js';
+import { withoutRetiredCas } from '#cluster/base/ca-file.js';
+import { formatServiceName } from '#cluster/pki/credentials.js';
 import { reportErrors } from '../report/errors.js';
 import { findAuditCosigners, type Report } from '../report/report.js';
 import { findFileSigner } from '../report/signed-file.js';

@@ -2,8 +2,8 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
-import { BUILT_IN_PACK } from '../../firmware-config/schema/risk.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
 import { packErrors } from '../risk/errors.js';
 
 const YEAR_MS = 365 * 86_400_000;

@@ -1,6 +1,6 @@
 /** `wardline status`, `wardline drill` and `wardline drain`, which go through the panel on this node. */
 import type { Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
+import { RealClock } from '#cluster/base/clock.js';
 import type { DrillsContract, SiteStatus } from '../drill/contract.js';
 import {
   addPanelCommand,

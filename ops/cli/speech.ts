@@ -2,16 +2,16 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { Option, type Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { socketClient } from '../../cluster/contracts/contract.js';
-import type { HostContract } from '../../cluster/contracts/host.js';
-import { SPEECH_PRIORITIES, type SpeechContract, type SpeechStatus } from '../../cluster/contracts/speech.js';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
-import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
-import { speechFiles } from '../../firmware-config/paths/speech-files.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { HostContract } from '#cluster/contracts/host.js';
+import { SPEECH_PRIORITIES, type SpeechContract, type SpeechStatus } from '#cluster/contracts/speech.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
+import { speechFiles } from '#firmware-config/paths/speech-files.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { DEFAULT_MODEL, HUB_MODELS } from '../speech/download-model.js';
 import { speechSetupErrors } from '../speech/errors.js';
 import {

@@ -1,12 +1,18 @@
 /** `wardline vault`: the key ceremony and the console of the key vault on this host. */
 import { Option, type Command } from 'commander';
-import { RealClock } from '../../cluster/base/clock.js';
-import { socketClient, type Client } from '../../cluster/contracts/contract.js';
-import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { socketClient, type Client } from '#cluster/base/contract.js';
+import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
 import { opsErrors } from '../errors.js';
 import { readSecret } from './read-secret.js';
-import { formatApprovers, formatCeremony, formatJournal, formatKeys, formatStatus } from './vault-text.js';
+import {
+  formatApprovers,
+  formatCeremony,
+  formatJournal,
+  formatKeys,
+  formatStatus,
+} from '../init/vault-text.js';
 
 /** A hardware token may take minutes for the keys of a ceremony. */
 const DEADLINE_MS = 300_000;

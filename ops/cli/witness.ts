@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { request, type RequestOptions } from 'node:https';
 import { InvalidArgumentError, type Command } from 'commander';
-import { findFileText, replaceFile } from '../../cluster/audit/durable-file.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { findInvalidParam } from '../../cluster/contracts/params.js';
+import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { findInvalidParam } from '#cluster/base/params.js';
 import { witnessErrors } from '../witness/errors.js';
 import { stateSchema, Witness, type AskNode, type Finding, type WitnessState } from '../witness/witness.js';
 

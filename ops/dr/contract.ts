@@ -1,6 +1,6 @@
 /** The methods that promotion and failback add to the panel's local socket. */
-import { method } from '../../cluster/contracts/contract.js';
-import { array, oneOf, optional, text } from '../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { array, oneOf, optional, text } from '#cluster/base/params.js';
 
 export type DrAction = 'promote' | 'promoteOverride' | 'failback' | 'fullSite';
 

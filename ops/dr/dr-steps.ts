@@ -1,9 +1,9 @@
 /** What the promotion and failback plans share. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import type { Client } from '../../cluster/contracts/contract.js';
-import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
 import type { Findings, Step, StepContext } from '../runner/plan.js';
 
 export interface SiteNodeState {

@@ -2,9 +2,9 @@
  * The plan that returns the service to the primary site. It runs on the DR node. In pair+dr, the old nodes have merged their records
  * and rejoined as non-voters by themselves (cluster/dr/epoch-keeper.ts).
  */
-import type { DrStatus } from '../../cluster/contracts/node-service.js';
-import { drErrors } from '../../cluster/dr/errors.js';
-import { assertMayFailBack } from '../../cluster/dr/preconditions.js';
+import type { DrStatus } from '#cluster/contracts/node-service.js';
+import { drErrors } from '#cluster/dr/errors.js';
+import { assertMayFailBack } from '#cluster/dr/preconditions.js';
 import type { Findings, Plan, Step } from '../runner/plan.js';
 import { retry, retryingStep, type DrServices, type SiteNodeState } from './dr-steps.js';
 

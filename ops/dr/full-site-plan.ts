@@ -2,8 +2,8 @@
  * The full-site drill: an announced promotion and failback with the steps of the real ones. It runs on the DR node. Both
  * sites keep their calls, and the one that hands over accepts new calls until the other does.
  */
-import { drErrors } from '../../cluster/dr/errors.js';
-import { assertMayPromote } from '../../cluster/dr/preconditions.js';
+import { drErrors } from '#cluster/dr/errors.js';
+import { assertMayPromote } from '#cluster/dr/preconditions.js';
 import type { Findings, Plan, Step, StepContext } from '../runner/plan.js';
 import { retry, retryingStep, type DrServices } from './dr-steps.js';
 import { failbackSteps } from './failback-plan.js';

@@ -1,8 +1,8 @@
 /** The plan that makes the DR site serve the hospital. It runs on the DR node, and in pair+dr needs no quorum. */
-import type { DrStatus } from '../../cluster/contracts/node-service.js';
-import { drErrors } from '../../cluster/dr/errors.js';
-import { assertMayPromote, decideClockErrorMs } from '../../cluster/dr/preconditions.js';
-import { LEASE_MS } from '../../cluster/dr/site-lease.js';
+import type { DrStatus } from '#cluster/contracts/node-service.js';
+import { drErrors } from '#cluster/dr/errors.js';
+import { assertMayPromote, decideClockErrorMs } from '#cluster/dr/preconditions.js';
+import { LEASE_MS } from '#cluster/dr/site-lease.js';
 import type { Findings, Plan, Step, StepContext } from '../runner/plan.js';
 import { retryingStep, type DrServices } from './dr-steps.js';
 

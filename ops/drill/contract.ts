@@ -1,6 +1,6 @@
 /** The methods of the panel's local socket for `wardline status`, `drain` and `drill`, and for the drills themselves. */
-import { method } from '../../cluster/contracts/contract.js';
-import { boolean, optional, text } from '../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { boolean, optional, text } from '#cluster/base/params.js';
 import type { Params } from '../runner/plan.js';
 
 export interface SiteStatus {

@@ -1,5 +1,5 @@
 /** Error catalogue of the host service. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const hostErrors = defineErrors({
   HOST_BAD_COMMAND: {

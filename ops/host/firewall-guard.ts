@@ -3,10 +3,10 @@
  * table is missing or has been changed. Calls continue meanwhile, because the file is loaded in one transaction.
  */
 import { readFile, writeFile } from 'node:fs/promises';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { FirewallStatus } from '../../cluster/contracts/host.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { FirewallStatus } from '#cluster/contracts/host.js';
 
 export interface FirewallGuardOptions {
   readonly file: string;

@@ -4,9 +4,9 @@
  * disk or is switched in now and then. A frozen one is none of these.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { HostStatus } from '../../cluster/contracts/host.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { HostStatus } from '#cluster/contracts/host.js';
 
 /** Checks are counted instead of time, so that a paused virtual machine restarts nothing when it resumes. */
 const STILL_CHECKS_MAX = 6;

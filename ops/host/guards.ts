@@ -1,11 +1,11 @@
 /** Runs the firewall guard and the freeze guard for the life of the process. */
 import { readFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
-import { runCommand } from '../../cluster/base/run-command.js';
-import type { HostServiceStatus, HostStatus } from '../../cluster/contracts/host.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
-import { vrrpFiles } from '../../firmware-config/paths/vrrp-files.js';
-import { nftablesPath } from '../../firmware-config/render/nftables.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { HostServiceStatus, HostStatus } from '#cluster/contracts/host.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
+import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
+import { nftablesPath } from '#firmware-config/render/nftables.js';
 import { FirewallGuard } from './firewall-guard.js';
 import { FreezeGuard, type WatchedProcess } from './freeze-guard.js';
 import type { HostContext } from './host-context.js';

@@ -1,10 +1,10 @@
 /** What the host service gives to each group of its methods. */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Handlers } from '../../cluster/contracts/contract.js';
-import type { HostContract } from '../../cluster/contracts/host.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { HostContract } from '#cluster/contracts/host.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { ServiceManager } from './service-manager-port.js';
 
 export interface HostContext {

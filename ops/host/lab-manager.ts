@@ -1,8 +1,8 @@
 /** Controls the services of a lab machine through its supervisor (ops/lab/machine/machine-main.ts). */
-import type { Clock } from '../../cluster/base/clock.js';
-import { callRpc, type RpcParams } from '../../cluster/base/local-rpc.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import type { HostServiceStatus } from '../../cluster/contracts/host.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { callRpc, type RpcParams } from '#cluster/base/local-rpc.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { HostServiceStatus } from '#cluster/contracts/host.js';
 import { machineLayout } from '../lab/machine/machine-layout.js';
 import type { ServiceStatus } from '../lab/machine/supervisor.js';
 import type { ServiceManager } from './service-manager-port.js';

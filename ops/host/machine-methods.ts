@@ -1,10 +1,10 @@
 /** The methods behind the panel's node page. */
 import { readFile } from 'node:fs/promises';
 import { availableParallelism, release, totalmem } from 'node:os';
-import { replaceFile } from '../../cluster/audit/durable-file.js';
-import type { HostStatus, MeasuredCapacity } from '../../cluster/contracts/host.js';
-import { relayLoopbackOf } from '../../firmware-config/derive/site-nodes.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
+import { replaceFile } from '#cluster/base/durable-file.js';
+import type { HostStatus, MeasuredCapacity } from '#cluster/contracts/host.js';
+import { relayLoopbackOf } from '#firmware-config/derive/site-nodes.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { hostErrors } from './errors.js';
 import { startGuards } from './guards.js';
 import type { HostContext, HostHandlers } from './host-context.js';

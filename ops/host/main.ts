@@ -8,16 +8,16 @@
  *
  * Invariant: no call depends on this process.
  */
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { serveRpc } from '../../cluster/base/local-rpc.js';
-import { openLog } from '../../cluster/base/log.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { implement, type Handlers } from '../../cluster/contracts/contract.js';
-import { HOST_CONTRACT, type HostContract } from '../../cluster/contracts/host.js';
-import { readHostConfigs } from '../../firmware-config/load/read-config.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
-import { planServices } from '../../firmware-config/services/plan-services.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { openLog } from '#cluster/base/log.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import { implement, type Handlers } from '#cluster/base/contract.js';
+import { HOST_CONTRACT, type HostContract } from '#cluster/contracts/host.js';
+import { readHostConfigs } from '#firmware-config/load/read-config.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
 import { hostErrors } from './errors.js';
 import type { HostContext } from './host-context.js';
 import { labManager } from './lab-manager.js';

@@ -10,8 +10,8 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { request, type IncomingMessage } from 'node:http';
 import { availableParallelism, totalmem } from 'node:os';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { MeasuredCapacity } from '../../cluster/contracts/host.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { MeasuredCapacity } from '#cluster/contracts/host.js';
 import { hostErrors } from './errors.js';
 
 export interface CapacityOptions {

@@ -1,7 +1,7 @@
 /** The method that keeps the firewall's media networks in step with the phones and trunks in the panel. */
 import { open, rename } from 'node:fs/promises';
-import { runCommand } from '../../cluster/base/run-command.js';
-import { mediaSourcesPath, renderMediaSources } from '../../firmware-config/render/nftables.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { mediaSourcesPath, renderMediaSources } from '#firmware-config/render/nftables.js';
 import { hostErrors } from './errors.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 

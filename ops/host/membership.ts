@@ -1,13 +1,13 @@
 /** Connects the membership service (ops/membership) and the upgrade service (ops/upgrade) to this machine. */
-import { runCommand } from '../../cluster/base/run-command.js';
-import { implement, type Handlers } from '../../cluster/contracts/contract.js';
-import type { MembershipContract } from '../../cluster/contracts/membership.js';
-import type { UpgradeContract } from '../../cluster/contracts/upgrade.js';
-import { followCredentials } from '../../cluster/pki/credentials.js';
-import { getHost } from '../../firmware-config/derive/site-nodes.js';
-import { pkiFiles } from '../../firmware-config/paths/recording-files.js';
-import { JOINING_SET } from '../../firmware-config/render/nftables.js';
-import { planServices } from '../../firmware-config/services/plan-services.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { implement, type Handlers } from '#cluster/base/contract.js';
+import type { MembershipContract } from '#cluster/contracts/membership.js';
+import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
+import { followCredentials } from '#cluster/pki/credentials.js';
+import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { pkiFiles } from '#firmware-config/paths/recording-files.js';
+import { JOINING_SET } from '#firmware-config/render/nftables.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
 import type { Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
 import { invalidParam, MembershipService } from '../membership/membership-service.js';

@@ -1,5 +1,5 @@
 /** The machine's service manager: systemd in production, the supervisor in the lab. */
-import type { HostServiceStatus } from '../../cluster/contracts/host.js';
+import type { HostServiceStatus } from '#cluster/contracts/host.js';
 
 export type ServiceAction = 'start' | 'stop' | 'restart';
 

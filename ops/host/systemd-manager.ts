@@ -1,10 +1,10 @@
 /** Controls the services through systemctl. */
 import { readFile } from 'node:fs/promises';
 import { uptime } from 'node:os';
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import type { HostServiceStatus } from '../../cluster/contracts/host.js';
-import { unitName } from '../../firmware-config/render/systemd-unit.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { HostServiceStatus } from '#cluster/contracts/host.js';
+import { unitName } from '#firmware-config/render/systemd-unit.js';
 import type { ServiceManager } from './service-manager-port.js';
 
 const STATES: Readonly<Record<string, HostServiceStatus['state']>> = {

@@ -1,5 +1,5 @@
 /** Keeps the machine's usage at three resolutions. Pure. */
-import type { HistoryRange, UsageSample } from '../../cluster/contracts/host.js';
+import type { HistoryRange, UsageSample } from '#cluster/contracts/host.js';
 
 export type UsageHistory = Readonly<Record<HistoryRange, readonly UsageSample[]>>;
 

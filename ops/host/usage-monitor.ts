@@ -1,11 +1,11 @@
 /** Samples the machine's usage, and keeps its history across restarts. */
 import { readFile, statfs } from 'node:fs/promises';
 import { cpus, freemem, totalmem } from 'node:os';
-import { replaceFile } from '../../cluster/audit/durable-file.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import { socketClient } from '../../cluster/contracts/contract.js';
-import type { UsageSample } from '../../cluster/contracts/host.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
+import { replaceFile } from '#cluster/base/durable-file.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { UsageSample } from '#cluster/contracts/host.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 import { addSample, NO_HISTORY, SAMPLE_INTERVAL_MS, type UsageHistory } from './usage-history.js';
 

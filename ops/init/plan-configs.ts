@@ -1,13 +1,13 @@
 /** Turns the answers into the configs of a `single` site. Pure. */
 import { isIPv4 } from 'node:net';
-import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
-import { DEFAULT_PHRASES } from '../../firmware-config/intent/model/default-phrases.js';
-import { parseRouting } from '../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
-import { refuseLeadingZeros } from '../../firmware-config/preflight/leading-zeros.js';
-import type { CallConfigs } from '../../firmware-config/render/render-node.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import { refuseLeadingZeros } from '#firmware-config/schema/leading-zeros.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Answers, SetupDefaults } from './answers.js';
 
 const TRUNK_ID = 'main';

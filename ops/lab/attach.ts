@@ -4,9 +4,9 @@
  * All configuration is inside the hub namespace. The host only provides a macvlan, which disappears with the namespace.
  * Only traffic to and from the service addresses is forwarded.
  */
-import type { Clock } from '../../cluster/base/clock.js';
-import { overlap, parseSubnet } from '../../firmware-config/derive/ipv4.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { overlap, parseSubnet } from '#firmware-config/derive/ipv4.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { opsErrors } from '../errors.js';
 import { applyBatch } from './box-network.js';
 import { BRIDGE, type BoxPlan } from './box-plan.js';

@@ -4,7 +4,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { BOX_PREFIX, getSpace, namespacesOf, type BoxPlan, type WanPlan } from './box-plan.js';
 import {
   connectWan,

@@ -9,8 +9,8 @@
  *                          ├─ phones, trunk, his ─┤      witness ─ bridge `lan` ─── w
  *                          └──────┘               └──────┘
  */
-import { hostsOf } from '../../firmware-config/derive/site-nodes.js';
-import type { SiteConfig } from '../../firmware-config/schema/site.js';
+import { hostsOf } from '#firmware-config/derive/site-nodes.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { HOST_NAMESPACE } from './shell.js';
 
 export const BOX_PREFIX = 'wl';

@@ -1,7 +1,7 @@
 /** Collects the status of a whole lab site. Failures are reported in the status, never thrown. */
-import { isOperatingError } from '../../cluster/base/errors.js';
-import { hostsOf, type SiteHost } from '../../firmware-config/derive/site-nodes.js';
-import type { SiteConfig, SiteNode } from '../../firmware-config/schema/site.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { hostsOf, type SiteHost } from '#firmware-config/derive/site-nodes.js';
+import type { SiteConfig, SiteNode } from '#firmware-config/schema/site.js';
 import type { Box } from './box.js';
 import type { MachineInspection } from './machine/inspection.js';
 import type { NetworkFaultStatus } from './network-faults.js';

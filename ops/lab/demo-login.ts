@@ -1,7 +1,7 @@
 /** Prepares a lab site to work without a key ceremony, and for the panel's one-click demo accounts. Pure. */
-import { DEMO_AGENT, DEMO_LOGIN_FLAG } from '../../cluster/contracts/demo-login.js';
-import type { Telephony } from '../../firmware-config/schema/telephony.js';
-import type { ServiceSpec } from '../../firmware-config/services/service-spec.js';
+import { DEMO_AGENT, DEMO_LOGIN_FLAG } from '#cluster/contracts/demo-login.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
 function addFlag(
   services: readonly ServiceSpec[],

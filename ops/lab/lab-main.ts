@@ -6,11 +6,11 @@
  */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { RealClock } from '../../cluster/base/clock.js';
-import { isOperatingError, describeErrorChain } from '../../cluster/base/errors.js';
-import { systemRng } from '../../cluster/base/rng.js';
-import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
-import { findRtpengineWarning } from '../../firmware-config/preflight/rtpengine-version.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { isOperatingError, describeErrorChain } from '#cluster/base/errors.js';
+import { systemRng } from '#cluster/base/rng.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { findRtpengineWarning } from '#firmware-config/preflight/rtpengine-version.js';
 import { labHelp, parseLabArguments } from './command/lab-arguments.js';
 import { runLabCommand, runWardline } from './command/lab-client.js';
 import { parseStartArguments, START_HELP } from './command/start-arguments.js';
@@ -54,9 +54,9 @@ async function start(argv: readonly string[]): Promise<void> {
   const speech = args.speech === undefined ? undefined : await prepareSpeech(args.speech);
   listenForStop();
   // These modules are slow to load. Import them only here, so that commands to a running lab site start quickly.
-  const { labSite } = await import('../../firmware-config/defaults/example-site.js');
-  const { parseSite } = await import('../../firmware-config/load/parse-site.js');
-  const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');
+  const { labSite } = await import('#firmware-config/defaults/example-site.js');
+  const { parseSite } = await import('#firmware-config/load/parse-site.js');
+  const { findRqlited, readRqlitedMajor } = await import('../package/find-rqlited.js');
   const { chooseSingleSite } = await import('./single-mode.js');
   const { runStart } = await import('./command/run-start.js');
   const { RQLITED, WARDLINE_LOG_ARCHIVE } = process.env;

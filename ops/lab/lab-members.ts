@@ -1,5 +1,5 @@
 /** Gives the machines of a lab site what `wardline init` and `wardline join` would leave on them. */
-import { hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { createJoinKey } from '../membership/join-key.js';
 import {
   createPrivatePem,

@@ -5,7 +5,7 @@
  * Must never touch a lab site whose owner is running, or one with an unknown owner and running processes.
  */
 import { readdir, rm, stat } from 'node:fs/promises';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { opsErrors } from '../errors.js';
 import { removeNamespaces } from './box-network.js';
 import { BOX_PREFIX } from './box-plan.js';

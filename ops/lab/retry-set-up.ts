@@ -1,6 +1,6 @@
-import type { Clock } from '../../cluster/base/clock.js';
-import { retry } from '../../cluster/base/retry.js';
-import { systemRng } from '../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { retry } from '#cluster/base/retry.js';
+import { systemRng } from '#cluster/base/rng.js';
 
 /** Repeats an idempotent step of the demo's set-up, because the store may time out while all processes are starting. */
 export function retrySetUp<T>(clock: Clock, step: () => Promise<T>): Promise<T> {

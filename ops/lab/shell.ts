@@ -1,6 +1,6 @@
 /** Builds command lines that run programs inside the lab and tie their lifetime to this process. */
 import { readFileSync } from 'node:fs';
-import { runCommand, type RunOptions } from '../../cluster/base/run-command.js';
+import { runCommand, type RunOptions } from '#cluster/base/run-command.js';
 
 /**
  * Runs a program to completion in its own session, so that Ctrl-C does not reach it.

@@ -5,7 +5,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { listModules } from '../package/modules.js';
 import { run } from './shell.js';
 

@@ -3,7 +3,7 @@
  *
  * With five nodes a column is 14 characters wide, which fits every value of a healthy site.
  */
-import type { RaftStatus } from '../../cluster/store/rqlite-client.js';
+import type { RaftStatus } from '#cluster/store/rqlite-client.js';
 import type { BoxStatus, NodeStatus } from './box-status.js';
 import type { InspectedService, MachineInspection } from './machine/inspection.js';
 import type { RedisReplication } from './machine/redis-info.js';

@@ -3,10 +3,10 @@
  * leader checks a forwarded request against its own users, so the new login is safe only once no node runs 1.0 or can
  * roll back to it. Until then, the process borrows call control's password.
  */
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import { rqlitedFiles, storeLogin } from '../../firmware-config/paths/store-files.js';
-import type { RenderedFile } from '../../firmware-config/render/render-node.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import { rqlitedFiles, storeLogin } from '#firmware-config/paths/store-files.js';
+import type { RenderedFile } from '#firmware-config/render/render-node.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { isUnsettled } from '../upgrade/decide-action.js';
 import { attemptFile } from '../upgrade/upgrade-files.js';
 import { StateFile } from './state-files.js';

@@ -1,8 +1,8 @@
 /** The contracts of the host service's network port. */
-import { method } from '../../cluster/contracts/contract.js';
-import { MEMBERSHIP_CONTRACT, type SyncStatus } from '../../cluster/contracts/membership.js';
-import { boolean, integer, object, text } from '../../cluster/contracts/params.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import { method } from '#cluster/base/contract.js';
+import { MEMBERSHIP_CONTRACT, type SyncStatus } from '#cluster/contracts/membership.js';
+import { boolean, integer, object, text } from '#cluster/base/params.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { SiteState } from './state-files.js';
 import type { SponsorIdentity } from './token.js';
 

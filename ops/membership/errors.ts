@@ -1,5 +1,5 @@
 /** Error catalogue of `wardline init`, `wardline join` and the site's membership. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const membershipErrors = defineErrors({
   SITE_NOT_MANAGED: {

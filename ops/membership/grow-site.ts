@@ -1,9 +1,9 @@
 /** Computes the site config and the membership that result from admitting a machine. */
 import { randomBytes } from 'node:crypto';
-import { layoutOf } from '../../cluster/base/site-layout.js';
-import type { InvitationRequest } from '../../cluster/contracts/membership.js';
-import { getHost, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
-import { invalidConfig } from '../../firmware-config/validate/problems.js';
+import { layoutOf } from '#cluster/base/site-layout.js';
+import type { InvitationRequest } from '#cluster/contracts/membership.js';
+import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
+import { invalidConfig } from '#firmware-config/schema/problems.js';
 import { createPrivatePem, fingerprintOfPem, type FullState, type HostKeys } from './state-files.js';
 
 const LOCATIONS = { node: 'site', vault: 'site', dr: 'dr', drVault: 'dr', witness: 'witness' } as const;
@@ -36,7 +36,7 @@ export async function planSite(site: Site, request: InvitationRequest): Promise<
   }
   checkUnused(site, request);
   // The validator takes half a second to load, and the host service rarely needs it.
-  const { parseSite } = await import('../../firmware-config/load/parse-site.js');
+  const { parseSite } = await import('#firmware-config/load/parse-site.js');
   const location = LOCATIONS[kind];
   const parse = (config: object): Site => parseSite(JSON.parse(JSON.stringify(config)));
   if (kind === 'vault' || kind === 'drVault')

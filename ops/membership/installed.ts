@@ -1,9 +1,9 @@
 /** What the Debian package has installed on this machine. */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import { membershipFolder } from '../../firmware-config/paths/host-files.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { membershipFolder } from '#firmware-config/paths/host-files.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { ACTIVE_RELEASE, type Release } from '../package/release.js';
 import type { Versions } from './contract.js';
 

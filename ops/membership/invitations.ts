@@ -3,12 +3,12 @@
  * must also know the site's join key, which the panel never sees. Calls must not overlap.
  */
 import { randomBytes } from 'node:crypto';
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { ParamsOf } from '../../cluster/contracts/contract.js';
-import type { InvitationRequest, InvitationStatus } from '../../cluster/contracts/membership.js';
-import { getHost, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { InvitationRequest, InvitationStatus } from '#cluster/contracts/membership.js';
+import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { Admission, JoinContract, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { admitHost, planSite } from './grow-site.js';

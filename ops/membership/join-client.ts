@@ -1,11 +1,11 @@
 /** The joining machine's side of the protocol. */
 import { request } from 'node:https';
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { Client } from '../../cluster/contracts/contract.js';
-import { pkiErrors } from '../../cluster/pki/errors.js';
-import { mtlsClient, readJson } from '../../cluster/pki/mtls-rpc.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Client } from '#cluster/base/contract.js';
+import { pkiErrors } from '#cluster/pki/errors.js';
+import { mtlsClient, readJson } from '#cluster/pki/mtls-rpc.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { Admission, JoinContract, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { signClaim } from './join-key.js';

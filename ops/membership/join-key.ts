@@ -3,7 +3,7 @@
  * a panel could show a forged token that leads to itself. The machine signs with a key pair derived from it instead.
  */
 import { createPrivateKey, createPublicKey, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
-import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
+import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import { sha256, type HostKeys } from './state-files.js';
 
 /** What a proof is valid for: one token of one node, and the keys of one machine. */

@@ -3,23 +3,23 @@
  * renews the host's certificates, and serves the other hosts and the machines that join.
  */
 import type { Server } from 'node:https';
-import type { Clock } from '../../cluster/base/clock.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { RpcMethods } from '../../cluster/base/local-rpc.js';
-import type { Log } from '../../cluster/base/log.js';
-import { implement, type Client, type Handlers } from '../../cluster/contracts/contract.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import type { Log } from '#cluster/base/log.js';
+import { implement, type Client, type Handlers } from '#cluster/base/contract.js';
 import type {
   MembershipContract,
   MembershipStatus,
   RotationRequest,
   SyncStatus,
-} from '../../cluster/contracts/membership.js';
-import type { InvalidParam } from '../../cluster/contracts/params.js';
-import type { Credentials, ServiceName } from '../../cluster/pki/credentials.js';
-import { pkiErrors } from '../../cluster/pki/errors.js';
-import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
-import { getHost, hostsOf } from '../../firmware-config/derive/site-nodes.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+} from '#cluster/contracts/membership.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import type { Credentials, ServiceName } from '#cluster/pki/credentials.js';
+import { pkiErrors } from '#cluster/pki/errors.js';
+import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { getHost, hostsOf } from '#firmware-config/derive/site-nodes.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { hostErrors } from '../host/errors.js';
 import type { UpgradePeerContract } from '../upgrade/upgrade-service.js';
 import {

@@ -1,7 +1,7 @@
 /** Decides which services must restart for changed files. Pure. */
-import { MEMBERS_FILE } from '../../cluster/pki/credentials.js';
-import { unitName } from '../../firmware-config/render/systemd-unit.js';
-import type { ServiceSpec } from '../../firmware-config/services/service-spec.js';
+import { MEMBERS_FILE } from '#cluster/pki/credentials.js';
+import { unitName } from '#firmware-config/render/systemd-unit.js';
+import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
 /** The other services follow the pinned keys by themselves, or restart because their store password changes too. */
 const RESTART_FOR_MEMBERS = ['admin', 'host'];

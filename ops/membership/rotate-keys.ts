@@ -1,13 +1,13 @@
 /** Computes the revisions of the site state that replace the site's keys (docs/adr/0072). */
-import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import {
   ROTATION_PHASES,
   type RotationPhase,
   type RotationRequest,
   type RotationStatus,
-} from '../../cluster/contracts/membership.js';
-import { hostsOf } from '../../firmware-config/derive/site-nodes.js';
-import { createNextCa } from '../../firmware-config/secrets/cluster-ca.js';
+} from '#cluster/contracts/membership.js';
+import { hostsOf } from '#firmware-config/derive/site-nodes.js';
+import { createNextCa } from '#firmware-config/secrets/cluster-ca.js';
 import { membershipErrors } from './errors.js';
 import { sha256, type FullState, type SiteSecrets, type SiteState } from './state-files.js';
 

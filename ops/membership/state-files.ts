@@ -1,17 +1,17 @@
 /** The membership of a site made by `wardline init`, as each of its hosts keeps it on disk. Only root can read it. */
 import { createHash, createPublicKey, X509Certificate } from 'node:crypto';
-import { findFileText, replaceFile } from '../../cluster/audit/durable-file.js';
-import type { RotationPhase } from '../../cluster/contracts/membership.js';
-import { fingerprintOf, type Members } from '../../cluster/pki/credentials.js';
-import { hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
-import { findVault } from '../../firmware-config/derive/vaults.js';
-import { membershipFolder } from '../../firmware-config/paths/host-files.js';
-import { PKI_SERVICES, pkiFiles, type PkiService } from '../../firmware-config/paths/recording-files.js';
-import type { RenderedFile } from '../../firmware-config/render/render-node.js';
-import { renderPki } from '../../firmware-config/render/render-pki.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
-import { createKey } from '../../firmware-config/secrets/cluster-ca.js';
-import type { DerivedCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
+import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
+import type { RotationPhase } from '#cluster/contracts/membership.js';
+import { fingerprintOf, type Members } from '#cluster/pki/credentials.js';
+import { hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
+import { findVault } from '#firmware-config/derive/vaults.js';
+import { membershipFolder } from '#firmware-config/paths/host-files.js';
+import { PKI_SERVICES, pkiFiles, type PkiService } from '#firmware-config/paths/recording-files.js';
+import type { RenderedFile } from '#firmware-config/render/render-node.js';
+import { renderPki } from '#firmware-config/render/render-pki.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { createKey } from '#firmware-config/secrets/cluster-ca.js';
+import type { DerivedCertificate } from '#firmware-config/secrets/deterministic-certificate.js';
 import { membershipErrors } from './errors.js';
 
 /** One key in PEM for each service. A host generates them once, and renewals certify the same keys. */

@@ -1,5 +1,5 @@
 /** Error catalogue of the package build. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const packageErrors = defineErrors({
   PACKAGE_BAD_INPUT: {

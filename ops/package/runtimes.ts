@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { copyFile, cp, mkdir, readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import { FAULTY_RQLITED } from '../../cluster/base/snapshot-fault.js';
-import { findRqlited } from '../lab/find-rqlited.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { FAULTY_RQLITED } from '#cluster/base/snapshot-fault.js';
+import { findRqlited } from './find-rqlited.js';
 import { packageErrors } from './errors.js';
 
 /** A maker's release archive, with the checksum that the maker has published. */

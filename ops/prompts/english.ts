@@ -1,8 +1,8 @@
 /** Synthesises English speech with espeak-ng. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
 import { WAV_RATE } from './wav.js';
 
 /** Slightly slower than espeak-ng's default of 175 words per minute. */

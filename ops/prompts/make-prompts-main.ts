@@ -1,10 +1,10 @@
 /** Generates the built-in prompts and the voice: `node dist/ops/prompts/make-prompts-main.js FOLDER`. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import process from 'node:process';
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { allPrompts } from '../../firmware-config/speech/model/prompt-catalogue.js';
-import { Voice } from '../../firmware-config/speech/voice.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { Voice } from '#firmware-config/speech/voice.js';
 import { readChinese } from './dictionary.js';
 import { speakEachInEnglish } from './english.js';
 import { beep, holdMusic } from './melody.js';

@@ -4,11 +4,11 @@
  */
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import type { Clock } from '../../cluster/base/clock.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import { WAV_RATE } from '../../firmware-config/speech/a-law-wav.js';
-import { ENGLISH_WORDS } from '../../firmware-config/speech/model/value-words.js';
-import type { VoiceIndex } from '../../firmware-config/speech/voice.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { WAV_RATE } from '#firmware-config/speech/a-law-wav.js';
+import { ENGLISH_WORDS } from '#firmware-config/speech/model/value-words.js';
+import type { VoiceIndex } from '#firmware-config/speech/voice.js';
 import { listCharacters } from './dictionary.js';
 import { speakEachInEnglish } from './english.js';
 import { finish, liftFricative, shorten, trim } from './shape-clip.js';

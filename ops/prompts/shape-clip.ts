@@ -1,6 +1,6 @@
 /** Shapes a recorded syllable or word so that it can be joined with others. Pure; 8 kHz. */
-import { encodeALaw } from '../../cluster/base/tone.js';
-import { FADE_SAMPLES } from '../../firmware-config/speech/voice.js';
+import { encodeALaw } from '#cluster/base/tone.js';
+import { FADE_SAMPLES } from '#firmware-config/speech/voice.js';
 
 /** 10 ms: about one pitch period of the speaker. */
 const HOP = 80;

@@ -5,8 +5,8 @@
  * to 14 ms of CPU at the start of each playback instead of 0.3 (measured, libavformat 59). A telephone line carries
  * only A-law quality anyway.
  */
-import { decodeALaw, encodeALaw } from '../../cluster/base/tone.js';
-import { A_LAW_FORMAT, aLawWav, HEAD_BYTES, WAV_RATE } from '../../firmware-config/speech/a-law-wav.js';
+import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
+import { A_LAW_FORMAT, aLawWav, HEAD_BYTES, WAV_RATE } from '#firmware-config/speech/a-law-wav.js';
 import { opsErrors } from '../errors.js';
 
 export { WAV_RATE };

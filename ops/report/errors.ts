@@ -1,5 +1,5 @@
 /** Error catalogue of operation reports. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const reportErrors = defineErrors({
   REPORT_NOT_READY: {

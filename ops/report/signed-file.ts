@@ -4,8 +4,8 @@
  * certificate and the SHA-256 of the file without those two.
  */
 import { createHash } from 'node:crypto';
-import type { Credentials, ServiceName } from '../../cluster/pki/credentials.js';
-import { findSigner, signValue } from '../../cluster/pki/signature.js';
+import type { Credentials, ServiceName } from '#cluster/pki/credentials.js';
+import { findSigner, signValue } from '#cluster/pki/signature.js';
 
 export const MARK = 'wardline-signature:';
 const PURPOSE = 'operation report';

@@ -1,5 +1,5 @@
 /** Error catalogue of rule pack files. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const packErrors = defineErrors({
   RISK_PACK_UNSIGNED: {

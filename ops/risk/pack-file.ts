@@ -5,8 +5,8 @@
 import { createHash, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
 import Type from 'typebox';
-import { isExpired } from '../../cluster/risk/packs.js';
-import { count, id, name, names, strict } from '../../firmware-config/schema/fields.js';
+import { isExpired } from '#cluster/risk/packs.js';
+import { count, id, name, names, strict } from '#firmware-config/schema/fields.js';
 import {
   ACTIONS_BY_SUBJECT,
   DETECTORS,
@@ -14,9 +14,9 @@ import {
   RISK_ACTIONS,
   type RiskRule,
   type RulePack,
-} from '../../firmware-config/schema/risk.js';
-import { checkAgainstSchema } from '../../firmware-config/validate/check-schema.js';
-import type { Problem } from '../../firmware-config/validate/problems.js';
+} from '#firmware-config/schema/risk.js';
+import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
+import type { Problem } from '#firmware-config/schema/problems.js';
 import { packErrors } from './errors.js';
 
 export interface VerifiedPack {

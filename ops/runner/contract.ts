@@ -2,8 +2,8 @@
  * The contract of the panel's local socket, `<run>/admin/admin.sock`, which only root and the panel can open. Features
  * add the methods that start their operations (`Operations.addCommands`).
  */
-import { method } from '../../cluster/contracts/contract.js';
-import { text } from '../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { text } from '#cluster/base/params.js';
 import type { Operation, StepRecord } from './plan.js';
 
 /** A step in the reader's language. */

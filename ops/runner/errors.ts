@@ -1,5 +1,5 @@
 /** Error catalogue of the operation runner. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const runnerErrors = defineErrors({
   OPERATION_UNKNOWN: {

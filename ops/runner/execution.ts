@@ -1,7 +1,7 @@
 /** Executes one operation from its saved state, saving before and after every step. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
 import { runnerErrors } from './errors.js';
 import type {
   Failure,

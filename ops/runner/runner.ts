@@ -2,7 +2,7 @@
  * Starts, aborts and resumes operations, one at a time. A running operation is saved every few seconds. When its
  * revision stops changing, another node resumes it; this compares no clocks between nodes.
  */
-import type { Timer } from '../../cluster/base/clock.js';
+import type { Timer } from '#cluster/base/clock.js';
 import { runnerErrors } from './errors.js';
 import { Execution, type ExecutionOptions } from './execution.js';
 import type { Operation, Params, Plan } from './plan.js';

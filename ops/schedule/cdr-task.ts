@@ -2,8 +2,8 @@
  * Nightly CDR maintenance: closes CDRs that were never ended, deletes those past the retention period, and removes old
  * session revocations.
  */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { RqliteRecordUpkeep } from '../../cluster/store/cdr/rqlite-cdr-upkeep.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import type { Task } from './schedule.js';
 
 export interface CdrTaskOptions {

@@ -3,9 +3,9 @@
  * that missed work is done on the next run, and whether this node is responsible.
  */
 import { schedule } from 'node-cron';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import { SteadyClock } from '../../cluster/base/steady-clock.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { SteadyClock } from '#cluster/base/steady-clock.js';
 
 export interface Task {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Schedules test calls over the PSTN. Call control reports which are due and places them one at a time. */
-import type { Log } from '../../cluster/base/log.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import type { Client } from '../../cluster/contracts/contract.js';
+import type { Log } from '#cluster/base/log.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import type { Client } from '#cluster/base/contract.js';
 import type { Task } from './schedule.js';
 
 export interface TestCallsTaskOptions {

@@ -15,7 +15,8 @@ const FOLDERS = [
   'web-admin/auth/model',
   'web-admin/http/model',
   'web-admin/site-state/model',
-  'firmware-config/schema',
+  'firmware-config',
+  'cluster/base',
 ];
 const FILES = ['package-lock.json', 'vite.config.mjs'];
 /** The default quality of 11 takes 11 s instead of 0.3 s, for files that are 9% smaller. */

@@ -7,7 +7,7 @@ import { SetupProblem } from './problem.mjs';
 const STAMP = 'artefacts/programs/.made';
 const CONFIG = 'rolldown.config.mjs';
 /** The chat widget is browser code, so it is bundled from its sources and is not part of `built`. */
-const WIDGET = 'web-admin/features/chat/ui/widget';
+const WIDGET = 'web-admin/features/channels/chat/ui/widget';
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

@@ -1,7 +1,7 @@
 /** The contracts between the shadow service and the panel of its node (docs/adr/0057). */
-import { method } from '../../cluster/contracts/contract.js';
-import { KEY_VAULT_CONTRACT } from '../../cluster/contracts/key-vault.js';
-import { integer, oneOf, text } from '../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { KEY_VAULT_CONTRACT } from '#cluster/contracts/key-vault.js';
+import { integer, oneOf, text } from '#cluster/base/params.js';
 import type { Failure, Findings } from '../runner/plan.js';
 
 /** The steps of the promotion plan that the instance runs. */

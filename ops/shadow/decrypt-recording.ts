@@ -1,8 +1,8 @@
 /** Decrypts the recording of a drill call with the drill key, and checks that both parties are on it. */
-import { findTone, SAMPLES } from '../../cluster/base/tone.js';
-import type { Client } from '../../cluster/contracts/contract.js';
-import type { ArchiveContract, StoredPart } from '../../cluster/contracts/recorder.js';
-import { deriveSegmentKey, openSegment, SAMPLES_PER_MS } from '../../cluster/openpgp/open-segment.js';
+import { findTone, SAMPLES } from '#cluster/base/tone.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { ArchiveContract, StoredPart } from '#cluster/contracts/recorder.js';
+import { deriveSegmentKey, openSegment, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
 import type { Findings } from '../runner/plan.js';
 import type { DrillKeyContract } from './contract.js';
 import { TONES_HZ, type WaitFor } from './drill-phones.js';

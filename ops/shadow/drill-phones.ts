@@ -1,10 +1,10 @@
 /** The simulated carrier and phones of the isolated instance, and the calls between them. */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import { systemRng } from '../../cluster/base/rng.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import type { ControlCall } from '../../cluster/contracts/call-control-status.js';
-import type { Client } from '../../cluster/contracts/contract.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import type { Client } from '#cluster/base/contract.js';
 import { HostedAgents } from '../softphone/hosted-agents.js';
 import type { CallReport } from '../softphone/ua-call.js';
 import { shadowErrors } from './errors.js';

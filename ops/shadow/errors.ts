@@ -1,5 +1,5 @@
 /** Error catalogue of the shadow service. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const shadowErrors = defineErrors({
   SHADOW_NOT_ISOLATED: {

@@ -7,12 +7,12 @@ import { chmod, rm } from 'node:fs/promises';
 import { createServer, get, type IncomingMessage } from 'node:http';
 import { pipeline, type Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { baseErrors } from '../../cluster/base/base-errors.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { serveRpc, type RpcServer } from '../../cluster/base/local-rpc.js';
-import { implement, type Client } from '../../cluster/contracts/contract.js';
-import type { InvalidParam } from '../../cluster/contracts/params.js';
-import type { ShadowFiles } from '../../firmware-config/paths/shadow-files.js';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
+import { implement, type Client } from '#cluster/base/contract.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import type { ShadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { DRILL_KEY_CONTRACT, type DrillKeyContract } from './contract.js';
 
 export interface GatewayOptions {

@@ -5,14 +5,14 @@
  *
  * Invariant: this process and its children have no network but their own loopback interface, and none of the site's keys.
  */
-import { RealClock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { serveRpc } from '../../cluster/base/local-rpc.js';
-import { openLog } from '../../cluster/base/log.js';
-import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { implement } from '../../cluster/contracts/contract.js';
-import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { shadowFiles } from '../../firmware-config/paths/shadow-files.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { openLog } from '#cluster/base/log.js';
+import { openServiceNotify } from '#cluster/base/service-notify.js';
+import { implement } from '#cluster/base/contract.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { SHADOW_CONTRACT } from './contract.js';
 import { invalidParam } from './gateway.js';
 import { Instance, removeInstanceFiles } from './instance.js';

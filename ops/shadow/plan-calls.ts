@@ -3,14 +3,14 @@
  * real password or PIN, and the instance knows no real carrier.
  */
 import { randomBytes } from 'node:crypto';
-import { withoutOrphanedQueues } from '../../firmware-config/derive/settings.js';
-import type { Site } from '../../firmware-config/derive/site-nodes.js';
-import { parseRouting } from '../../firmware-config/load/parse-routing.js';
-import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
-import type { CallConfigs } from '../../firmware-config/render/render-node.js';
-import type { Routing } from '../../firmware-config/schema/routing.js';
-import type { Telephony } from '../../firmware-config/schema/telephony.js';
-import { hashPin, makeHa1 } from '../../firmware-config/secrets/telephony-secrets.js';
+import { withoutOrphanedQueues } from '#firmware-config/derive/settings.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { hashPin, makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { ADDRESSES } from './plan-instance.js';
 
 export interface DrillCalls extends CallConfigs {

@@ -1,18 +1,18 @@
 /** Derives the configuration, keys and services of the isolated instance from those of the DR node. */
 import { randomBytes } from 'node:crypto';
-import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
-import { RETENTION_CLASSES } from '../../cluster/contracts/recorder.js';
-import type { Configs } from '../../firmware-config/load/read-config.js';
-import { pkiFolder, recorderFiles } from '../../firmware-config/paths/recording-files.js';
-import { shadowFiles } from '../../firmware-config/paths/shadow-files.js';
-import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
-import { rqlitedFiles } from '../../firmware-config/paths/store-files.js';
-import type { RenderedFile } from '../../firmware-config/render/render-node.js';
-import { renderPki } from '../../firmware-config/render/render-pki.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
-import { createClusterCa, issueCertificate } from '../../firmware-config/secrets/cluster-ca.js';
-import { planServices } from '../../firmware-config/services/plan-services.js';
-import type { ServiceSpec } from '../../firmware-config/services/service-spec.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
+import type { Configs } from '#firmware-config/load/read-config.js';
+import { pkiFolder, recorderFiles } from '#firmware-config/paths/recording-files.js';
+import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
+import { rqlitedFiles } from '#firmware-config/paths/store-files.js';
+import type { RenderedFile } from '#firmware-config/render/render-node.js';
+import { renderPki } from '#firmware-config/render/render-pki.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
 /** The namespace has only a loopback interface, on which 127.0.0.1 is the one configured address. */
 export const ADDRESSES = {

@@ -1,8 +1,8 @@
 /** Runs the services of the isolated instance as child processes. A service that exits fails the drill. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Log } from '../../cluster/base/log.js';
-import type { ServiceSpec } from '../../firmware-config/services/service-spec.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 import { shadowErrors } from './errors.js';
 
 export interface ProcessesOptions {

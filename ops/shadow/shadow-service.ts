@@ -1,6 +1,6 @@
 /** Keeps at most one isolated instance, runs each of its steps once, and removes it when its drill ends or vanishes. */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import { toFailure } from '../runner/execution.js';
 import type { ShadowStep, StepOutcome } from './contract.js';
 import { shadowErrors } from './errors.js';

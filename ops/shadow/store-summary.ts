@@ -1,6 +1,6 @@
 /** The figures by which a restored copy is compared with production, which keeps changing meanwhile. */
 import { createHash } from 'node:crypto';
-import type { StorePort } from '../../cluster/store/store-port.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { Findings } from '../runner/plan.js';
 
 /** Recent rows of these tables are never deleted, so each count only grows. Each condition has an index. */

@@ -2,7 +2,7 @@
  * Registrar of a simulated carrier. It challenges every REGISTER without credentials and records the source of each
  * registration.
  */
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { isValidAuthorization, type Challenge, type Credentials } from './digest.js';
 import { endpointOf, headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';

@@ -1,6 +1,6 @@
 /** Hosts the user agents of one process and executes commands on them. */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { MediaTicker } from './media-ticker.js';
 import type { CallReport, UaCall } from './ua-call.js';
 import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from './ua-commands.js';

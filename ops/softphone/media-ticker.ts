@@ -1,7 +1,7 @@
 /**
  * One timer for all streams of a process. At 200 calls, one timer per stream would cost more than sending the packets.
  */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 const TICK_MS = 20;
 /** Longer stalls, such as a stopped process, are not caught up, because no real phone would send such a burst. */

@@ -1,8 +1,8 @@
 /** The RTP stream of one softphone call. Sends real audio and records which tones it received and when. */
 import { createSocket, type Socket } from 'node:dgram';
 import { isIPv4 } from 'node:net';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { RtcpStream, type RemoteReception } from './rtcp-stream.js';
 import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
@@ -15,7 +15,7 @@ import {
   SAMPLES,
   toneFrame,
   type Codec,
-} from '../../cluster/base/tone.js';
+} from '#cluster/base/tone.js';
 
 export interface HeardTone {
   readonly atMs: number;

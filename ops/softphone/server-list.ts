@@ -1,5 +1,5 @@
 /** The order in which a user agent tries its servers for a new call (RFC 3263 4.3). */
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { HostPort } from './sip-wire.js';
 
 /** A server that sends no response for this long is skipped. Carriers and desk phones use 1 to 4 s instead of timer B. */

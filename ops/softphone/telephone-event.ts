@@ -1,5 +1,5 @@
 /** DTMF as RTP telephone events (RFC 4733) and as in-band tones. Pure. */
-import { pairFrame, SAMPLES, type Codec } from '../../cluster/base/tone.js';
+import { pairFrame, SAMPLES, type Codec } from '#cluster/base/tone.js';
 
 const KEYS = '0123456789*#ABCD';
 const VOLUME = 10;

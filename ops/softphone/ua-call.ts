@@ -1,5 +1,5 @@
 /** One call of a user agent: its progress, its dialog and its media. */
-import type { Timer } from '../../cluster/base/clock.js';
+import type { Timer } from '#cluster/base/clock.js';
 import type { RtpReport, RtpStream } from './rtp-stream.js';
 import { DialogExchange, SDP_HEADER, type ExchangeRequest } from './dialog-exchange.js';
 import { FAILOVER_MS } from './server-list.js';

@@ -4,8 +4,8 @@
  */
 import { createInterface } from 'node:readline';
 import process from 'node:process';
-import { systemRng } from '../../cluster/base/rng.js';
-import { RealClock, type Timer } from '../../cluster/base/clock.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { RealClock, type Timer } from '#cluster/base/clock.js';
 import { HostedAgents } from './hosted-agents.js';
 import type { UaCommand } from './ua-commands.js';
 

@@ -1,5 +1,5 @@
 /** Registration of a user agent (RFC 3261 10, RFC 5626), with digest authentication and refresh. */
-import type { Timer } from '../../cluster/base/clock.js';
+import type { Timer } from '#cluster/base/clock.js';
 import { headerOf, splitValues, uriIn, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 import type { UserAgent } from './user-agent.js';

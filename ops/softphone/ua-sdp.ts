@@ -1,5 +1,5 @@
 /** SDP of the lab softphone: one audio stream with G.711, over RTP or SDES-SRTP. Pure. */
-import type { Codec } from '../../cluster/base/tone.js';
+import type { Codec } from '#cluster/base/tone.js';
 import { MASTER_BYTES, SUITE } from './srtp.js';
 
 /** Codecs that may be offered. Only G.711 is implemented; a call that negotiates another stays silent. */

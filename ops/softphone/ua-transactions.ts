@@ -2,7 +2,7 @@
  * Transaction layer of a user agent (RFC 3261 17): retransmits requests and responses, and absorbs retransmissions. It
  * has no knowledge of dialogs. Covers INVITE and non-INVITE, client and server, as far as a phone needs them.
  */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 import { RecentMap } from './recent-map.js';
 import { branchOf, buildSip, cseqOf, headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';

@@ -2,8 +2,8 @@
  * A desk phone or carrier of the lab. It registers, calls, answers, holds and transfers, sends real media, and accepts
  * any Request-URI. No input stops it: it ignores malformed messages and reports errors as events.
  */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { CarrierRegistrar } from './carrier-registrar.js';
 import { answerChallenge, chooseChallenge, type Credentials } from './digest.js';
 import type { MediaTicker } from './media-ticker.js';

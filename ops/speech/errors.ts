@@ -1,5 +1,5 @@
 /** Error catalogue of `wardline speech`. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const speechSetupErrors = defineErrors({
   SPEECH_BAD_ARGUMENT: {

@@ -6,8 +6,8 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { hashFile } from '../../firmware-config/speech/hash-file.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { hashFile } from '#firmware-config/speech/hash-file.js';
 import {
   MODEL_FILES,
   readSetting,
@@ -15,7 +15,7 @@ import {
   type FunAsrSetting,
   type LocalSetting,
   type RecogniserSetting,
-} from '../../firmware-config/speech/recogniser-setting.js';
+} from '#firmware-config/speech/recogniser-setting.js';
 import { convertWhisper } from './convert-whisper.js';
 import { downloadModel, HUB_MODELS, type DownloadOptions } from './download-model.js';
 import { speechSetupErrors } from './errors.js';

@@ -1,5 +1,5 @@
 /** Decides what a machine does next in an upgrade. Pure. */
-import type { UpgradeAttempt, UpgradePhase, UpgradeRequest } from '../../cluster/contracts/upgrade.js';
+import type { UpgradeAttempt, UpgradePhase, UpgradeRequest } from '#cluster/contracts/upgrade.js';
 
 type Goal = UpgradeRequest['goal'];
 

@@ -1,5 +1,5 @@
 /** Error catalogue of rolling upgrades. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const upgradeErrors = defineErrors({
   UPGRADE_NO_KEY: {

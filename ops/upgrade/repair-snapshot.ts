@@ -1,17 +1,17 @@
 /** Makes it safe to stop an rqlited whose snapshot may lack rows (cluster/base/snapshot-fault.ts). */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import { runAsOwner } from '../../cluster/base/run-as-owner.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import { downloadDatabase } from '../../cluster/store/database-file.js';
-import { openStoreNode, readStoreEndpoint } from '../../cluster/store/open-store.js';
-import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '../../cluster/base/snapshot-fault.js';
-import { getHost, type Site } from '../../firmware-config/derive/site-nodes.js';
-import { epochFiles } from '../../firmware-config/paths/epoch-files.js';
-import { storeLogin } from '../../firmware-config/paths/store-files.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { runAsOwner } from '#cluster/base/run-as-owner.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { downloadDatabase } from '#cluster/store/database-file.js';
+import { openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
+import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
+import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
+import { epochFiles } from '#firmware-config/paths/epoch-files.js';
+import { storeLogin } from '#firmware-config/paths/store-files.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { upgradeErrors } from './errors.js';
 
 const DEADLINE_MS = 300_000;

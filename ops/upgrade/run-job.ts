@@ -1,10 +1,10 @@
 /** Connects the upgrade job to this machine. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { openLog } from '../../cluster/base/log.js';
-import { runCommand } from '../../cluster/base/run-command.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import { socketClient } from '../../cluster/contracts/contract.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { listServiceUnits } from '../membership/apply.js';
 import { UpgradeJob } from './upgrade-job.js';
 

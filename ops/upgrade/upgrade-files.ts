@@ -1,10 +1,10 @@
 /** The files of an upgrade on one machine. Both releases read them, so their formats must stay compatible. */
 import { readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import type { UpgradeAttempt, UpgradeRequest } from '../../cluster/contracts/upgrade.js';
-import { hostFiles } from '../../firmware-config/paths/host-files.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import type { UpgradeAttempt, UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { StateFile } from '../membership/state-files.js';
 import { compareVersions, RELEASE_KEYS_FILE } from '../package/release.js';
 import { findSignedVersion, parseReleaseKeys } from '../package/signature.js';

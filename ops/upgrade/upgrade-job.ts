@@ -4,12 +4,12 @@
  */
 import { open, readdir, rename, rm, symlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { findFileText } from '../../cluster/audit/durable-file.js';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { UpgradeAttempt, UpgradeRequest } from '../../cluster/contracts/upgrade.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { UpgradeAttempt, UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { replaceRendered } from '../membership/apply.js';
 import { applyCommand } from '../membership/installed.js';
 import { StateFile } from '../membership/state-files.js';

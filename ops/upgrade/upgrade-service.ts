@@ -5,16 +5,16 @@
 import { createReadStream } from 'node:fs';
 import { appendFile, rename, rm, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
-import { method, type Client, type Handlers } from '../../cluster/contracts/contract.js';
-import { integer } from '../../cluster/contracts/params.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { method, type Client, type Handlers } from '#cluster/base/contract.js';
+import { integer } from '#cluster/base/params.js';
 import {
   UPGRADE_CONTRACT,
   type UpgradeContract,
   type UpgradeRequest,
   type UpgradeStatus,
-} from '../../cluster/contracts/upgrade.js';
-import type { NodeConfig } from '../../firmware-config/schema/node.js';
+} from '#cluster/contracts/upgrade.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { findSignature } from '../package/signature.js';
 import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';

@@ -1,5 +1,5 @@
 /** Error catalogue of `wardline witness`. */
-import { defineErrors } from '../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const witnessErrors = defineErrors({
   WITNESS_BAD_FILE: {

@@ -4,18 +4,13 @@
  */
 import { sign, type KeyObject } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { LogProof } from '../../cluster/audit/audit-port.js';
-import type { SignedHead } from '../../cluster/audit/audit-types.js';
-import { hashLeaf, isConsistent, isIncluded } from '../../cluster/audit/merkle.js';
-import {
-  entrySchema,
-  findHeadSigners,
-  nodeOfLog,
-  signedHeadSchema,
-} from '../../cluster/audit/verify-proof.js';
-import { array, findInvalidParam, object, optional, text } from '../../cluster/contracts/params.js';
+import type { LogProof } from '#cluster/audit/audit-port.js';
+import type { SignedHead } from '#cluster/audit/audit-types.js';
+import { hashLeaf, isConsistent, isIncluded } from '#cluster/audit/merkle.js';
+import { entrySchema, findHeadSigners, nodeOfLog, signedHeadSchema } from '#cluster/audit/verify-proof.js';
+import { array, findInvalidParam, object, optional, text } from '#cluster/base/params.js';
 import { witnessTextOf } from './partner-signature.js';
-import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
+import { withoutRetiredCas } from '#cluster/base/ca-file.js';
 
 export interface WitnessState {
   /** The last co-signed head of each log. */

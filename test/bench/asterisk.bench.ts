@@ -3,8 +3,8 @@
  * a queue of 110 agents, who answer after 200 ms. The two systems take turns in one lab site, because the speed of a
  * virtual machine varies. Every ratio is Wardline's figure divided by Asterisk's.
  */
-import { getSpace } from '../../ops/lab/box-plan.js';
-import { openCarriers, withBenchBox } from '../support/box/bench-box.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
 import { AsteriskServer } from './asterisk/asterisk-server.js';
 import { ensureAsterisk } from './asterisk/fetch-asterisk.js';
 import { combine, Meter, programsOf, totalOf, withoutIdle, type Usage } from './asterisk/meter.js';

@@ -2,12 +2,12 @@
  * Sends calls through trunk, queue and seat on both nodes at once. Measures the time until a seat rings, the number of
  * failed calls and the CPU time per call. The parties send no RTP, because media load falls on rtpengine.
  */
-import { getSpace } from '../../ops/lab/box-plan.js';
-import { BenchHospital, type Load, type Reports } from '../support/box/bench-hospital.js';
-import { largeHospital } from '../support/box/large-hospital.js';
-import { readNodeUsage } from '../support/box/node-usage.js';
-import { SITE_NODES } from '../support/box/test-box.js';
-import { withBenchBox } from '../support/box/bench-box.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { BenchHospital, type Load, type Reports } from '#test/support/box/bench-hospital.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { readNodeUsage } from '#test/support/box/node-usage.js';
+import { SITE_NODES } from '#test/support/box/test-box.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

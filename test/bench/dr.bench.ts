@@ -3,10 +3,10 @@
  * site loses power, and two people then promote through the panel's API.
  */
 import { once } from 'node:events';
-import type { Operation } from '../../ops/runner/plan.js';
-import { DrSite, failuresOf, findingOf, SLOW, type Call, type DrPanel } from '../support/box/dr-site.js';
-import { clock, requestStore } from '../support/box/test-box.js';
-import { notYet, waitFor } from '../support/wait.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { DrSite, failuresOf, findingOf, SLOW, type Call, type DrPanel } from '#test/support/box/dr-site.js';
+import { clock, requestStore } from '#test/support/box/test-box.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

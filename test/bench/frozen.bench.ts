@@ -3,12 +3,12 @@
  * acknowledges them (continuity rule 12), so this measures how much later seats ring for callers of a than before the
  * first freeze. Calls that arrive while Redis is recovering are not counted in any phase.
  */
-import type { Box } from '../../ops/lab/box.js';
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import { withBenchBox } from '../support/box/bench-box.js';
-import { BenchHospital, type Load, type Reports } from '../support/box/bench-hospital.js';
-import { largeHospital } from '../support/box/large-hospital.js';
-import { clock } from '../support/box/test-box.js';
+import type { Box } from '#ops/lab/box.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { BenchHospital, type Load, type Reports } from '#test/support/box/bench-hospital.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { clock } from '#test/support/box/test-box.js';
 import { nearestRank, type Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

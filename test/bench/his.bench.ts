@@ -3,24 +3,24 @@
  * call setup while the HIS is hung.
  */
 import { writeFile } from 'node:fs/promises';
-import { encodeText } from '../../cluster/hl7/charset.js';
-import { getSpace } from '../../ops/lab/box-plan.js';
-import type { Box } from '../../ops/lab/box.js';
-import { linkDemoAgent } from '../../ops/lab/demo-login.js';
-import { demoPatient } from '../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../ops/lab/his/lab-his.js';
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import { DEMO_ROLES } from '../../web-admin/auth/model/roles.js';
-import { openCarriers, staffSeat, withBenchBox } from '../support/box/bench-box.js';
-import { BenchHospital } from '../support/box/bench-hospital.js';
-import { rings } from '../support/box/call-lab.js';
-import { largeHospital, largeSeats } from '../support/box/large-hospital.js';
-import { readRssMiB } from '../support/box/node-usage.js';
-import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
-import { startBulkLoad } from '../support/browser/bulk-load-form.js';
-import { PanelBrowser } from '../support/browser/panel-browser.js';
-import { adtMessages, batchOf } from '../support/his/batch-file.js';
-import { waitFor } from '../support/wait.js';
+import { encodeText } from '#cluster/hl7/charset.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
+import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
+import { BenchHospital } from '#test/support/box/bench-hospital.js';
+import { rings } from '#test/support/box/call-lab.js';
+import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
+import { readRssMiB } from '#test/support/box/node-usage.js';
+import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { adtMessages, batchOf } from '#test/support/his/batch-file.js';
+import { waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

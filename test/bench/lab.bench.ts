@@ -8,9 +8,9 @@
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
-import { BoxTraces } from '../support/box/box-traces.js';
-import { longestSilenceMs, PingMonitor } from '../support/box/ping-watch.js';
-import { StoreWriter } from '../support/box/store-writer.js';
+import { BoxTraces } from '#test/support/box/box-traces.js';
+import { longestSilenceMs, PingMonitor } from '#test/support/box/ping-watch.js';
+import { StoreWriter } from '#test/support/box/store-writer.js';
 import {
   clock,
   findLeader,
@@ -20,8 +20,8 @@ import {
   SERVICE_ADDRESSES,
   until,
   type SiteNodeId,
-} from '../support/box/test-box.js';
-import type { Box } from '../../ops/lab/box.js';
+} from '#test/support/box/test-box.js';
+import type { Box } from '#ops/lab/box.js';
 
 export const name = 'lab';
 export const metrics: Metrics = {

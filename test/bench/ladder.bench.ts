@@ -3,13 +3,13 @@
  * covers the remaining level): the time to ringing, and whether there is two-way audio. Each trial places ten calls
  * within one second at each level.
  */
-import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/softphone/ua-call.js';
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import { staffSeat, withBenchBox } from '../support/box/bench-box.js';
-import { CARRIER_HZ, hears, SEAT_HZ } from '../support/box/hearing.js';
-import { largeHospital, largeSeats } from '../support/box/large-hospital.js';
-import { clock, isEverythingInSync, SERVICE_ADDRESSES, until } from '../support/box/test-box.js';
+import type { Box } from '#ops/lab/box.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
+import { CARRIER_HZ, hears, SEAT_HZ } from '#test/support/box/hearing.js';
+import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
+import { clock, isEverythingInSync, SERVICE_ADDRESSES, until } from '#test/support/box/test-box.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

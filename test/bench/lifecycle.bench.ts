@@ -1,11 +1,11 @@
 /** Measures the package, joining, configuration changes and an upgrade, on Debian containers with systemd. */
 import { once } from 'node:events';
-import { ContainerSite } from '../support/containers/container-site.js';
-import { HeldCalls } from '../support/containers/held-calls.js';
-import { ANSWERS, DR_NODE, Operator, PARTNER } from '../support/containers/operator.js';
-import { startCarrier } from '../support/containers/telephones.js';
-import { measureConfigApply, type PhonesApi } from '../support/devices/config-apply.js';
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
+import { ContainerSite } from '#test/support/containers/container-site.js';
+import { HeldCalls } from '#test/support/containers/held-calls.js';
+import { ANSWERS, DR_NODE, Operator, PARTNER } from '#test/support/containers/operator.js';
+import { startCarrier } from '#test/support/containers/telephones.js';
+import { measureConfigApply, type PhonesApi } from '#test/support/devices/config-apply.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

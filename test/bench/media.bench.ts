@@ -2,12 +2,12 @@
  * Measures packet loss through rtpengine on calls that last several minutes, compared with a direct stream that
  * bypasses it.
  */
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import type { CallReport } from '../../ops/softphone/ua-call.js';
-import { largeHospital, largeSeats, PASSWORD, PIN } from '../support/box/large-hospital.js';
-import { clock, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
-import { notYet, waitFor } from '../support/wait.js';
-import { withBenchBox } from '../support/box/bench-box.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { largeHospital, largeSeats, PASSWORD, PIN } from '#test/support/box/large-hospital.js';
+import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

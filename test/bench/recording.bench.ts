@@ -2,21 +2,21 @@
  * Measures the recorder's cost, the audio that recordings lose in a failure, and the time to seek in a long recording.
  * Losses are found in the audio that the panel plays, not in the gaps that it reports.
  */
-import { runCommand } from '../../cluster/base/run-command.js';
-import { createIdSource } from '../../cluster/base/ids.js';
-import { systemRng } from '../../cluster/base/rng.js';
-import { parseNode } from '../../firmware-config/load/parse-node.js';
-import { recorderFiles } from '../../firmware-config/paths/recording-files.js';
-import { getSpace } from '../../ops/lab/box-plan.js';
-import type { Box } from '../../ops/lab/box.js';
-import { withBenchBox } from '../support/box/bench-box.js';
-import { readNodeUsage, readRssMiB } from '../support/box/node-usage.js';
-import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '../support/box/test-box.js';
-import { channelsOf, RecordingClient } from '../support/panel/recording-client.js';
-import { projectRoot } from '../support/project-files.js';
-import { RecordedCalls, recordedHospital } from '../support/recording/recorded-calls.js';
-import { measureMissingMs } from '../support/recording/missing-audio.js';
-import { notYet, waitFor } from '../support/wait.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { createIdSource } from '#cluster/base/ids.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { recorderFiles } from '#firmware-config/paths/recording-files.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { readNodeUsage, readRssMiB } from '#test/support/box/node-usage.js';
+import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { channelsOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { RecordedCalls, recordedHospital } from '#test/support/recording/recorded-calls.js';
+import { measureMissingMs } from '#test/support/recording/missing-audio.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

@@ -2,30 +2,30 @@
  * Measures reports and exports through the API of a lab site with a year of contacts. Reports read only the local replica,
  * so the site has a single node, which is also quicker to fill.
  */
-import { seededRng } from '../../cluster/base/rng.js';
-import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import type { Statement } from '../../cluster/store/store-port.js';
-import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { getSpace } from '../../ops/lab/box-plan.js';
-import type { Box } from '../../ops/lab/box.js';
-import { periodOf } from '../../web-admin/features/calls/model/whole-days.js';
-import type { Report } from '../../web-admin/features/reports/api.js';
-import { DemoDay } from '../../web-admin/features/reports/model/demo-day.js';
-import { addDays, DAY_MS, dayOf, listDays } from '../../web-admin/features/reports/model/local-days.js';
-import { columnOf, SEGMENT_FIELDS } from '../../web-admin/features/reports/model/segment.js';
-import { planDay, planSegments } from '../../web-admin/features/reports/plan-roll-up.js';
-import { readRssMiB } from '../support/box/node-usage.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { periodOf } from '#cluster/base/whole-days.js';
+import type { Report } from '#web-admin/features/workforce/reports/api.js';
+import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
+import { addDays, DAY_MS, dayOf, listDays } from '#cluster/base/local-days.js';
+import { columnOf, SEGMENT_FIELDS } from '#web-admin/features/workforce/reports/model/segment.js';
+import { planDay, planSegments } from '#web-admin/features/workforce/reports/plan-roll-up.js';
+import { readRssMiB } from '#test/support/box/node-usage.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   requestStore,
   SERVICE_ADDRESSES,
-} from '../support/box/test-box.js';
-import { RecordingClient } from '../support/panel/recording-client.js';
-import { REPORT_DIRECTORY } from '../support/reports/report-site.js';
-import { waitFor } from '../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { REPORT_DIRECTORY } from '#test/support/reports/report-site.js';
+import { waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 import { measureForecastErrorRatio } from './reports/forecast-error.js';

@@ -4,8 +4,8 @@
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
-import { clock, SERVICE_ADDRESSES } from '../support/box/test-box.js';
-import { TakeoverLab } from '../support/sip/takeover-lab.js';
+import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { TakeoverLab } from '#test/support/sip/takeover-lab.js';
 
 export const name = 'sip-takeover';
 export const metrics: Metrics = {

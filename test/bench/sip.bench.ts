@@ -5,11 +5,11 @@
  */
 import type { BenchContext } from './frame.js';
 import type { Metrics } from './figures.js';
-import { ApplicationProcess } from '../support/sip/application-process.js';
-import { EngineProcess } from '../support/sip/engine-process.js';
-import { calleeScenario, callerScenario } from '../support/sip/sipp-scenarios.js';
-import { Sipp, type SippReport } from '../support/sip/sipp.js';
-import { clock } from '../support/box/test-box.js';
+import { ApplicationProcess } from '#test/support/sip/application-process.js';
+import { EngineProcess } from '#test/support/sip/engine-process.js';
+import { calleeScenario, callerScenario } from '#test/support/sip/sipp-scenarios.js';
+import { Sipp, type SippReport } from '#test/support/sip/sipp.js';
+import { clock } from '#test/support/box/test-box.js';
 
 export const name = 'sip';
 

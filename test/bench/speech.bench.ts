@@ -3,20 +3,20 @@
  * through the speech process's own detector, recogniser and filter. Latency and memory come from calls to a lab site.
  */
 import process from 'node:process';
-import { openRecogniser } from '../../appliance/speech/engines/open-recogniser.js';
-import { EchoFilter } from '../../appliance/speech/model/clean-text.js';
-import { TELEPHONE_RATE, upsample } from '../../appliance/speech/model/signal.js';
-import { VoiceDetector } from '../../appliance/speech/model/voice-detector.js';
-import { decodeMuLaw } from '../../cluster/base/tone.js';
-import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
-import { classify } from '../../firmware-config/intent/model/classify.js';
-import { parseRouting } from '../../firmware-config/load/parse-routing.js';
-import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
-import { clock } from '../support/box/test-box.js';
-import { readings } from '../support/readings.js';
-import { obtainModel, readClips, type Clip } from '../support/speech/clips.js';
-import { LEADING_PAUSE_MS, withPauses } from '../support/speech/sounds.js';
-import { SpeechSite } from '../support/speech/speech-site.js';
+import { openRecogniser } from '#appliance/speech/engines/open-recogniser.js';
+import { EchoFilter } from '#appliance/speech/model/clean-text.js';
+import { TELEPHONE_RATE, upsample } from '#appliance/speech/model/signal.js';
+import { VoiceDetector } from '#appliance/speech/model/voice-detector.js';
+import { decodeMuLaw } from '#cluster/base/tone.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { classify } from '#firmware-config/intent/model/classify.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { clock } from '#test/support/box/test-box.js';
+import { readings } from '#test/support/readings.js';
+import { obtainModel, readClips, type Clip } from '#test/support/speech/clips.js';
+import { LEADING_PAUSE_MS, withPauses } from '#test/support/speech/sounds.js';
+import { SpeechSite } from '#test/support/speech/speech-site.js';
 import { BenchUsageError, parseBenchArguments } from './bench-arguments.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';

@@ -5,13 +5,13 @@
  * To collect 300 emergencies within minutes, time runs 30 times faster than in a hospital and one call in ten is an
  * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
  */
-import { seededRng } from '../../cluster/base/rng.js';
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import type { UaEvent } from '../../ops/softphone/ua-commands.js';
-import { openCarriers, staffSeats, withBenchBox } from '../support/box/bench-box.js';
-import { largeHospital } from '../support/box/large-hospital.js';
-import { clock, SITE_NODES } from '../support/box/test-box.js';
-import { drawExponential, SurgeModel, type SurgeRules } from '../support/surge-model.js';
+import { seededRng } from '#cluster/base/rng.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaEvent } from '#ops/softphone/ua-commands.js';
+import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { clock, SITE_NODES } from '#test/support/box/test-box.js';
+import { drawExponential, SurgeModel, type SurgeRules } from '#test/support/surge-model.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

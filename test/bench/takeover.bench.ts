@@ -3,14 +3,14 @@
  * calls are lost, how much audio is lost, and whether the calls can still be operated afterwards. Only calls owned by
  * the failed node count. Packets are counted by sequence number, never by time.
  */
-import type { Box } from '../../ops/lab/box.js';
-import type { CallReport } from '../../ops/softphone/ua-call.js';
-import { withBenchBox } from '../support/box/bench-box.js';
-import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '../support/box/hearing.js';
-import { clock, isEverythingInSync, SITE_NODES } from '../support/box/test-box.js';
-import { ownedBy, sendsAll, Ward, type Scene, type Waiting } from '../support/box/ward.js';
-import { inGroups } from '../support/sip/in-groups.js';
-import { notYet, waitFor } from '../support/wait.js';
+import type { Box } from '#ops/lab/box.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '#test/support/box/hearing.js';
+import { clock, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';
+import { ownedBy, sendsAll, Ward, type Scene, type Waiting } from '#test/support/box/ward.js';
+import { inGroups } from '#test/support/sip/in-groups.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

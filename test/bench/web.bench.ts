@@ -2,12 +2,12 @@
  * Measures the panel under call load: page load time, live update lag and API response time. Call setup is measured
  * too, because the panel must not slow it down.
  */
-import type { UaFarm } from '../../ops/softphone/ua-farm.js';
-import { openCarriers, staffSeats, withBenchBox } from '../support/box/bench-box.js';
-import { largeHospital } from '../support/box/large-hospital.js';
-import { clock, SERVICE_ADDRESSES } from '../support/box/test-box.js';
-import { PanelBrowser, readFirstCode } from '../support/browser/panel-browser.js';
-import { runPanelLoad } from '../support/browser/panel-reader.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { PanelBrowser, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { runPanelLoad } from '#test/support/browser/panel-reader.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

@@ -2,22 +2,22 @@
  * Measures the agent workspace from a browser, on a lab site with 100,000 tickets and 5,000 articles. The mixer is
  * measured afterwards, on loopback.
  */
-import { seededRng } from '../../cluster/base/rng.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import type { StorePort } from '../../cluster/store/store-port.js';
-import type { Box } from '../../ops/lab/box.js';
-import { ArticleStore } from '../../web-admin/features/knowledge/article-store.js';
-import { isOver, rings } from '../support/box/call-lab.js';
-import { clock, requestStore } from '../support/box/test-box.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { Box } from '#ops/lab/box.js';
+import { ArticleStore } from '#web-admin/features/patients/knowledge/article-store.js';
+import { isOver, rings } from '#test/support/box/call-lab.js';
+import { clock, requestStore } from '#test/support/box/test-box.js';
 import {
   logInToDemo,
   openWorkspaceSite,
   requestInPage,
   type WorkspaceSite,
-} from '../support/browser/workspace-site.js';
-import { measureMixerCores } from '../support/media-lab/mixer-load.js';
-import { MAIN_NUMBER } from '../support/site/story.js';
-import { seedTickets, TICKET_LIST_QUERIES } from '../support/tickets/seed-tickets.js';
+} from '#test/support/browser/workspace-site.js';
+import { measureMixerCores } from '#test/support/media-lab/mixer-load.js';
+import { MAIN_NUMBER } from '#test/support/site/story.js';
+import { seedTickets, TICKET_LIST_QUERIES } from '#test/support/tickets/seed-tickets.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

@@ -4,15 +4,15 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { ChannelInput } from '../../web-admin/features/alerts/api.js';
-import { sendMessage } from '../../web-admin/features/alerts/send-message.js';
-import { findFreePortRange } from '../support/free-port.js';
-import { PYTHON_PACKAGES } from '../support/interop/tools.js';
-import { connector } from '../support/loopback-connector.js';
-import { makeLoopbackCertificate } from '../support/panel/loopback-certificate.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { waitFor } from '../support/wait.js';
+import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
+import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
+import { findFreePortRange } from '#test/support/free-port.js';
+import { PYTHON_PACKAGES } from '#test/support/interop/tools.js';
+import { connector } from '#test/support/loopback-connector.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { waitFor } from '#test/support/wait.js';
 
 const SECRET = 'SEC0123456789abcdef';
 const MESSAGE = {

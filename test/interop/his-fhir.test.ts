@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { Provider } from 'oidc-provider';
-import { FhirAdapter } from '../../appliance/business/his/fhir/fhir-adapter.js';
-import { INTERFACE_USES } from '../../firmware-config/schema/interfaces.js';
+import { FhirAdapter } from '#appliance/business/patients/his/fhir/fhir-adapter.js';
+import { INTERFACE_USES } from '#firmware-config/schema/interfaces.js';
 import {
   createContext,
   createExchange,
@@ -13,11 +13,11 @@ import {
   NOW_WALL_MS,
   outcomeOf,
   PATIENT_ID_SYSTEM,
-} from '../support/business/web-adapters.js';
-import { startMedplum, validateFhir } from '../support/interop/fhir-peers.js';
-import { makeLoopbackCertificate } from '../support/panel/loopback-certificate.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
+} from '#test/support/business/web-adapters.js';
+import { startMedplum, validateFhir } from '#test/support/interop/fhir-peers.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const NUMBER = '13800138000';
 const [PATIENT, SIBLING] = [{ id: 'MRN1' }, { id: 'MRN2' }];

@@ -2,18 +2,18 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { createSoapAdapter } from '../../appliance/business/his/soap/soap-adapter.js';
-import type { SoapConfig, SoapOperation } from '../../appliance/business/his/soap/soap-client.js';
-import { WST846_PRESET } from '../../web-admin/features/his/model/wst846-preset.js';
+import { createSoapAdapter } from '#appliance/business/patients/his/soap/soap-adapter.js';
+import type { SoapConfig, SoapOperation } from '#appliance/business/patients/his/soap/soap-client.js';
+import { WST846_PRESET } from '#web-admin/features/patients/his/model/wst846-preset.js';
 import {
   createContext,
   createExchange,
   NOW_WALL_MS,
   outcomeOf,
   soapConfig,
-} from '../support/business/web-adapters.js';
-import { SPYNE } from '../support/interop/tools.js';
-import { assert, spec } from '../support/spec.js';
+} from '#test/support/business/web-adapters.js';
+import { SPYNE } from '#test/support/interop/tools.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The SOAP layer is spyne's. The messages inside it are ours, so this is no test of conformance to WS/T 846. */
 const SERVER = `

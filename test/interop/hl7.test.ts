@@ -3,8 +3,8 @@
  * arguments. It sends five messages and prints each acknowledgement, then prints what it reads from each request.
  */
 import { readFileSync } from 'node:fs';
-import { historyOf, reportOf } from '../../appliance/business/his/patients/report-history.js';
-import { findFreePortRange } from '../support/free-port.js';
+import { historyOf, reportOf } from '#appliance/business/patients/his/patients/report-history.js';
+import { findFreePortRange } from '#test/support/free-port.js';
 import {
   createExchange,
   inboundOn,
@@ -12,14 +12,14 @@ import {
   openHl7Adapter,
   outboundTo,
   type Hl7Config,
-} from '../support/his/hl7-peer.js';
-import { HAPI_HL7, PYTHON_HL7 } from '../support/interop/tools.js';
-import { makeLoopbackCertificate } from '../support/panel/loopback-certificate.js';
-import { projectRoot } from '../support/project-files.js';
-import { LineProcess, type LineProcessOptions } from '../support/sip/line-process.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { notYet, waitFor } from '../support/wait.js';
+} from '#test/support/his/hl7-peer.js';
+import { HAPI_HL7, PYTHON_HL7 } from '#test/support/interop/tools.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { LineProcess, type LineProcessOptions } from '#test/support/sip/line-process.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PEERS = `${projectRoot}/test/support/interop`;
 const PATIENT = { id: 'P1', name: '葉珅弢', birthDate: '1980-05-17', phones: ['13800138000'] };

@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROMTOOL } from '../support/interop/tools.js';
-import { scrapeExample } from '../support/panel/scrape-example.js';
-import { projectRoot } from '../support/project-files.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
+import { PROMTOOL } from '#test/support/interop/tools.js';
+import { scrapeExample } from '#test/support/panel/scrape-example.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const RULES = join(projectRoot, 'ops/monitoring/alert-rules.yml');
 

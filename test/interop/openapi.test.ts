@@ -2,14 +2,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { ROLES } from '../../firmware-config/schema/roles.js';
-import { LEFT_OUT } from '../support/fuzz/requests.js';
-import { HOST, tally } from '../support/fuzz/send.js';
-import { isFault, openWholePanel } from '../support/fuzz/whole-panel.js';
-import { SCHEMATHESIS } from '../support/interop/tools.js';
-import { assert, spec } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { startRqlited } from '../support/store/rqlited-group.js';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import { LEFT_OUT } from '#test/support/fuzz/requests.js';
+import { HOST, tally } from '#test/support/fuzz/send.js';
+import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';
+import { SCHEMATHESIS } from '#test/support/interop/tools.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '10';
 /** 503 is correct, because call control does not run. The other server errors are found by `isFault`. */

@@ -5,15 +5,15 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import process from 'node:process';
-import type { ValueSegment } from '../../firmware-config/speech/model/speech-segment.js';
-import { valueWords } from '../../firmware-config/speech/model/value-words.js';
-import { Voice } from '../../firmware-config/speech/voice.js';
-import { readChinese } from '../../ops/prompts/dictionary.js';
-import { WHISPER } from '../support/interop/tools.js';
-import { BUILT_IN_PROMPTS } from '../support/panel/open-prompt-store.js';
-import { projectRoot } from '../support/project-files.js';
-import { assert, spec } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
+import type { ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
+import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import { Voice } from '#firmware-config/speech/voice.js';
+import { readChinese } from '#ops/prompts/dictionary.js';
+import { WHISPER } from '#test/support/interop/tools.js';
+import { BUILT_IN_PROMPTS } from '#test/support/panel/open-prompt-store.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const SENTENCES = [
   '查询预约请按二，用药咨询请按三，人工服务请按零。您的预约已经取消。如果不想继续等待，我们会按您的排队顺序给您回电。',

@@ -4,11 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generateKey } from 'openpgp';
-import { createSessionKey, readRecipient, sealSegment } from '../../cluster/openpgp/segment.js';
-import { GOSOP } from '../support/interop/tools.js';
-import { ArchiveSite } from '../support/recording/archive-site.js';
-import { assert, spec } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
+import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { GOSOP } from '#test/support/interop/tools.js';
+import { ArchiveSite } from '#test/support/recording/archive-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 /** The OpenPGP algorithm ID of AES-256. */
 const AES_256 = 9;

@@ -1,16 +1,16 @@
 /** Tests the move of recordings to S3 against SeaweedFS. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
-import { segmentsName } from '../../appliance/recorder/archive/call-store.js';
-import { DAY_MS } from '../../appliance/recorder/archive/disk-space.js';
-import { S3_KEYS, SeaweedFs } from '../support/interop/seaweedfs.js';
-import { withCode } from '../support/recording/archive-checks.js';
-import { ArchiveSite, type TestPart } from '../support/recording/archive-site.js';
-import { envelopesOf, startSmRecorder } from '../support/recording/sm-recorder.js';
-import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { VaultScene } from '../support/vault/vault-scene.js';
-import { waitFor } from '../support/wait.js';
+import { segmentsName } from '#appliance/recorder/archive/call-store.js';
+import { DAY_MS } from '#appliance/recorder/archive/disk-space.js';
+import { S3_KEYS, SeaweedFs } from '#test/support/interop/seaweedfs.js';
+import { withCode } from '#test/support/recording/archive-checks.js';
+import { ArchiveSite, type TestPart } from '#test/support/recording/archive-site.js';
+import { envelopesOf, startSmRecorder } from '#test/support/recording/sm-recorder.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { VaultScene } from '#test/support/vault/vault-scene.js';
+import { waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 30_000 };
 

@@ -9,19 +9,19 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { parse } from 'csv-parse/sync';
-import type { Report } from '../../web-admin/features/reports/api.js';
-import { findFreePortRange } from '../support/free-port.js';
-import { PYTHON_PACKAGES } from '../support/interop/tools.js';
-import { projectRoot } from '../support/project-files.js';
+import type { Report } from '#web-admin/features/workforce/reports/api.js';
+import { findFreePortRange } from '#test/support/free-port.js';
+import { PYTHON_PACKAGES } from '#test/support/interop/tools.js';
+import { projectRoot } from '#test/support/project-files.js';
 import {
   addMailServer,
   openReportPanel,
   planCall,
   startStore,
   STORE_MS,
-} from '../support/reports/report-site.js';
-import { assert, spec } from '../support/spec.js';
-import type { TicketPanel, User } from '../support/tickets/ticket-site.js';
+} from '#test/support/reports/report-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { TicketPanel, User } from '#test/support/tickets/ticket-site.js';
 
 const FOLDER = join(projectRoot, 'artefacts/report-files');
 const MONTH = { first: '2026-12-15', last: '2027-01-14' };

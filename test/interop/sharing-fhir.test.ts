@@ -1,7 +1,7 @@
 /** Validates every kind of response of the partner API with HL7's reference validator. */
-import { validateFhir } from '../support/interop/fhir-peers.js';
-import { startSharingSite } from '../support/sharing/sharing-site.js';
-import { assert, spec } from '../support/spec.js';
+import { validateFhir } from '#test/support/interop/fhir-peers.js';
+import { startSharingSite } from '#test/support/sharing/sharing-site.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The data of patient 2 is stale, which adds a warning to the bundle. Patient 3 has not consented. */
 const REQUESTS = {

@@ -6,16 +6,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import { runSigner } from '../../appliance/business/consents/signer/run-signer.js';
-import { RealClock } from '../../cluster/base/clock.js';
-import type { ConsentSettings } from '../../firmware-config/schema/consents.js';
-import { createDemoSigningCa } from '../../firmware-config/secrets/demo-signing-ca.js';
-import { exampleConsent } from '../support/business/example-consent.js';
-import { PYHANKO_PYTHON } from '../support/interop/tools.js';
-import { connector } from '../support/loopback-connector.js';
-import { BASE_SETTINGS } from '../support/pki/signing-peers.js';
-import { assert, spec } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
+import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
+import { RealClock } from '#cluster/base/clock.js';
+import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
+import { exampleConsent } from '#test/support/business/example-consent.js';
+import { PYHANKO_PYTHON } from '#test/support/interop/tools.js';
+import { connector } from '#test/support/loopback-connector.js';
+import { BASE_SETTINGS } from '#test/support/pki/signing-peers.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const validity = { 'valid-from': '2020-01-01T00:00:00+0000', 'valid-to': '2049-01-01T00:00:00+0000' };
 const extension = (id: string, params: readonly string[]) => ({

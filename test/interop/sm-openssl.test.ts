@@ -5,10 +5,10 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decrypt, readMessage } from 'openpgp';
-import { softHsmConfigFile } from '../../appliance/key-vault/token/soft-hsm.js';
-import { Token } from '../../appliance/key-vault/token/token.js';
-import { verifyExport } from '../../cluster/audit/verify-export.js';
-import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
+import { softHsmConfigFile } from '#appliance/key-vault/token/soft-hsm.js';
+import { Token } from '#appliance/key-vault/token/token.js';
+import { verifyExport } from '#cluster/audit/verify-export.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import {
   deriveSm2Key,
   encryptSm2,
@@ -16,18 +16,18 @@ import {
   isSm2Signature,
   signSm2,
   sm2PublicKeyOf,
-} from '../../cluster/sm/sm2.js';
-import { DataKey } from '../../cluster/store/data-key.js';
-import { applyMigrations } from '../../cluster/store/migrations.js';
-import { encryptFile } from '../../web-admin/features/tickets/attachment-cipher.js';
-import { AuditSite } from '../support/audit/audit-site.js';
-import { projectRoot } from '../support/project-files.js';
-import { startSmRecorder } from '../support/recording/sm-recorder.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { startRqlited } from '../support/store/rqlited-group.js';
-import type { TestVault } from '../support/vault/test-vault.js';
-import { MARKER, VaultScene } from '../support/vault/vault-scene.js';
+} from '#cluster/sm/sm2.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { encryptFile } from '#web-admin/features/patients/tickets/attachment-cipher.js';
+import { AuditSite } from '#test/support/audit/audit-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { startSmRecorder } from '#test/support/recording/sm-recorder.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import type { TestVault } from '#test/support/vault/test-vault.js';
+import { MARKER, VaultScene } from '#test/support/vault/vault-scene.js';
 
 const SM2_ORDER = 0xfffffffeffffffffffffffffffffffff7203df6b21c6052b53bbf40939d54123n;
 const PAGE = readFileSync(join(projectRoot, 'docs/integrator/sm-formats.md'), 'utf8');

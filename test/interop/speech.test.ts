@@ -4,21 +4,21 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
-import { decodeALaw, decodeMuLaw, encodeALaw, encodeMuLaw } from '../../cluster/base/tone.js';
-import { HEAD_BYTES } from '../../firmware-config/speech/a-law-wav.js';
-import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
-import { Voice } from '../../firmware-config/speech/voice.js';
-import { diesWithParent, run } from '../../ops/lab/shell.js';
-import { readChinese } from '../../ops/prompts/dictionary.js';
-import { CARRIER_HZ, type Phone } from '../support/box/call-lab.js';
-import { clock } from '../support/box/test-box.js';
-import { BUILT_IN_PROMPTS } from '../support/panel/open-prompt-store.js';
-import { assert, spec } from '../support/spec.js';
-import { obtainModel, readClips } from '../support/speech/clips.js';
-import { dtmfTones, silence } from '../support/speech/sounds.js';
-import { SpeechSite, type Caller } from '../support/speech/speech-site.js';
-import { makeFolder } from '../support/store/make-folder.js';
-import { notYet, waitFor } from '../support/wait.js';
+import { decodeALaw, decodeMuLaw, encodeALaw, encodeMuLaw } from '#cluster/base/tone.js';
+import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { Voice } from '#firmware-config/speech/voice.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import { readChinese } from '#ops/prompts/dictionary.js';
+import { CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
+import { clock } from '#test/support/box/test-box.js';
+import { BUILT_IN_PROMPTS } from '#test/support/panel/open-prompt-store.js';
+import { assert, spec } from '#test/support/spec.js';
+import { obtainModel, readClips } from '#test/support/speech/clips.js';
+import { dtmfTones, silence } from '#test/support/speech/sounds.js';
+import { SpeechSite, type Caller } from '#test/support/speech/speech-site.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { WARDLINE_SPEECH_CLIPS: clipFolder, WARDLINE_SPEECH_MODEL: model } = process.env;
 const [COMA, CHEST_PAIN, FEVER] = ['爸爸突然昏迷怎么办', '孩子今天胸痛已经半天', '孩子今天发热已经半天'];

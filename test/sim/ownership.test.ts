@@ -7,9 +7,9 @@
  * Once the faults stop, exactly one node must be master, it must be Settled, and both nodes must agree on the
  * generation.
  */
-import type { Rng } from '../../cluster/base/rng.js';
-import { SimulatedNode, stepPair } from '../support/sim/vrrp-model.js';
-import { assert, spec } from '../support/spec.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { SimulatedNode, stepPair } from '#test/support/sim/vrrp-model.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STEP_MS = 10;
 

@@ -1,8 +1,8 @@
 /** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/telephony/pair-random.test.ts draws new seeds. */
-import type { CallRecovery } from '../../appliance/call-control/failover/call-recovery.js';
-import { seededRng } from '../../cluster/base/rng.js';
-import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';
-import { assert, spec } from '../support/spec.js';
+import type { CallRecovery } from '#appliance/call-control/failover/call-recovery.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { drawSeed, findFaultyDays, playDay } from '#test/support/sim/play-days.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const DAYS = 80;
 /** About a quarter of these days fail when a node forgets its calls. */

@@ -6,11 +6,11 @@ import type {
   DispatchEffect,
   DispatchEvent,
   DispatchState,
-} from '../../appliance/call-control/acd/model/dispatch-types.js';
-import { isFree } from '../../appliance/call-control/acd/model/seat.js';
-import type { Rng } from '../../cluster/base/rng.js';
-import { assert, spec } from '../support/spec.js';
-import { department, QueueBench } from '../unit/appliance/call-control/acd/model/queue-bench.js';
+} from '#appliance/call-control/acd/model/dispatch-types.js';
+import { isFree } from '#appliance/call-control/acd/model/seat.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
+import { department, QueueBench } from '#test/unit/appliance/call-control/acd/model/queue-bench.js';
 
 const SEATS = 30;
 const NODES = ['a', 'b'] as const;

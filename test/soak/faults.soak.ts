@@ -4,15 +4,15 @@
  * site must resynchronise. The run stops at the first fault that loses a call and reports that fault.
  */
 import { randomBytes } from 'node:crypto';
-import { seededRng, type Rng } from '../../cluster/base/rng.js';
-import { RESTARTABLE } from '../../firmware-config/schema/restartable.js';
-import type { Box } from '../../ops/lab/box.js';
-import type { Metrics } from '../bench/figures.js';
-import type { BenchContext } from '../bench/frame.js';
-import { withBenchBox } from '../support/box/bench-box.js';
-import { clock, isEverythingInSync, SITE_NODES, type SiteNodeId } from '../support/box/test-box.js';
-import { Ward, type Scene } from '../support/box/ward.js';
-import { waitFor } from '../support/wait.js';
+import { seededRng, type Rng } from '#cluster/base/rng.js';
+import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
+import type { Box } from '#ops/lab/box.js';
+import type { Metrics } from '#test/bench/figures.js';
+import type { BenchContext } from '#test/bench/frame.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { clock, isEverythingInSync, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { Ward, type Scene } from '#test/support/box/ward.js';
+import { waitFor } from '#test/support/wait.js';
 
 export const name = 'faults';
 export const metrics: Metrics = {

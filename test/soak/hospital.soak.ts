@@ -4,15 +4,15 @@
  * what the site has stored. A failed check does not end the run; all failures are reported at its end.
  */
 import { once } from 'node:events';
-import { labSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/load/parse-site.js';
-import { LabChat } from '../../ops/lab/chat/lab-chat.js';
-import { LabHis } from '../../ops/lab/his/lab-his.js';
-import type { Metrics } from '../bench/figures.js';
-import type { BenchContext } from '../bench/frame.js';
-import { clock, makeTestBox, RELAXED_TIMERS } from '../support/box/test-box.js';
-import { parseExampleCalls } from '../support/example-calls.js';
-import { waitFor } from '../support/wait.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { Metrics } from '#test/bench/figures.js';
+import type { BenchContext } from '#test/bench/frame.js';
+import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { waitFor } from '#test/support/wait.js';
 import { checkAudit, checkLogs } from './hospital/audit.js';
 import { Calls } from './hospital/calls.js';
 import { Campaigns } from './hospital/campaigns.js';

@@ -3,11 +3,11 @@
  * observed while other processes saturate every core; neither the store leader nor the owner of any address may change.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { diesWithParent } from '../../ops/lab/shell.js';
-import type { Box } from '../../ops/lab/box.js';
-import { BoxTraces } from '../support/box/box-traces.js';
-import type { Metrics } from '../bench/figures.js';
-import type { BenchContext } from '../bench/frame.js';
+import { diesWithParent } from '#ops/lab/shell.js';
+import type { Box } from '#ops/lab/box.js';
+import { BoxTraces } from '#test/support/box/box-traces.js';
+import type { Metrics } from '#test/bench/figures.js';
+import type { BenchContext } from '#test/bench/frame.js';
 import {
   clock,
   findLeader,
@@ -15,7 +15,7 @@ import {
   makeTestBox,
   SITE_NODES,
   until,
-} from '../support/box/test-box.js';
+} from '#test/support/box/test-box.js';
 
 export const name = 'lab';
 export const metrics: Metrics = {

@@ -2,13 +2,13 @@
  * Kills nodes repeatedly while they have calls in every state. Afterwards every call must have exactly one closed CDR,
  * and nothing may remain in the SIP engine, in rtpengine or in live state.
  */
-import type { Box } from '../../ops/lab/box.js';
-import type { Metrics } from '../bench/figures.js';
-import type { BenchContext } from '../bench/frame.js';
-import { withBenchBox } from '../support/box/bench-box.js';
-import { queryStore } from '../support/box/store-query.js';
-import { runRedisCommand, SITE_NODES, until, type SiteNodeId } from '../support/box/test-box.js';
-import { Ward } from '../support/box/ward.js';
+import type { Box } from '#ops/lab/box.js';
+import type { Metrics } from '#test/bench/figures.js';
+import type { BenchContext } from '#test/bench/frame.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { queryStore } from '#test/support/box/store-query.js';
+import { runRedisCommand, SITE_NODES, until, type SiteNodeId } from '#test/support/box/test-box.js';
+import { Ward } from '#test/support/box/ward.js';
 
 export const name = 'takeover';
 export const metrics: Metrics = {

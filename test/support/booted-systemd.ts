@@ -9,9 +9,9 @@ import { once } from 'node:events';
 import { access, mkdir, mkdtemp, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { RenderedFile } from '../../firmware-config/render/render-node.js';
-import { diesWithParent, run } from '../../ops/lab/shell.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { RenderedFile } from '#firmware-config/render/render-node.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
 import type { TestContext } from './spec.js';
 import { notYet, waitFor } from './wait.js';
 

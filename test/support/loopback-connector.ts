@@ -1,5 +1,5 @@
 /** The outbound connector of tests whose peers listen on 127.0.0.1. It never asks a name server. */
-import { Connector } from '../../cluster/outbound/connector.js';
+import { Connector } from '#cluster/outbound/connector.js';
 
 export const connector = new Connector({
   policy: { siteAddresses: [], exceptions: [{ address: '127.0.0.1' }] },

@@ -2,7 +2,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toneFrame } from '../../cluster/base/tone.js';
+import { toneFrame } from '#cluster/base/tone.js';
 
 export const SWEEP_SSRC = 0x0badf00d;
 const SWEEP_HZ = 2900;

@@ -1,8 +1,8 @@
 /** Runs a plan whose runner dies again and again. */
-import { RealClock } from '../../cluster/base/clock.js';
-import { openLog } from '../../cluster/base/log.js';
-import { Execution } from '../../ops/runner/execution.js';
-import type { Operation, Params, Plan, Step } from '../../ops/runner/plan.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { Execution } from '#ops/runner/execution.js';
+import type { Operation, Params, Plan, Step } from '#ops/runner/plan.js';
 import { assert } from './assert.js';
 import { FakeOperationLog } from './fakes/fake-operation-log.js';
 

@@ -4,7 +4,7 @@
  * The body runs until it finishes or its deadline aborts `signal`. The cleanups then always run, in reverse order of
  * registration. All failures are reported, in the order in which they occurred.
  */
-import { seededRng, type Rng } from '../../cluster/base/rng.js';
+import { seededRng, type Rng } from '#cluster/base/rng.js';
 import { assertionCount } from './assert.js';
 import { failureText } from './failure-text.js';
 import type { CaseResult } from './test-result.js';

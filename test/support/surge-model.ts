@@ -2,18 +2,18 @@
  * Simulates heavy overload with the real ACD (acd.ts) of one or two nodes on a fake clock. Seats answer
  * immediately and handling times are exponentially distributed. Call setup and messages between partners take no time.
  */
-import { Acd } from '../../appliance/call-control/acd/acd.js';
-import { eventOf } from '../../appliance/call-control/replication/partner-sync.js';
+import { Acd } from '#appliance/call-control/acd/acd.js';
+import { eventOf } from '#appliance/call-control/replication/partner-sync.js';
 import {
   DEFAULT_DISPATCH,
   type DepartmentSettings,
   type DispatchSettings,
-} from '../../appliance/call-control/acd/model/dispatch-settings.js';
-import type { DispatchEffect } from '../../appliance/call-control/acd/model/dispatch-types.js';
-import type { SeatState } from '../../appliance/call-control/acd/model/seat.js';
-import { FakeClock } from '../../cluster/base/clock.js';
-import { openLog } from '../../cluster/base/log.js';
-import type { Rng } from '../../cluster/base/rng.js';
+} from '#appliance/call-control/acd/model/dispatch-settings.js';
+import type { DispatchEffect } from '#appliance/call-control/acd/model/dispatch-types.js';
+import type { SeatState } from '#appliance/call-control/acd/model/seat.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 export interface SurgeRules {
   /** With two nodes, each dispatches every second seat. */

@@ -7,8 +7,8 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { assert, spec } from '../support/spec.js';
-import { projectRoot } from '../support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { projectRoot } from '#test/support/project-files.js';
 
 /** Lines that end in `// !rule` must be reported by that rule. */
 const FILES: Readonly<Record<string, string>> = {

@@ -2,19 +2,19 @@
  * Repository rules that no compiler checks. Each check is a function of the files' text. It is run on a clean sample,
  * on broken samples and then on the project.
  */
-import { readProjectFiles, type ProjectFiles } from '../support/project-files.js';
-import { assert, spec } from '../support/spec.js';
+import { readProjectFiles, type ProjectFiles } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 import {
   findDecisionProblems,
   findMachinePaths,
   findMissingPrograms,
   findUnknownCommands,
   findUntrackedNotes,
-} from '../support/tidy/documents.js';
-import { findErrorCodeProblems } from '../support/tidy/error-codes.js';
-import { findStateMachineProblems } from '../support/tidy/state-machines.js';
-import { findSystemDates } from '../support/tidy/system-dates.js';
-import type { TidyCheck } from '../support/tidy/tidy-check.js';
+} from '#test/support/tidy/documents.js';
+import { findErrorCodeProblems } from '#test/support/tidy/error-codes.js';
+import { findStateMachineProblems } from '#test/support/tidy/state-machines.js';
+import { findSystemDates } from '#test/support/tidy/system-dates.js';
+import type { TidyCheck } from '#test/support/tidy/tidy-check.js';
 
 type Sample = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 /** Describes an account change for the audit log: the changed fields only, with their previous values. Pure. */
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
-import { assignedRolesOf } from '../../cluster/store/identity/account-trust.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { assignedRolesOf } from '#cluster/store/identity/account-trust.js';
 
 type Detail = Readonly<Record<string, string>>;
 

@@ -4,11 +4,11 @@
  * can verify it without a quorum. It has 256 random bits and so needs no slow hash.
  */
 import { createHash } from 'node:crypto';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { IdentityCache } from './identity-cache.js';
 import type { Session } from './identity.js';
 import { isApiClient } from './model/roles.js';
-import { assignedRolesOf } from '../../cluster/store/identity/account-trust.js';
+import { assignedRolesOf } from '#cluster/store/identity/account-trust.js';
 
 /** Lets secret scanners recognise a leaked key. */
 const PREFIX = 'wardline_';

@@ -12,7 +12,7 @@
  *   | approved, refused, withdrawn | final |
  *   | expired | still `pending` at the deadline; final |
  */
-import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 
 export type ApprovalStateName = ApprovalRecord['state'] | 'expired';
 

@@ -2,13 +2,13 @@
  * The two-person rule. It reads only the identity cache and writes only to this node's journal, so it works without a
  * quorum, a vault or the directory (continuity rule 20).
  */
-import { findSoleFounder, isConfirmed, trustOf } from '../../cluster/store/identity/account-trust.js';
-import type { AccountRecord, ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
+import { findSoleFounder, isConfirmed, trustOf } from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
-import { keyErrors } from '../features/keys/errors.js';
-import { articleErrors } from '../features/knowledge/errors.js';
-import { qualificationErrors } from '../features/qualifications/errors.js';
-import { riskErrors } from '../features/risk/errors.js';
+import { keyErrors } from '../features/recording/keys/errors.js';
+import { articleErrors } from '../features/patients/knowledge/errors.js';
+import { qualificationErrors } from '../features/workforce/qualifications/errors.js';
+import { riskErrors } from '../features/governance/risk/errors.js';
 import { approvalStateOf } from './approval-state.js';
 import type { Identity } from './identity.js';
 import {
@@ -27,7 +27,7 @@ const ownRequest = (): Error =>
 
 /**
  * Every decision that needs a second person, with its audit action and its error for the requester's own attempt.
- * `approval` stands for all of `APPROVAL_ACTIONS`. test/contract/two-people.test.ts needs a case for each entry.
+ * `approval` stands for all of `APPROVAL_ACTIONS`. test/contract/platform/two-people.test.ts needs a case for each entry.
  */
 const DECISIONS = {
   approval: { audit: 'approvalGiven', ownError: ownRequest },

@@ -1,6 +1,6 @@
 /** Confirmation of an account by two other people, who vouch that its owner holds its password and factors. */
 import { createHash } from 'node:crypto';
-import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
+import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import {
   assignedRolesOf,
   confirm,
@@ -8,8 +8,8 @@ import {
   isConfirmed,
   needsConfirmation,
   trustOf,
-} from '../../cluster/store/identity/account-trust.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+} from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import { hasSecondFactor } from './account-changes.js';
 import { assertSecondPerson } from './approvals.js';

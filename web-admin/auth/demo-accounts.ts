@@ -2,12 +2,12 @@
  * The lab's demo accounts, one per role. They have no password or 2FA, so they are usable only while the demo login is
  * enabled. Otherwise they are ordinary accounts: replicated, audited and editable.
  */
-import { DEMO_AGENT } from '../../cluster/contracts/demo-login.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import { DEMO_AGENT } from '#cluster/contracts/demo-login.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import type { Identity } from './identity.js';
 import { DEMO_ROLES, type DemoRole } from './model/roles.js';
-import { CONFIRMED } from '../../cluster/store/identity/account-trust.js';
+import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 
 interface DemoAccount {
   readonly name: string;

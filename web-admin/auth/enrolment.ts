@@ -3,9 +3,9 @@
  * opens a new or reset one. A code has 100 random bits, so a fast hash is enough.
  */
 import { createHash } from 'node:crypto';
-import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
-import { CONFIRMED, endConfirmation, trustOf } from '../../cluster/store/identity/account-trust.js';
-import type { AccountRecord, OneTimeCode } from '../../cluster/store/identity/identity-port.js';
+import { formatCode, normaliseCode } from '#cluster/base/base32.js';
+import { CONFIRMED, endConfirmation, trustOf } from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord, OneTimeCode } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import type { Identity } from './identity.js';
 

@@ -3,15 +3,15 @@
  * its roles are updated from the user's groups at every login. Creating or updating it needs the store; a login that
  * changes nothing needs no quorum. A role from a group needs confirmation like any other.
  */
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
-import { findForbiddenCombination } from '../../firmware-config/schema/roles.js';
-import type { SignInGroup } from '../../firmware-config/schema/sign-in.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
+import type { SignInGroup } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import { describeChange } from './account-changes.js';
 import type { ExternalUser } from './enterprise-port.js';
 import { decideGroupRights, type GroupRights } from './enterprise-rights.js';
 import type { Identity } from './identity.js';
-import { assignRoles, startUnconfirmed } from '../../cluster/store/identity/account-trust.js';
+import { assignRoles, startUnconfirmed } from '#cluster/store/identity/account-trust.js';
 
 /**
  * Maps the user's groups to roles and departments.

@@ -2,7 +2,7 @@
  * Interfaces to the hospital's identity providers. Local accounts do not use them, so duty managers, who have local
  * accounts, can log in while the directory is down (continuity rule 20).
  */
-import type { AccountOrigin } from '../../cluster/store/identity/identity-port.js';
+import type { AccountOrigin } from '#cluster/store/identity/identity-port.js';
 
 export interface ExternalUser extends AccountOrigin {
   /** Becomes the account's user name. */

@@ -1,5 +1,5 @@
 /** Maps enterprise directory groups to panel roles and departments. Pure. */
-import type { SignInGroup } from '../../firmware-config/schema/sign-in.js';
+import type { SignInGroup } from '#firmware-config/schema/sign-in.js';
 
 export interface GroupRights {
   readonly roles: readonly string[];

@@ -3,7 +3,7 @@
  * derived from a site secret, so a code read on one node works on any other.
  */
 import { timingSafeEqual } from 'node:crypto';
-import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
+import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 
 export interface FirstCodePort {
   matches(code: string): boolean;

@@ -1,6 +1,6 @@
 /** Stores the cached identity data in a file that only the panel can read. The file is replaced atomically. */
 import { open, readFile, rename } from 'node:fs/promises';
-import type { IdentitySnapshot } from '../../cluster/store/identity/identity-port.js';
+import type { IdentitySnapshot } from '#cluster/store/identity/identity-port.js';
 import type { CacheFilePort } from './identity-cache.js';
 
 export class IdentityCacheFile implements CacheFilePort {

@@ -6,9 +6,9 @@
  * Invariant: a change, revocation or decision made on this node is never dropped because the store does not have it
  * yet.
  */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
-import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
-import type { Log } from '../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import type { Log } from '#cluster/base/log.js';
 import {
   OVERRIDE_ID_PREFIX,
   type AccountRecord,
@@ -18,7 +18,7 @@ import {
   type IdentityPort,
   type PanelNodeRecord,
   type Revocation,
-} from '../../cluster/store/identity/identity-port.js';
+} from '#cluster/store/identity/identity-port.js';
 import { ABSOLUTE_MS } from './session-tokens.js';
 
 /** Persistent storage of the cache. It contains password hashes, so its file mode is restrictive. */

@@ -2,18 +2,18 @@
  * Authentication: a password, then 2FA, then a session. Only account changes need a quorum. Logins are checked against
  * the identity cache, and failed attempts are counted on this node (continuity rule 20).
  */
-import type { AuditPort } from '../../cluster/audit/audit-port.js';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Rng } from '../../cluster/base/rng.js';
+import type { AuditPort } from '#cluster/audit/audit-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type {
   AccountOrigin,
   AccountRecord,
   AuditEntry,
   IdentityJournalPort,
   IdentityPort,
-} from '../../cluster/store/identity/identity-port.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
-import type { SignIn } from '../../firmware-config/schema/sign-in.js';
+} from '#cluster/store/identity/identity-port.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { SignIn } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import { enrolmentIdOf, hasSecondFactor } from './account-changes.js';
 import { ensureDemoAccount } from './demo-accounts.js';
@@ -36,10 +36,10 @@ import { PasswordStrength } from './password-strength.js';
 import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';
 import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
-import { encodeBase32 } from '../../cluster/base/base32.js';
+import { encodeBase32 } from '#cluster/base/base32.js';
 import { decodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
-import { assignedRolesOf, needsConfirmation } from '../../cluster/store/identity/account-trust.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { assignedRolesOf, needsConfirmation } from '#cluster/store/identity/account-trust.js';
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */
 export interface IdentityProviders {

@@ -5,8 +5,8 @@
  *     <random browser ID>.<MAC of the ID>.<MAC of the ID and an account>...
  */
 import { randomBytes } from 'node:crypto';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 
 type Account = Pick<AccountRecord, 'accountId' | 'passwordHash'>;
 

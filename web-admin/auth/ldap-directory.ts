@@ -8,9 +8,9 @@
  */
 import { readFile } from 'node:fs/promises';
 import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError } from 'ldapts';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { LdapSettings } from '../../firmware-config/schema/sign-in.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LdapSettings } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { EnterpriseDirectoryPort, ExternalUser } from './enterprise-port.js';
 

@@ -16,12 +16,12 @@ import {
   type Configuration,
   type CustomFetch,
 } from 'openid-client';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Connector } from '../../cluster/outbound/connector.js';
-import { sendHttp } from '../../cluster/outbound/http.js';
-import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import { sendHttp } from '#cluster/outbound/http.js';
+import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { ExternalUser, SsoPort, SignInPending } from './enterprise-port.js';
 

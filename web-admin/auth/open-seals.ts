@@ -1,7 +1,7 @@
 /** Opens a panel's sealed rows from its folder. */
-import type { Log } from '../../cluster/base/log.js';
-import { Ledger, ledgerFilesIn } from '../../cluster/store/seals/ledger.js';
-import { Seals, type SealsOptions } from '../../cluster/store/seals/seals.js';
+import type { Log } from '#cluster/base/log.js';
+import { Ledger, ledgerFilesIn } from '#cluster/store/seals/ledger.js';
+import { Seals, type SealsOptions } from '#cluster/store/seals/seals.js';
 import { IdentityCacheFile } from './identity-cache-file.js';
 
 /** Call it before the identity cache is opened. Never rejects. */

@@ -3,7 +3,7 @@
  */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 export interface PanelKeys {
   readonly privateKey: KeyObject;

@@ -1,9 +1,9 @@
 /** A panel's token key and TLS certificate count only if the cluster key of that member's panel has signed them. */
 import { X509Certificate } from 'node:crypto';
-import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
-import { fingerprintOf, formatServiceName, type Credentials } from '../../cluster/pki/credentials.js';
-import { findSigner, signValue } from '../../cluster/pki/signature.js';
-import type { IdentityPort, PanelNodeRecord } from '../../cluster/store/identity/identity-port.js';
+import { withoutRetiredCas } from '#cluster/base/ca-file.js';
+import { fingerprintOf, formatServiceName, type Credentials } from '#cluster/pki/credentials.js';
+import { findSigner, signValue } from '#cluster/pki/signature.js';
+import type { IdentityPort, PanelNodeRecord } from '#cluster/store/identity/identity-port.js';
 
 export interface PanelNodesOptions {
   /** The IDs of the site's full nodes. */

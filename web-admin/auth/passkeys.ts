@@ -5,7 +5,7 @@ import {
   verifyAuthenticationResponse,
   verifyRegistrationResponse,
 } from '@simplewebauthn/server';
-import type { AccountRecord, PasskeyRecord } from '../../cluster/store/identity/identity-port.js';
+import type { AccountRecord, PasskeyRecord } from '#cluster/store/identity/identity-port.js';
 
 /**
  * The host and origin that the browser uses. Passkeys are bound to one host name and do not work with an IP address

@@ -11,7 +11,7 @@
  */
 import type { KeyObject } from 'node:crypto';
 import { jwtVerify, SignJWT } from 'jose';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 export const IDLE_MS = 30 * 60_000;
 export const ABSOLUTE_MS = 12 * 3_600_000;

@@ -3,7 +3,7 @@
  * authenticator supports. Pure.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import { BASE32 } from '../../cluster/base/base32.js';
+import { BASE32 } from '#cluster/base/base32.js';
 
 const STEP_SECONDS = 30;
 const DIGITS = 6;

@@ -1,6 +1,6 @@
 /** Applies the outbound address rule to a form, so that the user learns of a refusal before anything is saved. */
-import { destinationOf, type Destination } from '../../cluster/outbound/connector.js';
-import { outboundErrors } from '../../cluster/outbound/errors.js';
+import { destinationOf, type Destination } from '#cluster/outbound/connector.js';
+import { outboundErrors } from '#cluster/outbound/errors.js';
 import type { RouteParts } from './route-registry.js';
 
 /** A URL, or a host and a port. Another process may have yet to validate it, so anything else is skipped. */

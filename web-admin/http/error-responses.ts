@@ -1,6 +1,6 @@
 /** Maps errors to HTTP responses with a code, a message, the next action and the affected fields. */
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
-import { isOperatingError, type OperatingError } from '../../cluster/base/errors.js';
+import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import type { ErrorBody } from './endpoint.js';
 import { FIELD_OF_ERROR, HTTP_STATUS, panelErrors } from '../errors.js';
 

@@ -3,8 +3,8 @@
  * site therefore forwards these commands to call control at the primary site as long as a node there responds. While the
  * DR site is promoted, the direction is reversed.
  */
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import { servingNodesOf } from '../site-state/model/serving-site.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-state/site-snapshot.js';
 import type { RouteParts } from './route-registry.js';

@@ -1,17 +1,17 @@
 /** Registers the contract's routes on the server, each with its schemas, access rule and handler. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
-import type { AuditPort } from '../../cluster/audit/audit-port.js';
-import type { Clock } from '../../cluster/base/clock.js';
-import type { Connector } from '../../cluster/outbound/connector.js';
-import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { Credentials } from '../../cluster/pki/credentials.js';
-import type { StorePort } from '../../cluster/store/store-port.js';
-import type { Seals } from '../../cluster/store/seals/seals.js';
-import type { PromptFiles } from '../../ops/backup/backup-file.js';
-import type { BackupHost } from '../../ops/backup/backup-host.js';
-import type { Task } from '../../ops/schedule/schedule.js';
+import type { AuditPort } from '#cluster/audit/audit-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
+import type { PromptFiles } from '#ops/backup/backup-file.js';
+import type { BackupHost } from '#ops/backup/backup-host.js';
+import type { Task } from '#ops/schedule/schedule.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
 import {
@@ -23,19 +23,19 @@ import {
   type Query,
 } from './contract.js';
 import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
-import type { SettingsView } from '../features/settings/api.js';
+import type { SettingsView } from '../features/console/settings/api.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
-import type { AlertService } from '../features/alerts/alert-service.js';
+import type { AlertService } from '../features/platform/alerts/alert-service.js';
 import type { PeerRequests } from '../site-state/https-peers.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
 import type { StatusSourcePort } from '../site-state/status-source.js';
-import type { Operations } from '../features/operations/operations.js';
-import type { PromptsPort } from '../features/prompts/prompt-port.js';
-import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
+import type { Operations } from '../features/platform/operations/operations.js';
+import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 /** What main.ts provides to the features. */
 export interface PanelDependencies {

@@ -1,5 +1,5 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
-import { mapGuestParties } from '../features/conference/model/conference-rules.js';
+import { mapGuestParties } from '../features/telephony/conference/model/conference-rules.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -7,9 +7,9 @@ import type {
   ControlSeat,
   ControlTakeover,
   ControlTest,
-} from '../../cluster/contracts/call-control-status.js';
-import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
-import type { SiteConfig } from '../../firmware-config/schema/site.js';
+} from '#cluster/contracts/call-control-status.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.js';
 import { approvalStateOf } from '../auth/approval-state.js';
 import { isInScope, type CallerScope } from '../auth/model/roles.js';

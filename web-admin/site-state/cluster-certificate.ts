@@ -1,7 +1,7 @@
 /** The panel's cluster certificate. The panel runs without it, and finds it as soon as it has been installed. */
 import { X509Certificate } from 'node:crypto';
-import type { Clock } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 import type { FeatureAlarm } from './service-alarms.js';
 
 const DAY_MS = 86_400_000;

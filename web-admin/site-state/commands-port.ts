@@ -1,15 +1,15 @@
 /** Ports for calling the RPC methods of call control and the node service, on this node or another. */
-import type { RpcParams } from '../../cluster/base/local-rpc.js';
-import type { BusinessContract } from '../../cluster/contracts/business.js';
-import type { CallControlContract } from '../../cluster/contracts/call-control.js';
-import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
-import type { HostContract } from '../../cluster/contracts/host.js';
-import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
-import type { BackupContract } from '../../ops/backup/contract.js';
-import type { DrContract } from '../../ops/dr/contract.js';
-import type { DrillsContract } from '../../ops/drill/contract.js';
-import type { OperationsContract } from '../../ops/runner/contract.js';
-import type { ShadowContract } from '../../ops/shadow/contract.js';
+import type { RpcParams } from '#cluster/base/local-rpc.js';
+import type { BusinessContract } from '#cluster/contracts/business.js';
+import type { CallControlContract } from '#cluster/contracts/call-control.js';
+import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
+import type { HostContract } from '#cluster/contracts/host.js';
+import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
+import type { BackupContract } from '#ops/backup/contract.js';
+import type { DrContract } from '#ops/dr/contract.js';
+import type { DrillsContract } from '#ops/drill/contract.js';
+import type { OperationsContract } from '#ops/runner/contract.js';
+import type { ShadowContract } from '#ops/shadow/contract.js';
 
 /** The contracts that the panel uses, keyed by service name. */
 export interface Contracts {

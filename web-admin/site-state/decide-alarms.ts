@@ -1,5 +1,5 @@
 /** Derives the active alarms, most severe first. The pages have a description and a next action for each code. Pure. */
-import { votersOf } from '../../cluster/base/site-layout.js';
+import { votersOf } from '#cluster/base/site-layout.js';
 import { servingNodesOf } from './model/serving-site.js';
 import type {
   Alarm,

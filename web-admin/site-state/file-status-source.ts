@@ -2,7 +2,7 @@
  * Reads the node's status report from a file on tmpfs. The writer replaces the file atomically (write, then rename).
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import {
   parseNodeReport,
   REPORT_AGE_MS_MAX,

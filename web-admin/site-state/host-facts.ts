@@ -3,7 +3,7 @@
  */
 import { statfs } from 'node:fs/promises';
 import { connect } from 'node:tls';
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 export interface MachineStatus {
   /** Usage of the data folder's file system, as df(1) reports it. */

@@ -1,6 +1,6 @@
 /** Polls this node's host service, and raises the alarms for what it has found. */
-import type { Clock } from '../../cluster/base/clock.js';
-import type { HostStatus } from '../../cluster/contracts/host.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { HostStatus } from '#cluster/contracts/host.js';
 import type { FeatureAlarm } from './service-alarms.js';
 
 export interface HostMonitorOptions {

@@ -2,19 +2,19 @@
  * Polls this node's call control and status report, and the panels of the other nodes. Polling cannot slow down calls:
  * each node gets one request at a time, with a deadline, and less often while no page is open.
  */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
-import type { Log } from '../../cluster/base/log.js';
-import type { ControlSnapshot, ControlStatus } from '../../cluster/contracts/call-control-status.js';
-import type { SiteConfig } from '../../firmware-config/schema/site.js';
-import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ControlSnapshot, ControlStatus } from '#cluster/contracts/call-control-status.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
-import { maskLiveCalls, seesFullNumbers } from '../features/calls/model/mask-numbers.js';
-import { mayMonitor, withoutListeners } from '../features/conference/model/conference-rules.js';
-import { WorkspacePresence } from '../features/inbox/workspace-presence.js';
-import type { PromptsPort } from '../features/prompts/prompt-port.js';
-import { HelpRequests } from '../features/supervision/help-requests.js';
-import { supervises } from '../features/supervision/model/supervised.js';
+import { maskLiveCalls, seesFullNumbers } from '../auth/model/mask-numbers.js';
+import { mayMonitor, withoutListeners } from '../features/telephony/conference/model/conference-rules.js';
+import { WorkspacePresence } from '../features/channels/inbox/workspace-presence.js';
+import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
+import { HelpRequests } from '../features/workforce/supervision/help-requests.js';
+import { supervises } from '../auth/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from './directory.js';
 import { findAgent, findOwnSeat } from './model/own-seat.js';

@@ -1,7 +1,7 @@
 /** Sends commands to this node's processes over their admin sockets. */
-import type { Clock } from '../../cluster/base/clock.js';
-import { callRpc } from '../../cluster/base/local-rpc.js';
-import { createClient } from '../../cluster/contracts/contract.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { callRpc } from '#cluster/base/local-rpc.js';
+import { createClient } from '#cluster/base/contract.js';
 import type { CommandsPort, Contracts } from './commands-port.js';
 
 const QUERY_TIMEOUT_MS = 800;

@@ -1,5 +1,5 @@
 /** Turns the problems that other processes and panel features report into alarms. Pure. */
-import type { ServiceAlarm } from '../../cluster/contracts/recorder.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { Archives, ServiceState, Vaults } from './service-group.js';
 import type { Alarm } from './site-snapshot.js';
 import type { DaemonStatus } from './status-source.js';

@@ -1,9 +1,9 @@
 /** The panel's clients for all recorders or all key vaults of the site, each with a polled status. */
-import type { Clock, Timer } from '../../cluster/base/clock.js';
-import { describeErrorChain } from '../../cluster/base/errors.js';
-import type { Client, Contract } from '../../cluster/contracts/contract.js';
-import type { KeyVaultContract, VaultStatus } from '../../cluster/contracts/key-vault.js';
-import type { ArchiveContract, RecorderStatus } from '../../cluster/contracts/recorder.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Client, Contract } from '#cluster/base/contract.js';
+import type { KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
+import type { ArchiveContract, RecorderStatus } from '#cluster/contracts/recorder.js';
 
 export interface ServiceHost<C extends Contract> {
   /** A node ID, or the ID of a vault host. */

@@ -8,9 +8,9 @@ import { isWallBoard } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { findAgent } from '../site-state/model/own-seat.ts';
-import { AccountStrips } from '../features/accounts/ui/account-strips.tsx';
-import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
-import { APPROVER_ROLES, KINDS } from '../features/recordings/model/access-request.ts';
+import { AccountStrips } from '../features/platform/accounts/ui/account-strips.tsx';
+import { useOutcomes } from '../features/platform/accounts/ui/use-outcomes.ts';
+import { APPROVER_ROLES, KINDS } from '../features/recording/recordings/model/access-request.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
@@ -22,13 +22,13 @@ import { StaleOverlay } from './stale-overlay.tsx';
 import { GROUPS, PAGES, type Page } from './pages.tsx';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
-import { KeywordAlerts } from '../features/routing/ui/keyword-alerts.tsx';
-import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
-import { QualificationStrip } from '../features/qualifications/ui/notices.tsx';
-import { HelpStrip } from '../features/supervision/ui/help.tsx';
-import { useLogOut } from '../features/login/ui/use-log-out.ts';
-import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
-import { WallPage } from '../features/overview/ui/wall-page.tsx';
+import { KeywordAlerts } from '../features/telephony/routing/ui/keyword-alerts.tsx';
+import { SUPERVISOR_ROLES } from '../auth/model/supervised.ts';
+import { QualificationStrip } from '../features/workforce/qualifications/ui/notices.tsx';
+import { HelpStrip } from '../features/workforce/supervision/ui/help.tsx';
+import { useLogOut } from '../features/platform/login/ui/use-log-out.ts';
+import { OverviewPage } from '../features/console/overview/ui/overview-page.tsx';
+import { WallPage } from '../features/console/overview/ui/wall-page.tsx';
 
 /**
  * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { SessionView } from '../features/login/api.ts';
+import type { SessionView } from '../features/platform/login/api.ts';
 import { isWallBoard } from '../auth/model/roles.ts';
 import { callApi, toApiError, type ApiError } from './api.ts';
 import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
@@ -10,9 +10,9 @@ import { ErrorNotice } from './notice.tsx';
 import { QueryProvider, useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
-import { noteNewLogin } from '../features/agents/ui/own-phone.ts';
-import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/login/ui/login-page.tsx';
-import { showLogin } from '../features/login/ui/use-log-out.ts';
+import { noteNewLogin } from '../features/telephony/agents/ui/own-phone.ts';
+import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/platform/login/ui/login-page.tsx';
+import { showLogin } from '../features/platform/login/ui/use-log-out.ts';
 
 export interface GateProps {
   readonly isDark: boolean;

@@ -54,7 +54,7 @@ const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)
 
 /** Only `wardline init` serves this path, before there is a panel. */
 const isSetup = window.location.pathname === '/setup';
-const SetupWizard = lazy(() => import('../features/setup/ui/setup-wizard.tsx'));
+const SetupWizard = lazy(() => import('../features/console/setup/ui/setup-wizard.tsx'));
 
 function Root(): ReactNode {
   const [language, setLanguage] = useState<Language>(() => readPreference('language', ['zh', 'en'], 'zh'));

@@ -58,37 +58,37 @@ import {
 import type { ComponentType, ReactNode } from 'react';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.ts';
 import { AUDIT_READERS, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
-import { ROTATION_ROLES } from '../features/key-rotation/model/roles.ts';
-import { STORAGE_VIEWERS } from '../features/recording-storage/model/roles.ts';
-import { REQUESTER_ROLES } from '../features/recordings/model/access-request.ts';
+import { ROTATION_ROLES } from '../features/governance/key-rotation/model/roles.ts';
+import { STORAGE_VIEWERS } from '../features/recording/recording-storage/model/roles.ts';
+import { REQUESTER_ROLES } from '../features/recording/recordings/model/access-request.ts';
 import { lazyPage } from './page-guard.tsx';
 import type { TextKey } from './messages.ts';
-import { OPERATION_READERS } from '../features/operations/model/roles.ts';
-import { DEVICE_READERS } from '../features/phones/model/roles.ts';
-import { FLOW_READERS } from '../features/flows/model/roles.ts';
-import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
-import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
-import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
-import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
-import { SHARING_READERS } from '../features/sharing/model/roles.ts';
-import { RISK_VIEWERS } from '../features/risk/model/roles.ts';
-import { SEAL_READERS } from '../features/seals/model/roles.ts';
-import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
-import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
-import { CONSENT_VIEWERS } from '../features/consents/model/roles.ts';
-import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
-import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
-import { REPORT_READERS } from '../features/reports/model/roles.ts';
-import { COMPLIANCE_READERS } from '../features/compliance/model/roles.ts';
-import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
-import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
-import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
-import { PLANNERS } from '../features/staffing/model/roles.ts';
-import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
-import { QUALIFICATION_READERS } from '../features/qualifications/model/roles.ts';
-import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
-import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
-import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
+import { OPERATION_READERS } from '../features/platform/operations/model/roles.ts';
+import { DEVICE_READERS } from '../features/telephony/phones/model/roles.ts';
+import { FLOW_READERS } from '../features/telephony/flows/model/roles.ts';
+import { INTERFACE_VIEWERS } from '../features/patients/his/model/roles.ts';
+import { CHAT_VIEWERS } from '../features/channels/chat/model/roles.ts';
+import { CAMPAIGN_VIEWERS } from '../features/channels/campaigns/model/roles.ts';
+import { SMS_VIEWERS } from '../features/channels/sms/model/roles.ts';
+import { SHARING_READERS } from '../features/governance/sharing/model/roles.ts';
+import { RISK_VIEWERS } from '../features/governance/risk/model/roles.ts';
+import { SEAL_READERS } from '../features/platform/seals/model/roles.ts';
+import { SURGE_MANAGERS } from '../features/channels/surge/model/roles.ts';
+import { SURVEY_VIEWERS } from '../features/channels/surveys/model/roles.ts';
+import { CONSENT_VIEWERS } from '../features/patients/consents/model/roles.ts';
+import { KEY_READER_ROLES } from '../auth/model/key-roles.ts';
+import { ARTICLE_READERS } from '../features/patients/knowledge/model/articles.ts';
+import { REPORT_READERS } from '../features/workforce/reports/model/roles.ts';
+import { COMPLIANCE_READERS } from '../features/governance/compliance/model/roles.ts';
+import { RETENTION_READER_ROLES } from '../features/recording/retention/model/retention-rules.ts';
+import { TICKET_READERS } from '../features/patients/tickets/model/ticket-rules.ts';
+import { SPEECH_VIEWERS } from '../features/patients/speech/model/roles.ts';
+import { PLANNERS } from '../features/workforce/staffing/model/roles.ts';
+import { VOICEMAIL_VIEWERS } from '../features/patients/voicemail/model/roles.ts';
+import { QUALIFICATION_READERS } from '../features/workforce/qualifications/model/roles.ts';
+import { REVIEW_READERS } from '../features/workforce/quality/model/review-form.ts';
+import { SUPERVISOR_ROLES } from '../auth/model/supervised.ts';
+import { OverviewPage } from '../features/console/overview/ui/overview-page.tsx';
 
 export const GROUPS = [
   'workspace',
@@ -135,7 +135,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.supervisor',
     icon: <FundViewOutlined />,
-    component: lazyPage(() => import('../features/supervision/ui/console-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/supervision/ui/console-page.tsx')),
     roles: SUPERVISOR_ROLES,
     isLive: true,
   },
@@ -144,7 +144,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.calls',
     icon: <PhoneOutlined />,
-    component: lazyPage(() => import('../features/calls/ui/calls-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/calls/ui/calls-page.tsx')),
     roles: CALL_ROLES,
     isLive: true,
   },
@@ -153,7 +153,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.conversations',
     icon: <InteractionOutlined />,
-    component: lazyPage(() => import('../features/inbox/ui/conversations-page.tsx')),
+    component: lazyPage(() => import('../features/channels/inbox/ui/conversations-page.tsx')),
     roles: SUPERVISOR_ROLES,
   },
   {
@@ -161,7 +161,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.seat',
     icon: <AudioOutlined />,
-    component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/agents/ui/seat-page.tsx')),
     roles: AGENT_ROLES,
     isLive: true,
   },
@@ -170,7 +170,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.tickets',
     icon: <ProfileOutlined />,
-    component: lazyPage(() => import('../features/tickets/ui/tickets-page.tsx')),
+    component: lazyPage(() => import('../features/patients/tickets/ui/tickets-page.tsx')),
     roles: TICKET_READERS,
   },
   {
@@ -178,7 +178,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.voicemail',
     icon: <InboxOutlined />,
-    component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
+    component: lazyPage(() => import('../features/patients/voicemail/ui/voicemail-page.tsx')),
     roles: VOICEMAIL_VIEWERS,
   },
   {
@@ -186,7 +186,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.missedCalls',
     icon: <RollbackOutlined />,
-    component: lazyPage(() => import('../features/voicemail/ui/missed-calls-page.tsx')),
+    component: lazyPage(() => import('../features/patients/voicemail/ui/missed-calls-page.tsx')),
     roles: VOICEMAIL_VIEWERS,
   },
   {
@@ -194,7 +194,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.callLists',
     icon: <OrderedListOutlined />,
-    component: lazyPage(() => import('../features/campaigns/ui/call-lists-page.tsx')),
+    component: lazyPage(() => import('../features/channels/campaigns/ui/call-lists-page.tsx')),
     roles: AGENT_ROLES,
   },
   {
@@ -202,7 +202,7 @@ export const PAGES: readonly Page[] = [
     group: 'outreach',
     title: 'nav.reminders',
     icon: <CalendarOutlined />,
-    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    component: lazyPage(() => import('../features/channels/campaigns/ui/campaigns-page.tsx')),
     roles: CAMPAIGN_VIEWERS,
   },
   {
@@ -210,7 +210,7 @@ export const PAGES: readonly Page[] = [
     group: 'outreach',
     title: 'nav.broadcasts',
     icon: <NotificationOutlined />,
-    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    component: lazyPage(() => import('../features/channels/campaigns/ui/campaigns-page.tsx')),
     roles: CAMPAIGN_VIEWERS,
   },
   {
@@ -218,7 +218,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.knowledge',
     icon: <ReadOutlined />,
-    component: lazyPage(() => import('../features/knowledge/ui/knowledge-page.tsx')),
+    component: lazyPage(() => import('../features/patients/knowledge/ui/knowledge-page.tsx')),
     roles: ARTICLE_READERS,
   },
   {
@@ -226,7 +226,7 @@ export const PAGES: readonly Page[] = [
     group: 'workspace',
     title: 'nav.ownShifts',
     icon: <CalendarOutlined />,
-    component: lazyPage(() => import('../features/staffing/ui/own-shifts-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/staffing/ui/own-shifts-page.tsx')),
     roles: AGENT_ROLES,
   },
   {
@@ -235,7 +235,7 @@ export const PAGES: readonly Page[] = [
     menuRoles: CALL_MANAGERS,
     title: 'nav.staff',
     icon: <CustomerServiceOutlined />,
-    component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/agents/ui/agents-page.tsx')),
     isLive: true,
   },
   {
@@ -243,7 +243,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.surge',
     icon: <RiseOutlined />,
-    component: lazyPage(() => import('../features/surge/ui/surge-page.tsx')),
+    component: lazyPage(() => import('../features/channels/surge/ui/surge-page.tsx')),
     roles: SURGE_MANAGERS,
   },
   {
@@ -251,7 +251,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.roster',
     icon: <ScheduleOutlined />,
-    component: lazyPage(() => import('../features/staffing/ui/roster-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/staffing/ui/roster-page.tsx')),
     roles: PLANNERS,
   },
   {
@@ -259,7 +259,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.qualifications',
     icon: <IdcardOutlined />,
-    component: lazyPage(() => import('../features/qualifications/ui/qualifications-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/qualifications/ui/qualifications-page.tsx')),
     roles: QUALIFICATION_READERS,
   },
   {
@@ -267,7 +267,7 @@ export const PAGES: readonly Page[] = [
     group: 'supervision',
     title: 'nav.quality',
     icon: <StarOutlined />,
-    component: lazyPage(() => import('../features/quality/ui/quality-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/quality/ui/quality-page.tsx')),
     roles: REVIEW_READERS,
   },
   {
@@ -275,7 +275,7 @@ export const PAGES: readonly Page[] = [
     group: 'outreach',
     title: 'nav.surveys',
     icon: <SmileOutlined />,
-    component: lazyPage(() => import('../features/surveys/ui/surveys-page.tsx')),
+    component: lazyPage(() => import('../features/channels/surveys/ui/surveys-page.tsx')),
     roles: SURVEY_VIEWERS,
   },
   {
@@ -283,7 +283,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.consents',
     icon: <SignatureOutlined />,
-    component: lazyPage(() => import('../features/consents/ui/consents-page.tsx')),
+    component: lazyPage(() => import('../features/patients/consents/ui/consents-page.tsx')),
     roles: CONSENT_VIEWERS,
   },
   {
@@ -291,7 +291,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.approvals',
     icon: <AuditOutlined />,
-    component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
+    component: lazyPage(() => import('../features/platform/accounts/ui/approvals-page.tsx')),
     roles: APPROVAL_READERS,
   },
   {
@@ -299,7 +299,7 @@ export const PAGES: readonly Page[] = [
     group: 'reports',
     title: 'nav.contactReports',
     icon: <BarChartOutlined />,
-    component: lazyPage(() => import('../features/reports/ui/reports-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/reports/ui/reports-page.tsx')),
     roles: REPORT_READERS,
   },
   {
@@ -307,7 +307,7 @@ export const PAGES: readonly Page[] = [
     group: 'reports',
     title: 'nav.speech',
     icon: <CommentOutlined />,
-    component: lazyPage(() => import('../features/speech/ui/speech-page.tsx')),
+    component: lazyPage(() => import('../features/patients/speech/ui/speech-page.tsx')),
     roles: SPEECH_VIEWERS,
   },
   {
@@ -315,7 +315,7 @@ export const PAGES: readonly Page[] = [
     group: 'reports',
     title: 'nav.forecast',
     icon: <FundOutlined />,
-    component: lazyPage(() => import('../features/staffing/ui/forecast-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/staffing/ui/forecast-page.tsx')),
     roles: PLANNERS,
   },
   {
@@ -323,7 +323,7 @@ export const PAGES: readonly Page[] = [
     group: 'reports',
     title: 'nav.suggestions',
     icon: <BulbOutlined />,
-    component: lazyPage(() => import('../features/staffing/ui/suggestions-page.tsx')),
+    component: lazyPage(() => import('../features/workforce/staffing/ui/suggestions-page.tsx')),
     roles: PLANNERS,
   },
   {
@@ -331,7 +331,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.routing',
     icon: <BranchesOutlined />,
-    component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/routing/ui/routing-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
   },
   {
@@ -339,7 +339,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.phrases',
     icon: <TagsOutlined />,
-    component: lazyPage(() => import('../features/routing/ui/phrases-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/routing/ui/phrases-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
   },
   {
@@ -347,7 +347,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.flows',
     icon: <ApartmentOutlined />,
-    component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/flows/ui/flows-page.tsx')),
     roles: FLOW_READERS,
   },
   {
@@ -356,14 +356,14 @@ export const PAGES: readonly Page[] = [
     menuRoles: CALL_MANAGERS,
     title: 'nav.prompts',
     icon: <SoundOutlined />,
-    component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/prompts/ui/prompts-page.tsx')),
   },
   {
     route: 'phones',
     group: 'configuration',
     title: 'nav.phones',
     icon: <MobileOutlined />,
-    component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/phones/ui/phones-page.tsx')),
     roles: DEVICE_READERS,
   },
   {
@@ -372,7 +372,7 @@ export const PAGES: readonly Page[] = [
     menuRoles: CALL_MANAGERS,
     title: 'nav.trunks',
     icon: <ApiOutlined />,
-    component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
+    component: lazyPage(() => import('../features/telephony/trunks/ui/trunks-page.tsx')),
     isLive: true,
   },
   {
@@ -380,7 +380,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.interfaces',
     icon: <MedicineBoxOutlined />,
-    component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
+    component: lazyPage(() => import('../features/patients/his/ui/interfaces-page.tsx')),
     roles: INTERFACE_VIEWERS,
   },
   {
@@ -388,7 +388,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.webChat',
     icon: <WechatOutlined />,
-    component: lazyPage(() => import('../features/chat/ui/chat-page.tsx')),
+    component: lazyPage(() => import('../features/channels/chat/ui/chat-page.tsx')),
     roles: CHAT_VIEWERS,
   },
   {
@@ -396,7 +396,7 @@ export const PAGES: readonly Page[] = [
     group: 'configuration',
     title: 'nav.sms',
     icon: <MessageOutlined />,
-    component: lazyPage(() => import('../features/sms/ui/sms-page.tsx')),
+    component: lazyPage(() => import('../features/channels/sms/ui/sms-page.tsx')),
     roles: SMS_VIEWERS,
   },
   {
@@ -405,7 +405,7 @@ export const PAGES: readonly Page[] = [
     menuRoles: SITE_OPERATORS,
     title: 'nav.nodes',
     icon: <ClusterOutlined />,
-    component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
+    component: lazyPage(() => import('../features/site/nodes/ui/nodes-page.tsx')),
     isLive: true,
   },
   {
@@ -414,14 +414,14 @@ export const PAGES: readonly Page[] = [
     menuRoles: SITE_STAFF,
     title: 'nav.alerts',
     icon: <BellOutlined />,
-    component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
+    component: lazyPage(() => import('../features/platform/alerts/ui/alerts-page.tsx')),
   },
   {
     route: 'drills',
     group: 'system',
     title: 'nav.drills',
     icon: <ExperimentOutlined />,
-    component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
+    component: lazyPage(() => import('../features/site/drills/ui/drills-page.tsx')),
     roles: OPERATION_READERS,
   },
   {
@@ -430,14 +430,14 @@ export const PAGES: readonly Page[] = [
     menuRoles: SITE_OPERATORS,
     title: 'nav.drStatus',
     icon: <CloudSyncOutlined />,
-    component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
+    component: lazyPage(() => import('../features/site/dr-status/ui/dr-status-page.tsx')),
   },
   {
     route: 'promotion',
     group: 'system',
     title: 'nav.promotion',
     icon: <SwapOutlined />,
-    component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
+    component: lazyPage(() => import('../features/site/promotion/ui/promotion-page.tsx')),
     roles: OPERATION_READERS,
   },
   {
@@ -445,7 +445,7 @@ export const PAGES: readonly Page[] = [
     group: 'system',
     title: 'nav.backups',
     icon: <SaveOutlined />,
-    component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
+    component: lazyPage(() => import('../features/site/backups/ui/backups-page.tsx')),
     roles: OPERATION_READERS,
   },
   {
@@ -453,7 +453,7 @@ export const PAGES: readonly Page[] = [
     group: 'system',
     title: 'nav.upgrade',
     icon: <CloudUploadOutlined />,
-    component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
+    component: lazyPage(() => import('../features/site/upgrade/ui/upgrade-page.tsx')),
     roles: OPERATOR_ROLES,
   },
   {
@@ -461,7 +461,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.recordings',
     icon: <PlayCircleOutlined />,
-    component: lazyPage(() => import('../features/recordings/ui/recordings-page.tsx')),
+    component: lazyPage(() => import('../features/recording/recordings/ui/recordings-page.tsx')),
     roles: REQUESTER_ROLES,
   },
   {
@@ -469,7 +469,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'auditPage.title',
     icon: <FileProtectOutlined />,
-    component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
+    component: lazyPage(() => import('../features/platform/audit/ui/audit-page.tsx')),
     roles: AUDIT_READERS,
   },
   {
@@ -477,7 +477,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'accessReport.title',
     icon: <EyeOutlined />,
-    component: lazyPage(() => import('../features/access-report/ui/access-report-page.tsx')),
+    component: lazyPage(() => import('../features/governance/access-report/ui/access-report-page.tsx')),
     roles: AUDIT_READERS,
   },
   {
@@ -485,7 +485,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.sharing',
     icon: <ShareAltOutlined />,
-    component: lazyPage(() => import('../features/sharing/ui/sharing-page.tsx')),
+    component: lazyPage(() => import('../features/governance/sharing/ui/sharing-page.tsx')),
     roles: SHARING_READERS,
   },
   {
@@ -493,7 +493,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.risk',
     icon: <AlertOutlined />,
-    component: lazyPage(() => import('../features/risk/ui/risk-page.tsx')),
+    component: lazyPage(() => import('../features/governance/risk/ui/risk-page.tsx')),
     roles: RISK_VIEWERS,
   },
   {
@@ -501,7 +501,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.retention',
     icon: <HourglassOutlined />,
-    component: lazyPage(() => import('../features/retention/ui/retention-page.tsx')),
+    component: lazyPage(() => import('../features/recording/retention/ui/retention-page.tsx')),
     roles: RETENTION_READER_ROLES,
   },
   {
@@ -509,7 +509,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'compliance.title',
     icon: <FileDoneOutlined />,
-    component: lazyPage(() => import('../features/compliance/ui/compliance-page.tsx')),
+    component: lazyPage(() => import('../features/governance/compliance/ui/compliance-page.tsx')),
     roles: COMPLIANCE_READERS,
   },
   {
@@ -517,7 +517,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.seals',
     icon: <SecurityScanOutlined />,
-    component: lazyPage(() => import('../features/seals/ui/seals-page.tsx')),
+    component: lazyPage(() => import('../features/platform/seals/ui/seals-page.tsx')),
     roles: SEAL_READERS,
   },
   {
@@ -525,7 +525,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.keys',
     icon: <KeyOutlined />,
-    component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
+    component: lazyPage(() => import('../features/recording/keys/ui/keys-page.tsx')),
     roles: KEY_READER_ROLES,
   },
   {
@@ -533,7 +533,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.siteKeys',
     icon: <SyncOutlined />,
-    component: lazyPage(() => import('../features/key-rotation/ui/site-keys-page.tsx')),
+    component: lazyPage(() => import('../features/governance/key-rotation/ui/site-keys-page.tsx')),
     roles: ROTATION_ROLES,
   },
   {
@@ -541,7 +541,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.cryptoProfile',
     icon: <LockOutlined />,
-    component: lazyPage(() => import('../features/crypto-profile/ui/profile-page.tsx')),
+    component: lazyPage(() => import('../features/governance/crypto-profile/ui/profile-page.tsx')),
     roles: KEY_READER_ROLES,
   },
   {
@@ -549,7 +549,7 @@ export const PAGES: readonly Page[] = [
     group: 'compliance',
     title: 'nav.recordingStorage',
     icon: <DatabaseOutlined />,
-    component: lazyPage(() => import('../features/recording-storage/ui/storage-page.tsx')),
+    component: lazyPage(() => import('../features/recording/recording-storage/ui/storage-page.tsx')),
     roles: STORAGE_VIEWERS,
   },
   {
@@ -557,7 +557,7 @@ export const PAGES: readonly Page[] = [
     group: 'system',
     title: 'nav.accounts',
     icon: <TeamOutlined />,
-    component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
+    component: lazyPage(() => import('../features/platform/accounts/ui/accounts-page.tsx')),
     roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
   },
   {
@@ -565,6 +565,6 @@ export const PAGES: readonly Page[] = [
     group: 'system',
     title: 'nav.settings',
     icon: <SettingOutlined />,
-    component: lazyPage(() => import('../features/settings/ui/settings-page.tsx')),
+    component: lazyPage(() => import('../features/console/settings/ui/settings-page.tsx')),
   },
 ];

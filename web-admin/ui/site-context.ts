@@ -1,7 +1,7 @@
 /** Context shared by all pages: the logged-in account, the time zone and display names for IDs. */
 import { createContext, useContext } from 'react';
-import type { AccountView, SessionView } from '../features/login/api.ts';
-import type { SettingsView } from '../features/settings/api.ts';
+import type { AccountView, SessionView } from '../features/platform/login/api.ts';
+import type { SettingsView } from '../features/console/settings/api.ts';
 import type { Directory } from '../site-state/directory.ts';
 import type { Language } from './i18n.tsx';
 

@@ -1,4 +1,4 @@
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 
 /** Runs work that no request waits for, one run at a time. */
 export class BackgroundTask {

@@ -1,8 +1,8 @@
 /** The store as the features use it: with deadlines, and with retries that outlast a leader election. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
-import { retryDuringElection } from '../../../cluster/store/retry-during-election.js';
-import type { Row, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 
 const DEADLINE_MS = 2000;
 

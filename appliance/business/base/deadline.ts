@@ -1,4 +1,4 @@
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 /** The time by which a request must be answered. */
 export class Deadline {

@@ -1,8 +1,8 @@
 /** What the business process gives each of its features, and what it expects of them. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Connector } from '../../../cluster/outbound/connector.js';
-import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { BusinessStore } from './business-store.js';
 
 export interface FeatureContext {

@@ -1,5 +1,5 @@
 /** Decides whether settings send data to a new receiver, which a second person must approve. Pure. */
-import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 /** The settings that decide who receives the data, keyed by field. Absent, empty and false mean the same. */
 export type Receiver = Readonly<Record<string, string | number | boolean | undefined>>;

@@ -1,6 +1,6 @@
-import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
-import { openSealed } from '../../../firmware-config/load/sealed-config.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
+import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import { openSealed } from '#firmware-config/load/sealed-config.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
 import type { BusinessStore } from './business-store.js';
 
 /** Follows the active routing config and its number plan. */

@@ -1,4 +1,4 @@
-import type { ContactBar } from '../../../firmware-config/schema/campaign-states.js';
+import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 
 /**
  * The check that an outbox makes between claiming its entries and sending them (campaigns/contact-check.ts).

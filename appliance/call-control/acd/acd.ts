@@ -1,7 +1,7 @@
 /** The ACD of this node: holds the queue state, runs its timers and forwards its decisions. */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { DispatchSettings } from './model/dispatch-settings.js';
 import { nextDispatchState, openDispatch } from './model/dispatch-state.js';

@@ -2,14 +2,14 @@
  * Withholds a queue's calls from agents who lack its licence or courses. Emergency calls are never withheld: such an
  * agent is only rung after the qualified ones.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import {
   listBarredQueues,
   NO_QUALIFICATIONS,
   type Qualifications,
   type Queue,
-} from '../../../cluster/qualifications/eligibility.js';
+} from '#cluster/qualifications/eligibility.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 

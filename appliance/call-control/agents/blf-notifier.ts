@@ -3,8 +3,8 @@
  * the seat's departments (RFC 3842). The last state sent on each subscription is remembered so that only changes are
  * notified.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Notice, SignallingPort } from '../ports/signalling-port.js';
 import { dialogInfo, messageSummary, type BlfState } from './model/blf-notifications.js';

@@ -3,8 +3,8 @@
  * (RFC 5876 4.2). The call state records which phones are due, so an update that a takeover interrupts is sent again.
  * External parties are not told, because they must not learn extensions or other patients' numbers.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';

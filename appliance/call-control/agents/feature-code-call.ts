@@ -1,8 +1,8 @@
 /** A feature-code call such as `*13`: the command is executed, a prompt announces the result, and the call ends. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';

@@ -2,7 +2,7 @@
  * An agent's command is executed by the node that dispatches the seat or has its call. Either may be moving here after
  * a partner failure, so both nodes are retried until one succeeds or the timeout rules out a takeover.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 /** A takeover completes in a fraction of this time. */
 const COMMAND_TIMEOUT_MS = 2000;

@@ -3,8 +3,8 @@
  * engine. Such a phone is sent an OPTIONS request over a new connection. If that fails, its seat is unreachable and gets
  * no calls until the phone registers again or accepts a connection.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import type { Binding } from './model/bindings.js';
 import type { ConnectedPhone } from './seat-registrar.js';

@@ -1,9 +1,9 @@
 /** Handles the requests of phones that are not ordinary calls: REGISTER, SUBSCRIBE and feature codes. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { PhoneCommand } from '../../../cluster/contracts/phone-control.js';
-import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
+import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { LegClaims } from '../calls/leg-router.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type {

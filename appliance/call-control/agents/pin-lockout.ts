@@ -2,7 +2,7 @@
  * Tracks failed PIN attempts per agent and per seat. The counts are shared with the next process and the partner, so
  * neither a restart nor the other node grants more attempts. Neither write is awaited; live state catches up later.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import {
   afterPin,

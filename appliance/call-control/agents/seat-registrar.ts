@@ -1,6 +1,6 @@
 /** Maintains the SIP registrations of the seats' phones, both on this node and on the partner. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
 import {
   applyRegister,

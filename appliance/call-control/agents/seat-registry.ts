@@ -3,11 +3,11 @@
  * state. It makes no decisions itself; it runs the registrar, the agent state machine and the PIN rules, and reports
  * every change to the ACD.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
-import { dispatchNodeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
-import type { Telephony, TelephonyAgent, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
+import type { Telephony, TelephonyAgent, TelephonySeat } from '#firmware-config/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
 import { planDevices, type Binding } from './model/bindings.js';
 import {

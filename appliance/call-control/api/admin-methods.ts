@@ -1,31 +1,26 @@
 /** RPC methods of the local admin socket, used by the panel, drills, the lab, and speech or text recognisers. */
 import { randomBytes } from 'node:crypto';
-import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import {
   CALL_CONTROL_CONTRACT,
   type CallControlContract,
   type StaffChangeRequest,
-} from '../../../cluster/contracts/call-control.js';
-import type { ControlDirectory } from '../../../cluster/contracts/call-control-config.js';
+} from '#cluster/contracts/call-control.js';
+import type { ControlDirectory } from '#cluster/contracts/call-control-config.js';
 import type {
   ControlCall,
   ControlDrStatus,
   ControlSeat,
   ControlStatus,
   ControlTrunk,
-} from '../../../cluster/contracts/call-control-status.js';
-import {
-  implement,
-  type Handlers,
-  type ParamsOf,
-  type Unserialised,
-} from '../../../cluster/contracts/contract.js';
-import type { InvalidParam } from '../../../cluster/contracts/params.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import { findOneSided } from '../../../firmware-config/validate/find-one-sided.js';
-import { revisionOf } from '../../../firmware-config/derive/staff.js';
-import type { StaffChange, Telephony } from '../../../firmware-config/schema/telephony.js';
-import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
+} from '#cluster/contracts/call-control-status.js';
+import { implement, type Handlers, type ParamsOf, type Unserialised } from '#cluster/base/contract.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import { findOneSided } from '#firmware-config/validate/find-one-sided.js';
+import { revisionOf } from '#firmware-config/derive/staff.js';
+import type { StaffChange, Telephony } from '#firmware-config/schema/telephony.js';
+import { makePinHash } from '#firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';
 import { conversationMethods } from './conversation-methods.js';

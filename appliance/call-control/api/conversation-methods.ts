@@ -1,6 +1,6 @@
 /** RPC methods with which the panel has agents chosen for conversations, and their patients called back. */
-import type { ConversationMethods } from '../../../cluster/contracts/call-control-conversations.js';
-import type { Handlers } from '../../../cluster/contracts/contract.js';
+import type { ConversationMethods } from '#cluster/contracts/call-control-conversations.js';
+import type { Handlers } from '#cluster/base/contract.js';
 import { assignConversations } from '../acd/model/assign-conversations.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { findOpen } from '../routing/model/decide-route.js';

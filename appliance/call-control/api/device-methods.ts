@@ -1,30 +1,25 @@
 /** RPC methods for phones and trunks (cluster/contracts/call-control-devices.ts). */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type {
   ControlDevices,
   DEVICE_METHODS,
   DeviceAnswer,
   PhoneSecrets,
-} from '../../../cluster/contracts/call-control-devices.js';
-import type { Handlers, ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+} from '#cluster/contracts/call-control-devices.js';
+import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import {
   getDevice,
   keepSecrets,
   withSecrets,
   type SeatDraft,
-} from '../../../firmware-config/derive/change-devices.js';
-import {
-  admittedNetworksOf,
-  deviceRevisionOf,
-  omit,
-  optionsOf,
-} from '../../../firmware-config/derive/devices.js';
-import { planPhoneServers } from '../../../firmware-config/derive/phone-servers.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import { configErrors } from '../../../firmware-config/errors.js';
-import type { DeviceChange, Devices } from '../../../firmware-config/schema/devices.js';
-import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+} from '#firmware-config/derive/change-devices.js';
+import { admittedNetworksOf, deviceRevisionOf, omit, optionsOf } from '#firmware-config/derive/devices.js';
+import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { configErrors } from '#firmware-config/errors.js';
+import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
+import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { EnginePeers } from '../config/engine-peers.js';
 import type { RuntimeConfig } from '../config/open-config.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';

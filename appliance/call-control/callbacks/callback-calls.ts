@@ -2,8 +2,8 @@
  * Connects callback requests (callback-service.ts) to the calls on this node: dials the callback, detects dropped
  * calls, and merges a callback with a new call from the same number.
  */
-import type { Log } from '../../../cluster/base/log.js';
-import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
+import type { Log } from '#cluster/base/log.js';
+import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import type { Acd } from '../acd/acd.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';

@@ -3,10 +3,10 @@
  * holder of the service address restores them once per process, and once more if a clock that was behind at start-up is
  * corrected. No call waits for the store.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
-import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 
 export interface StoredCallbacksOptions {
   readonly store: CallbackReadPort;

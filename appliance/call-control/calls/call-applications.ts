@@ -3,7 +3,7 @@
  * application is a state machine whose state is part of the call state, so it continues after a takeover. It ends when
  * the call is queued, dialled or ended, whether by the application itself or by an emergency trigger.
  */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { CallEvents } from './call-events.js';
 import type { CallRegistry } from './call-registry.js';
 import type { CallSession } from './call-session.js';

@@ -1,5 +1,5 @@
 /** Connects the parties of one call: answers the caller, rings targets, relays early media and bridges the legs. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { isHold, profileOf, withOfferedEvents, withOneCodec } from '../media/sdp.js';
 import type { MediaProfile } from '../ports/media-port.js';
 import type { EarlyMedia } from '../ports/signalling-port.js';

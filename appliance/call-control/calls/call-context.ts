@@ -1,5 +1,5 @@
 /** What a `CallSession` shares with its bridge, prompt player, media recovery and taps. */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { MediaLeg } from '../ports/media-port.js';
 import type { CallEvent, CallState, Leg } from './model/call-types.js';
 

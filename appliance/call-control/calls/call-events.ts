@@ -3,8 +3,8 @@
  * the order in which they were added, and are never awaited. A listener that throws is logged; the call and the other
  * listeners are not affected.
  */
-import type { Log } from '../../../cluster/base/log.js';
-import type { SpeechStart, Utterance } from '../../../cluster/contracts/speech.js';
+import type { Log } from '#cluster/base/log.js';
+import type { SpeechStart, Utterance } from '#cluster/contracts/speech.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { CallState, CallStep, EndReason } from './model/call-types.js';
 

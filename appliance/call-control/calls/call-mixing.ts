@@ -5,7 +5,7 @@
  * Invariant: the parties are mixed only while both are connected and nothing is played to them. `update` queues the
  * return to the direct bridge before the effects of a transition run, so hold and transfers never meet the mixer.
  */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { RtpEndpoint } from '../ports/tap-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';

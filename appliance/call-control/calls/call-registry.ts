@@ -1,5 +1,5 @@
 /** The calls on this node. Creates and removes their sessions, and publishes what they report as call events. */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { CallEventEmitter, CallEventMap } from './call-events.js';
 import type { CallReporter } from './call-services.js';

@@ -6,8 +6,8 @@
  * `CallBridge`, `PromptPlayer` and `MediaRecovery` execute the media effects. They share this session's command queue
  * through a `CallContext`.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { CallEffect, CallEvent, CallState, CallTransition, EndReason, Leg } from './model/call-types.js';
 import type { Audio, MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
 import { isUrgent } from './model/shown-number.js';

@@ -3,7 +3,7 @@
  * in-band tones by itself. This class forwards the digits that arrive by SIP INFO, and sets up again what rtpengine does
  * not keep across a transfer or a restore (docs/developer/media-relay.md, "DTMF").
  */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { codecOf, hasOneEventType, needsConversion } from '../media/sdp.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';

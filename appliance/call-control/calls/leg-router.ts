@@ -2,7 +2,7 @@
  * Delivers SIP and rtpengine events to the owner of each leg. Most legs belong to a call; a feature that handles a leg
  * itself claims it (docs/developer/call-flow.md).
  */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { MediaEvent } from '../ports/media-port.js';
 import type { Credentials, LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { CallEventEmitter } from './call-events.js';

@@ -2,7 +2,7 @@
  * Changes the media of an established call: answers and sends re-INVITEs, rebuilds a session that rtpengine has lost,
  * and renews SRTP keys.
  */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { mediaErrors } from '../media/errors.js';
 import {
   answerSameMedia,

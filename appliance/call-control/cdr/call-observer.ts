@@ -1,5 +1,5 @@
 /** The call events from which CDRs and live state are written. */
-import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { CallState, CallStep, EndReason } from '../calls/model/call-types.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';

@@ -2,7 +2,7 @@
  * Observes calls and writes their CDRs. Each call has one CDR, opened when its first INVITE is routed and closed with
  * the call. Each change in between is written once.
  */
-import type { CallAttributes, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallAttributes, CdrPort, OpenedCall } from '#cluster/store/cdr/cdr-port.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallState, CallStep, EndReason, Leg, Party } from '../calls/model/call-types.js';
 import { profileOf } from '../media/sdp.js';

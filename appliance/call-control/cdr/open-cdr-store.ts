@@ -1,29 +1,26 @@
 /** The CDR pipeline: a journal on the local disk and a single writer that sends it to whichever store node responds. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import { BatchingWriter, type Backlog } from '../../../cluster/store/batching-writer.js';
-import type { CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
-import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
-import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
-import { DiskJournalFiles } from '../../../cluster/store/journal-files.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { Outbox } from '../../../cluster/store/outbox.js';
-import { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
-import type { OutboxStatus } from '../../../cluster/store/outbox-port.js';
-import {
-  combineCallStatements,
-  planCallStatements,
-} from '../../../cluster/store/cdr/plan-call-statements.js';
-import { readLastAlive, recordAlive } from '../../../cluster/store/cdr/last-alive-file.js';
-import { RefusedFile } from '../../../cluster/store/refused-file.js';
-import { RqliteCdrs } from '../../../cluster/store/cdr/rqlite-cdrs.js';
-import { RqliteCallbacks } from '../../../cluster/store/cdr/rqlite-callbacks.js';
-import { RqliteSiteRecovery } from '../../../cluster/store/cdr/rqlite-site-recovery.js';
-import type { SiteRecoveryPort } from '../../../cluster/store/cdr/site-recovery-port.js';
-import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { BatchingWriter, type Backlog } from '#cluster/store/batching-writer.js';
+import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
+import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import { DiskJournalFiles } from '#cluster/store/journal-files.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { Outbox } from '#cluster/store/outbox.js';
+import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import type { OutboxStatus } from '#cluster/store/outbox-port.js';
+import { combineCallStatements, planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
+import { readLastAlive, recordAlive } from '#cluster/store/cdr/last-alive-file.js';
+import { RefusedFile } from '#cluster/store/refused-file.js';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteCallbacks } from '#cluster/store/cdr/rqlite-callbacks.js';
+import { RqliteSiteRecovery } from '#cluster/store/cdr/rqlite-site-recovery.js';
+import type { SiteRecoveryPort } from '#cluster/store/cdr/site-recovery-port.js';
+import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 export interface OpenRecordsOptions {
   readonly node: string;

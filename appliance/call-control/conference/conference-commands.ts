@@ -1,6 +1,6 @@
 /** The panel's commands for conferences and call monitoring. The panel has authorised and audited them. */
-import type { CONFERENCE_METHODS } from '../../../cluster/contracts/call-control-conference.js';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
+import type { CONFERENCE_METHODS } from '#cluster/contracts/call-control-conference.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';

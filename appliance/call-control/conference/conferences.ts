@@ -3,12 +3,12 @@
  * the legs that it runs, and asks for the call to be mixed if a guest must be heard and the mixer is up. That also
  * covers a takeover and a failure of the mixer.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { ControlConference, ControlGuest } from '../../../cluster/contracts/call-control-conference.js';
-import type { Client, Unserialised } from '../../../cluster/contracts/contract.js';
-import type { MixerConference, MixerContract } from '../../../cluster/contracts/mixer.js';
-import type { ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ControlConference, ControlGuest } from '#cluster/contracts/call-control-conference.js';
+import type { Client, Unserialised } from '#cluster/base/contract.js';
+import type { MixerConference, MixerContract } from '#cluster/contracts/mixer.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -1,7 +1,7 @@
 /** The dialog and the rtpengine session of one guest. Its state is in `CallState.conference`. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { CallSession, Route } from '../calls/call-session.js';
 import type { LegOwner } from '../calls/leg-router.js';
 import { guestsOf } from '../calls/model/call-guests.js';

@@ -1,9 +1,9 @@
 /** Keeps the local mixer informed of the conferences, and detects that it has died or stalled. */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { MixerConference, MixerContract } from '../../../cluster/contracts/mixer.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { MixerConference, MixerContract } from '#cluster/contracts/mixer.js';
 
 export interface MixerLinkOptions {
   readonly client: Client<MixerContract>;

@@ -1,7 +1,7 @@
 /** Connects call control to the mixer of its node. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import { MIXER_ADDRESS, type MixerContract } from '../../../cluster/contracts/mixer.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { socketClient } from '#cluster/base/contract.js';
+import { MIXER_ADDRESS, type MixerContract } from '#cluster/contracts/mixer.js';
 import type { MixerAccess } from './conferences.js';
 import { MIXER_DEADLINE_MS } from './mixer-link.js';
 

@@ -5,14 +5,14 @@
  * the previous version stays active.
  */
 import { createHash } from 'node:crypto';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
-import type { SignedFile } from '../../../cluster/store/config/signed-file.js';
-import type { ConfigKind } from '../../../firmware-config/validate/problems.js';
-import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { SignedFile } from '#cluster/store/config/signed-file.js';
+import type { ConfigKind } from '#firmware-config/schema/problems.js';
+import { sealConfig } from '#firmware-config/load/sealed-config.js';
 
 export interface ActiveConfigOptions<T extends object> {
   readonly kind: ConfigKind;

@@ -2,18 +2,14 @@
  * The phones, trunks and networks, which can change at run time. Like the staff, they are edited in small steps, each
  * of which becomes the active version at once.
  */
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
-import {
-  changeDevices,
-  restoreDevices,
-  type ChangeContext,
-} from '../../../firmware-config/derive/change-devices.js';
-import { retireNetworks } from '../../../firmware-config/derive/devices.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import { openSealed } from '../../../firmware-config/load/sealed-config.js';
-import type { DeviceChange, Devices } from '../../../firmware-config/schema/devices.js';
-import { invalidConfig, type Problem } from '../../../firmware-config/validate/problems.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import { changeDevices, restoreDevices, type ChangeContext } from '#firmware-config/derive/change-devices.js';
+import { retireNetworks } from '#firmware-config/derive/devices.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { openSealed } from '#firmware-config/load/sealed-config.js';
+import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
+import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
 export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices>, 'kind' | 'check'> {

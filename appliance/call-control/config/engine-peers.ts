@@ -1,9 +1,9 @@
 /** Keeps the SIP engine's users, trunk sources and emergency fallback in step with the active configuration. */
 import { createHash } from 'node:crypto';
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client, ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client, ParamsOf } from '#cluster/base/contract.js';
+import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 
 type Request = ParamsOf<SipEngineContract['setPeers']>;
 

@@ -1,26 +1,26 @@
 /** Connects the run-time configuration to the store, the local disk and the validators. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import {
   encryptedConfigVersions,
   withEncryptedCallerRules,
-} from '../../../cluster/store/config/encrypted-config-versions.js';
-import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
-import { devicesOf, retireNetworks, withDevices } from '../../../firmware-config/derive/devices.js';
-import { withStaff } from '../../../firmware-config/derive/staff.js';
-import type { Devices } from '../../../firmware-config/schema/devices.js';
-import { SignedFile } from '../../../cluster/store/config/signed-file.js';
-import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
-import type { ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
-import { checkTelephony } from '../../../firmware-config/validate/check-telephony.js';
-import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
-import { invalidConfig, type ConfigKind } from '../../../firmware-config/validate/problems.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
-import type { Settings } from '../../../firmware-config/schema/settings.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
-import { settingsOf, withoutOrphanedQueues, withSettings } from '../../../firmware-config/derive/settings.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+} from '#cluster/store/config/encrypted-config-versions.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { devicesOf, retireNetworks, withDevices } from '#firmware-config/derive/devices.js';
+import { withStaff } from '#firmware-config/derive/staff.js';
+import type { Devices } from '#firmware-config/schema/devices.js';
+import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
+import type { ChangeToCheck } from '#firmware-config/validate/check-change.js';
+import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
+import type { ChangedConfigs } from '#firmware-config/validate/check-together.js';
+import { invalidConfig, type ConfigKind } from '#firmware-config/schema/problems.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { settingsOf, withoutOrphanedQueues, withSettings } from '#firmware-config/derive/settings.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { ConfigSet } from './config-set.js';
 import { DeviceConfig } from './device-config.js';
 import { FlowConfig } from './flow-config.js';

@@ -2,13 +2,13 @@
  * Follows the agents' licences and training in the store. The last version is kept in a signed file, so the rules still
  * apply after a restart without the store (continuity rule 21).
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
-import { NO_QUALIFICATIONS, type Qualifications } from '../../../cluster/qualifications/eligibility.js';
-import { readQualifications } from '../../../cluster/qualifications/read-qualifications.js';
-import type { SignedFile } from '../../../cluster/store/config/signed-file.js';
-import type { ReadLevel, StorePort } from '../../../cluster/store/store-port.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/qualifications/eligibility.js';
+import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
+import type { SignedFile } from '#cluster/store/config/signed-file.js';
+import type { ReadLevel, StorePort } from '#cluster/store/store-port.js';
 
 export interface QualificationFollowerOptions {
   readonly store: Pick<StorePort, 'query'>;

@@ -3,9 +3,9 @@
  * by page with pauses, because the same process routes live calls. Starting a run cancels the previous one. Partial
  * results can be read at any time, so the user need not keep the page open.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Cdr, CdrReadPort, PastTrigger } from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Cdr, CdrReadPort, PastTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { dryRun, joinReports, NO_CALLS, type DryRunReport } from '../routing/model/dry-run.js';
 import {

@@ -2,18 +2,18 @@
  * The staff configuration, which can change at run time: agents with their PINs, departments and skills, and the role
  * of each seat. Like the routing, it is kept in the store and in a local file (active-config.ts).
  */
-import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
-import { getDevice } from '../../../firmware-config/derive/change-devices.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import { getDevice } from '#firmware-config/derive/change-devices.js';
 import {
   changeStaff,
   staffOf,
   checkNoConflict,
   withStaff,
   type Staff,
-} from '../../../firmware-config/derive/staff.js';
-import { deepFreeze } from '../../../firmware-config/validate/problems.js';
-import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
-import type { StaffChange, Telephony } from '../../../firmware-config/schema/telephony.js';
+} from '#firmware-config/derive/staff.js';
+import { deepFreeze } from '#firmware-config/schema/problems.js';
+import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
+import type { StaffChange, Telephony } from '#firmware-config/schema/telephony.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface StaffConfigOptions extends Pick<

@@ -3,8 +3,8 @@
  * and the call-handling thread cannot spare it. Posts `{ json }` or `{ error }` and exits.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { checkConfigChange, type ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { checkConfigChange, type ChangeToCheck } from '#firmware-config/validate/check-change.js';
 import type { CheckAnswer } from './validate-in-worker.js';
 
 function answer(): CheckAnswer {

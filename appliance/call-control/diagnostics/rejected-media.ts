@@ -2,10 +2,10 @@
  * Finds parties whose audio reaches this node but is all rejected, by the firewall or by rtpengine (docs/adr/0053). A
  * party that sends nothing, because it is muted or on hold, has no flow and is never reported.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { MediaFlow } from '../../../cluster/contracts/call-control.js';
-import type { ControlRejectedMedia } from '../../../cluster/contracts/call-control-status.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { MediaFlow } from '#cluster/contracts/call-control.js';
+import type { ControlRejectedMedia } from '#cluster/contracts/call-control-status.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import { findEndpoint } from '../media/sdp.js';

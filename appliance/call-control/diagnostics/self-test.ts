@@ -3,9 +3,9 @@
  * endpoints must hear each other through rtpengine. The result is written to live state, where the node service uses it
  * to decide whether an address may move here.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TonePartyPort } from './test-calls.js';
 

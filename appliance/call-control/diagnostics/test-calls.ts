@@ -9,10 +9,10 @@
  * While a test runs, the returning call is recognised by the tested number and our own caller ID. If it turns out to be
  * a real caller, our tone is not detected and the call is routed normally (`onUnknownCaller`).
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephone-number.js';
-import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
+import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { Credentials, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import { applianceErrors } from '../errors.js';

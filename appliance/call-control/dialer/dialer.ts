@@ -2,10 +2,10 @@
  * Fetches automated calls from the business process as lines become free, and reports their outcomes
  * (docs/developer/dialer.md). No other call waits for it.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { DialerContract, OutboundCall, OutboundReport } from '../../../cluster/contracts/dialer.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { DialerContract, OutboundCall, OutboundReport } from '#cluster/contracts/dialer.js';
 import type { Acd } from '../acd/acd.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';

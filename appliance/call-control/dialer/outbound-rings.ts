@@ -2,9 +2,9 @@
  * Rings the callees of automated calls. Each gets one INVITE, on one trunk. There is no call state until the callee
  * answers, so a node failure before that only stops the ringing.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { OutboundCall, OutboundReport } from '../../../cluster/contracts/dialer.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { OutboundCall, OutboundReport } from '#cluster/contracts/dialer.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegOwner, LegRouter } from '../calls/leg-router.js';
 import type { CallState, CallStep, EndReason } from '../calls/model/call-types.js';

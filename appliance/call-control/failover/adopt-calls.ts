@@ -2,9 +2,9 @@
  * Adopts the calls of a process that is gone: either this node's previous process, or the partner's after its service
  * address has moved here. Call state comes from live state; the SIP engine reports which dialogs still exist.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { CallRecovery } from './call-recovery.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { CallState } from '../calls/model/call-types.js';

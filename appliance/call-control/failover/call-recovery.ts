@@ -2,9 +2,9 @@
  * Tracks calls that are moving between processes: those adopted from the partner or the previous process until they
  * resume, and those handed off until the partner has them. takeover.ts and restart-recovery.ts decide when calls move.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { Acd } from '../acd/acd.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';

@@ -1,6 +1,6 @@
 /** Wires the reconciler to the components that it checks. */
-import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
-import { relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
+import { RelayRecords, type RelayRecordsOptions } from '#cluster/live-state/relay-records.js';
+import { relayDatabaseOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { Reconciler, type ReconcilerOptions } from './reconciler.js';
 import type { DrachtioSignalling } from '../signalling/drachtio-signalling.js';
 import type { Takeover } from './takeover.js';

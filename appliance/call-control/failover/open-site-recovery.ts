@@ -1,8 +1,8 @@
 /** Wires site recovery to the site role file, live state and the store. */
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import { findSiteRole, isDrDrill, isDrServing } from '../../../cluster/site-role/site-role-monitor.js';
-import type { ApplianceConfigs } from '../../../firmware-config/load/read-config.js';
-import { siteRoleFile } from '../../../firmware-config/paths/site-role-file.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import { findSiteRole, isDrDrill, isDrServing } from '#cluster/site-role/site-role-monitor.js';
+import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
+import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { AddressOwnership } from '../replication/address-ownership.js';
 import type { LeftCalls } from './restart-recovery.js';

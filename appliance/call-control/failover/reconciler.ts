@@ -5,9 +5,9 @@
  *
  * It never ends anything on the basis of a single check, or before the previous process's calls have resumed.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { RelayRecords } from '../../../cluster/live-state/relay-records.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Partner } from '../replication/partner-sync.js';

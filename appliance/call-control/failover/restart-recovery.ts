@@ -1,9 +1,9 @@
 /** Restart recovery: resumes or closes what the previous process left in this node's live state. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
-import type { RedisLiveRecords } from '../../../cluster/live-state/redis-live-records.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import type { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import type { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import { adoptCalls, readPastCalls, type AdoptCallsOptions, type PastCalls } from './adopt-calls.js';
 import type { Acd } from '../acd/acd.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';

@@ -9,16 +9,16 @@
  * - Power cut of a whole site: each node restores logins and calls back the callers that it had. A node that comes back
  *   alone also calls back its partner's callers.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
-import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
 import {
   ANY_HOME_NODE,
   type CutOffCall,
   type LoginRecord,
   type SiteRecoveryPort,
-} from '../../../cluster/store/cdr/site-recovery-port.js';
+} from '#cluster/store/cdr/site-recovery-port.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';

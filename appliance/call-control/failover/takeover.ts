@@ -7,13 +7,13 @@
  * ownership of the partner's media (which it is already relaying), and the partner's calls, queue entries and seats are
  * read from the local replica. Finally the calls resume and are written to this node's own live state.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import type { IdentityJournalPort } from '../../../cluster/store/identity/identity-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import type { IdentityJournalPort } from '#cluster/store/identity/identity-port.js';
 import { adoptCalls, NO_PAST, readPastCalls, type PastCalls } from './adopt-calls.js';
 import type { CallRecovery } from './call-recovery.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -2,8 +2,8 @@
  * Identifies the caller: a seat by its authenticated user, a trunk by its source address. What a peer claims grants no
  * rights; it only distinguishes a carrier's trunks that share an address.
  */
-import { addressToNumber, parseSubnet, type Subnet } from '../../../firmware-config/derive/ipv4.js';
-import type { Telephony, TelephonySeat, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import { addressToNumber, parseSubnet, type Subnet } from '#firmware-config/derive/ipv4.js';
+import type { Telephony, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { Party } from '../calls/model/call-types.js';
 import type { Diversion, IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';

@@ -3,7 +3,7 @@
  * emergency gets an offer even while rtpengine is failing, and its media then bypasses rtpengine (continuity rule
  * 19c).
  */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort, MediaProfile } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';

@@ -8,7 +8,7 @@
  * overload, and raised while there is no lag, more slowly as headroom shrinks (rate-based overload control, RFC 7415
  * section 3.5).
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 const SAMPLE_INTERVAL_MS = 50;
 /** Smoothing factor. One late timer is a garbage collection pause; several in a row mean overload. */

@@ -1,7 +1,7 @@
 /** Raises an alarm and requests a callback for each emergency call that this node had to reject or drop unanswered. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallState, EndReason } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';

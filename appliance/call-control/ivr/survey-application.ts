@@ -2,10 +2,10 @@
  * The keypad survey. When an agent answers, the business process is asked whether the call is sampled; the conversation
  * does not wait for that. The call state machine starts the application when that agent hangs up (`startSurvey`).
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { CallSurveyContract } from '../../../cluster/contracts/surveys.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { CallSurveyContract } from '#cluster/contracts/surveys.js';
 import type { ApplicationEvent, ApplicationTransition, CallApplication } from '../calls/call-applications.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -1,6 +1,6 @@
 /** Receives DTMF events from rtpengine, which sends one JSON datagram at the end of each digit. */
 import { createSocket } from 'node:dgram';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { MediaLeg } from '../ports/media-port.js';
 
 export interface DtmfEvent {

@@ -1,5 +1,5 @@
 /** Operating errors from rtpengine, as seen by call control. */
-import { defineErrors } from '../../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const mediaErrors = defineErrors({
   MEDIA_UNREACHABLE: {

@@ -6,8 +6,8 @@
  */
 
 import client, { type BaseClient, type Client, type Command, type WsClient } from 'rtpengine-client';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import { mediaErrors } from './errors.js';
 
 /** rtpengine can block for half a second on a write when its Redis hangs (docs/developer/media-relay.md, trap C). */

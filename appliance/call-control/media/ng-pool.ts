@@ -5,7 +5,7 @@
  *
  * If rtpengine misses a deadline it is treated as hung, and commands fail immediately until it answers a ping.
  */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { mediaErrors } from './errors.js';
 import { DEADLINE_MS, NgConnection, type NgAnswer, type NgConnectionOptions } from './ng-connection.js';
 import { PriorityPool } from './priority-pool.js';

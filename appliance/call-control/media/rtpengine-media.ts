@@ -3,9 +3,9 @@
  * and a branch per leg that may answer (docs/adr/0012). Measured: `port-latching` keeps the caller's port across all
  * offers and answers, and a former party stays audible until it is blocked.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type {
   JoinedLeg,
   MediaEvent,

@@ -1,5 +1,5 @@
 /** Implements `TapPort` with rtpengine's subscriptions (docs/developer/media-relay.md, traps S to W). */
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { PreparedTap, RtpEndpoint, TapPort, TapRequest } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
 import type { NgPool } from './ng-pool.js';

@@ -3,9 +3,9 @@
  * as signalling. Uses PCMA with 20 ms packets (RFC 3551).
  */
 import { createSocket, type Socket } from 'node:dgram';
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import { findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { findTone, SAMPLES, toneFrame } from '#cluster/base/tone.js';
 
 const HEADER_BYTES = 12;
 const PCMA = 8;

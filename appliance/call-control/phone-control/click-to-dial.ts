@@ -2,8 +2,8 @@
  * Click-to-dial: calls the agent's phone with a request to answer automatically, and then the destination. Until the
  * phone answers there is no call, so a node failure in that moment only stops the ringing.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Route } from '../calls/call-session.js';

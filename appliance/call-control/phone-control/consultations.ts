@@ -2,8 +2,8 @@
  * Runs the consultation of an attended transfer that an agent has commanded (calls/model/call-consultation.ts). The link
  * between the two calls is in their states, and both belong to one service address, so they fail over together.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';

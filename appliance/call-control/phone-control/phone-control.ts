@@ -2,11 +2,7 @@
  * Executes an agent's commands for the desk phone: answer, hold, transfer, dial and hang up
  * (docs/developer/phone-control.md). Only answering needs a feature of the phone.
  */
-import type {
-  PhoneCommand,
-  PhoneDestination,
-  PhoneOutcome,
-} from '../../../cluster/contracts/phone-control.js';
+import type { PhoneCommand, PhoneDestination, PhoneOutcome } from '#cluster/contracts/phone-control.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -3,9 +3,9 @@
  * (firmware-config/paths/panel-files.ts). The index is polled every second and never read on the call path.
  */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { PanelFiles } from '../../../firmware-config/paths/panel-files.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { PanelFiles } from '#firmware-config/paths/panel-files.js';
 
 export interface CustomPromptsOptions {
   readonly files: Pick<PanelFiles, 'recordings' | 'recordingsIndex'>;

@@ -2,12 +2,12 @@
  * Records calls according to their policy: obtains consent, attaches the recorder's media tap and executes the agents'
  * commands. The decisions are in model/. Only the notice delays a call, and never an emergency.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { RECORDING_DECLINE_KEY } from '../../../cluster/base/recording-policy.js';
-import type { RecordingStatus } from '../../../cluster/contracts/call-control-status.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract, ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { RECORDING_DECLINE_KEY } from '#cluster/base/recording-policy.js';
+import type { RecordingStatus } from '#cluster/contracts/call-control-status.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { RecorderContract, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';

@@ -1,6 +1,6 @@
 /** Plays the recording notice and collects the answer. A party who does not press the decline key accepts. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 

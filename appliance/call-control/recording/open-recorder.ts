@@ -1,12 +1,12 @@
 /** Connects call control to the recorder of its node. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
-import { recorderAddressOf } from '../../../firmware-config/derive/site-nodes.js';
-import type { ApplianceConfigs } from '../../../firmware-config/load/read-config.js';
-import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { RecorderContract } from '#cluster/contracts/recorder.js';
+import { recorderAddressOf } from '#firmware-config/derive/site-nodes.js';
+import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
+import { recorderFiles } from '#firmware-config/paths/recording-files.js';
 import type { RecorderAccess } from './call-recording.js';
 
 const SYNC_TIMEOUT_MS = 1000;

@@ -1,9 +1,9 @@
 /** Keeps the local recorder informed of the recorded calls, and detects calls for which it stores nothing. */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { RecorderContract } from '#cluster/contracts/recorder.js';
 import { tappedLegs } from '../calls/model/call-media.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { describeForRecorder } from './model/recording-state.js';

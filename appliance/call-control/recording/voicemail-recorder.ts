@@ -2,7 +2,7 @@
  * Takes a message for the voicemail step of an IVR flow. The message is an ordinary recording of the call, with the
  * caller as its only party. The call state machine requests the callback when the call ends.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { Voicemail, VoicemailRequest } from '../ivr/ivr-application.js';

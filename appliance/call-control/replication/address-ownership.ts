@@ -3,14 +3,11 @@
  * under which CDRs are written. After a takeover the generation is higher than any that the failed node used
  * (continuity rule 15).
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { RedisConnection, type RedisAccess } from '../../../cluster/live-state/redis-connection.js';
-import {
-  readOwnershipRecords,
-  watchOwnershipRecords,
-} from '../../../cluster/live-state/redis-ownership-records.js';
-import { parseOwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { RedisConnection, type RedisAccess } from '#cluster/live-state/redis-connection.js';
+import { readOwnershipRecords, watchOwnershipRecords } from '#cluster/live-state/redis-ownership-records.js';
+import { parseOwnershipRecord } from '#cluster/ownership/ownership-record.js';
 
 /** The current holder of the service address of `homeNodeId`. */
 export interface Holding {

@@ -2,8 +2,8 @@
  * Monitors whether the partner holds the dialog state of this node's SIP engine (continuity rule 12). It relays the
  * engine's own status to the panel, which cannot query the engine directly.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { EngineStatus } from '../../../cluster/contracts/sip-engine.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { EngineStatus } from '#cluster/contracts/sip-engine.js';
 
 export interface DialogSyncMonitorOptions {
   /** Queries the engine's status. Rejects if the engine does not respond. */

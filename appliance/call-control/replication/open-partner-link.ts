@@ -1,13 +1,13 @@
 /** Creates the link to this node's partner, if the site defines one. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import { RedisLiveRecords } from '../../../cluster/live-state/redis-live-records.js';
-import { NodeLink } from '../../../cluster/node-link/node-link.js';
-import type { SiteNode } from '../../../firmware-config/schema/site.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
-import { findPartner, type Site } from '../../../firmware-config/derive/site-nodes.js';
-import { makeLinkKey, makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
+import { NodeLink } from '#cluster/node-link/node-link.js';
+import type { SiteNode } from '#firmware-config/schema/site.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { findPartner, type Site } from '#firmware-config/derive/site-nodes.js';
+import { makeLinkKey, makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import type { AddressOwnership } from './address-ownership.js';
 import { withLocalClock, toLocalClock } from '../calls/model/clock-offset.js';
 import type { Partner } from './partner-sync.js';

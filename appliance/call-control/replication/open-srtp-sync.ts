@@ -1,6 +1,6 @@
 /** Connects the SRTP counter sync to the call records of both nodes' rtpengine instances. */
-import { RelayRecords, type RelayRecordsOptions } from '../../../cluster/live-state/relay-records.js';
-import { findPartner, relayDatabaseOf, type Site } from '../../../firmware-config/derive/site-nodes.js';
+import { RelayRecords, type RelayRecordsOptions } from '#cluster/live-state/relay-records.js';
+import { findPartner, relayDatabaseOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Partner } from './partner-sync.js';
 import { SrtpCounterSync, type SrtpCounterSyncOptions } from './srtp-counter-sync.js';

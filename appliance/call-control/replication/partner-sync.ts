@@ -2,8 +2,8 @@
  * Synchronises with the partner's call control: publishes local changes and applies the partner's to the ACD and the
  * seats. Both sides resend all state whenever the link comes up, so lost messages do no harm.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
 import type { CallPickup, PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';

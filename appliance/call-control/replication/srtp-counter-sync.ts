@@ -3,9 +3,9 @@
  * a takeover (docs/adr/0040). If this process is down or late, the surviving node detects the mismatch and rekeys the
  * call.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { RelayRecords } from '../../../cluster/live-state/relay-records.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { checkCounterContinuity, missingCounters, type CounterStatus } from '../media/srtp-counters.js';

@@ -2,12 +2,12 @@
  * Applies the risk lists and rules to new calls (docs/developer/risk.md). An emergency is never looked up, and a check
  * that fails lets the call through.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
-import { isDestination } from '../../../cluster/risk/numbers.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { isDestination } from '#cluster/risk/numbers.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { StartApplication } from '../calls/call-applications.js';
 import type { CallSession } from '../calls/call-session.js';

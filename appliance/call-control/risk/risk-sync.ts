@@ -1,10 +1,10 @@
 /** Refreshes the risk lists, and stores the SIP engine's failed logins for the `sipGuessing` detector. */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { RiskLists } from './risk-lists.js';
 
 export interface RiskSyncOptions {

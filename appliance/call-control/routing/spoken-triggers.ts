@@ -3,8 +3,8 @@
  * to whom no person is listening, and raises an alert during a conversation. Other phrases can move a queued caller
  * once. Only the configured phrase is kept, never the caller's words.
  */
-import type { Utterance } from '../../../cluster/contracts/speech.js';
-import type { Intent } from '../../../firmware-config/intent/model/classify.js';
+import type { Utterance } from '#cluster/contracts/speech.js';
+import type { Intent } from '#firmware-config/intent/model/classify.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';

@@ -2,8 +2,8 @@
  * Keeps dialogs alive across failures: reclaims them from a restarted engine, adopts those of a previous process or the
  * partner, and moves single legs between nodes.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import {
   adoptDialogs,
   adoptOrphanedDialogs,

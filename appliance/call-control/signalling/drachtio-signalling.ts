@@ -9,8 +9,8 @@
  * An exception in a handler ends only the leg concerned. Uncaught in a drachtio-srf event, it would crash the process
  * that handles every call.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type {
   EarlyMedia,
   Identity,

@@ -1,5 +1,5 @@
 /** Tracks the connection to the SIP engine. */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 
 export interface EngineStatusOptions {
   /** Called each time the connection comes up. */

@@ -1,5 +1,5 @@
 /** Operating errors of call control's SIP signalling. */
-import { defineErrors } from '../../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const signallingErrors = defineErrors({
   SIGNALLING_GONE: {

@@ -1,7 +1,7 @@
 /** Sends and receives the requests within an established dialog: re-INVITE, UPDATE, REFER, NOTIFY, INFO and BYE. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import { asLaterOffer } from '../media/sdp-dialog.js';
 import type { Identity, Referral } from '../ports/signalling-port.js';
 import { storePayload, whileConnected } from './adopted-dialog.js';

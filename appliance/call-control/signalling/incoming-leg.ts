@@ -1,8 +1,8 @@
 /**
  * Handles incoming INVITEs until their final response, including those that a restarted engine redelivers.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { EarlyMedia, SignallingListener } from '../ports/signalling-port.js';
 import { isConnected, reportServing, sendElsewhere, whileConnected } from './adopted-dialog.js';
 import type { InDialogRequests } from './in-dialog.js';

@@ -1,6 +1,6 @@
 /** Sends and receives the requests that create no dialog: OPTIONS, REGISTER and unsolicited NOTIFY. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type {
   OutgoingRegistration,
   ProbeAnswer,

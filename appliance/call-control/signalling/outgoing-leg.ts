@@ -2,7 +2,7 @@
  * An outgoing INVITE that may become a dialog. It forks to several devices in parallel and tries each device's contacts
  * in turn.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { OutgoingCall, EarlyMedia, Redirect } from '../ports/signalling-port.js';
 import { EngineGone, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';

@@ -1,5 +1,5 @@
 /** Reads common fields of drachtio-srf messages. */
-import type { Log } from '../../../cluster/base/log.js';
+import type { Log } from '#cluster/base/log.js';
 import type { Source } from '../ports/signalling-port.js';
 import { callerOf } from './sip-values.js';
 import type { SrfMessage, SrfRequest } from './srf-types.js';

@@ -3,8 +3,8 @@
  * with the dialog in the engine so that the next process or the partner can continue notifying; a phone that gets no
  * NOTIFY assumes that nothing has changed.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { Notice, SignallingListener } from '../ports/signalling-port.js';
 import { storePayload } from './adopted-dialog.js';
 import { authenticatedUser, hostOfUri, userOf } from './sip-values.js';

@@ -2,17 +2,12 @@
  * Sends copies of the calls' audio to the speech process, and publishes its results as the call events `speechStarted`
  * and `utterance`. No call waits for it.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { ControlStatus } from '../../../cluster/contracts/call-control-status.js';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type {
-  SpeechContract,
-  SpeechEvent,
-  SpeechEvents,
-  SpeechStream,
-} from '../../../cluster/contracts/speech.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ControlStatus } from '#cluster/contracts/call-control-status.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { SpeechContract, SpeechEvent, SpeechEvents, SpeechStream } from '#cluster/contracts/speech.js';
 import type { CallEventEmitter } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import { connectedLegs } from '../calls/model/call-media.js';

@@ -1,10 +1,10 @@
 /** Connects call control to the speech process of its node. */
 import { existsSync } from 'node:fs';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import { SPEECH_LISTEN_MS, type SpeechContract } from '../../../cluster/contracts/speech.js';
-import type { ApplianceConfigs } from '../../../firmware-config/load/read-config.js';
-import { SPEECH_ADDRESS, speechFiles } from '../../../firmware-config/paths/speech-files.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { socketClient } from '#cluster/base/contract.js';
+import { SPEECH_LISTEN_MS, type SpeechContract } from '#cluster/contracts/speech.js';
+import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
+import { SPEECH_ADDRESS, speechFiles } from '#firmware-config/paths/speech-files.js';
 import type { SpeechAccess } from './call-speech.js';
 
 const ANSWER_MS = 3000;

@@ -2,11 +2,11 @@
  * Reports the site's load to the business process, which starts and ends the surge plan, and applies the plan's measures
  * to this node's calls (docs/developer/dialer.md). Emergency calls are never affected.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { CallMeasures, LoadContract } from '../../../cluster/contracts/surge.js';
-import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { CallMeasures, LoadContract } from '#cluster/contracts/surge.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -2,13 +2,13 @@
  * Keeps the transcript of each call in memory for the agent's page, and sends the lines that were spoken while the call
  * was recorded to the recorder. Nothing here is replicated: after a takeover, the page keeps the earlier lines.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
-import type { Utterance } from '../../../cluster/contracts/speech.js';
-import type { LiveTranscript, TranscriptLine } from '../../../cluster/contracts/transcript.js';
-import type { PhraseHit } from '../../../firmware-config/intent/model/classify.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { RecorderContract } from '#cluster/contracts/recorder.js';
+import type { Utterance } from '#cluster/contracts/speech.js';
+import type { LiveTranscript, TranscriptLine } from '#cluster/contracts/transcript.js';
+import type { PhraseHit } from '#firmware-config/intent/model/classify.js';
 import type { CallEvents } from '../calls/call-events.js';
 import { connectedLegs } from '../calls/model/call-media.js';
 import type { CallRecordingState, CallState } from '../calls/model/call-types.js';

@@ -3,8 +3,8 @@
  * service address, so the consulted dialog may belong to the other address, on this node or on the partner. It is first
  * moved to the address of the call, so that all legs of a call fail over together.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { ConsultedLeg, Leg } from '../calls/model/call-types.js';
 import type { ReplacedDialog, SignallingPort } from '../ports/signalling-port.js';
 import type { CallSession } from '../calls/call-session.js';

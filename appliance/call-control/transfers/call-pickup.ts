@@ -2,9 +2,9 @@
  * Directed and group pickup: a seat takes a call that is ringing at another. The call may be on either node. The seat's
  * INVITE is answered here, and its dialog then moves to the call's service address, as in an attended transfer.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Telephony, TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -2,9 +2,9 @@
  * Follows a carrier's 3xx response to an outbound call (RFC 3261 8.1.3.4). The call stays on its trunk, with the trunk's
  * transport and credentials. A redirect that is not followed counts as a failure of the trunk.
  */
-import type { Log } from '../../../cluster/base/log.js';
-import { addressToNumber, parseSubnet } from '../../../firmware-config/derive/ipv4.js';
-import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Log } from '#cluster/base/log.js';
+import { addressToNumber, parseSubnet } from '#firmware-config/derive/ipv4.js';
+import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegFailed } from '../calls/leg-router.js';
 import type { TrunkRedirect } from '../calls/model/call-types.js';

@@ -3,8 +3,8 @@
  * as there are reserved seats, because an emergency could not even reach the hospital if ordinary calls used them all.
  * Emergencies are never rejected for lack of a line; the carrier knows best whether one is free.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import { guestLegsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { TrunkMonitor } from './trunk-monitor.js';

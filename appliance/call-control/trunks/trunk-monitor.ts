@@ -3,9 +3,9 @@
  * after two misses and up after one response. A trunk that is down is tried last but never skipped, because its
  * response to an INVITE matters more than its response to a probe.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 
 export interface TrunkStatus {

@@ -2,9 +2,9 @@
  * Registers each locally held service address with each trunk that requires it (RFC 3261 10.2). A registration survives
  * a takeover because its Contact is the service address; the current holder refreshes it.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import { serverUriOf } from './trunk-monitor.js';

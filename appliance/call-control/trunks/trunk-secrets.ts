@@ -1,8 +1,8 @@
 /** The credentials with which this node authenticates to carriers. */
 import { readFile } from 'node:fs/promises';
-import type { Log } from '../../../cluster/base/log.js';
-import { omit } from '../../../firmware-config/derive/devices.js';
-import type { Telephony, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import type { Log } from '#cluster/base/log.js';
+import { omit } from '#firmware-config/derive/devices.js';
+import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import type { Credentials } from '../ports/signalling-port.js';
 
 async function withPassword(trunk: TelephonyTrunk, log: Log): Promise<TelephonyTrunk> {

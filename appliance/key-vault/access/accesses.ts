@@ -1,15 +1,15 @@
 /** Opens access to recordings against grants, and releases the keys of the granted segments. */
 import { randomBytes } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { Approval, Grant, KeyVaultContract, VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { Approval, Grant, KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
 import {
   deriveSegmentKey,
   openSegment,
   SAMPLES_PER_MS,
   type SegmentHeader,
-} from '../../../cluster/openpgp/open-segment.js';
+} from '#cluster/openpgp/open-segment.js';
 import { refusal, vaultErrors } from '../errors.js';
 import { sha256, type Journal } from '../journal/journal.js';
 import { DAY_MS } from '../keys/key-plan.js';

@@ -1,6 +1,6 @@
 /** The credentials whose signatures the vault accepts (continuity rule 26). */
 import { canonicalize } from 'json-canonicalize';
-import type { Approval, ApproverCredential, ApproverState } from '../../../cluster/contracts/key-vault.js';
+import type { Approval, ApproverCredential, ApproverState } from '#cluster/contracts/key-vault.js';
 import { refusal, vaultErrors } from '../errors.js';
 import { formatFingerprint, isSameFingerprint } from '../fingerprint.js';
 import type { VaultEvent } from '../journal/events.js';

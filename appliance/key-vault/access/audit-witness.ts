@@ -1,10 +1,10 @@
 /** Follows each node's audit log, so that a key is released only for an entry that can no longer be removed unnoticed. */
-import type { AuditProof, TreeHead } from '../../../cluster/audit/audit-types.js';
-import { nodeOfLog, signHead, verifyAuditProof } from '../../../cluster/audit/verify-proof.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
-import { withoutRetiredCas } from '../../../cluster/base/ca-file.js';
-import type { Credentials } from '../../../cluster/pki/credentials.js';
+import type { AuditProof, TreeHead } from '#cluster/audit/audit-types.js';
+import { nodeOfLog, signHead, verifyAuditProof } from '#cluster/audit/verify-proof.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { VaultStatus } from '#cluster/contracts/key-vault.js';
+import { withoutRetiredCas } from '#cluster/base/ca-file.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { AccessOpened } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';

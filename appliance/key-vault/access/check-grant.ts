@@ -1,11 +1,11 @@
 /** The rules that a grant must meet. Pure. */
-import type { AuditProof } from '../../../cluster/audit/audit-types.js';
+import type { AuditProof } from '#cluster/audit/audit-types.js';
 import {
   BREAK_GLASS_LIFETIME_MS_MAX,
   GRANT_LIFETIME_MS_MAX,
   VOICEMAIL_GRANT_LIFETIME_MS_MAX,
   type Grant,
-} from '../../../cluster/contracts/key-vault.js';
+} from '#cluster/contracts/key-vault.js';
 
 /** A grant is dated by the panel's clock. */
 const CLOCK_SKEW_MS_MAX = 60_000;

@@ -1,7 +1,7 @@
 /** Journals every refused request, and limits how fast a peer can cause refusals. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { RpcMethod, RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { RpcMethod, RpcParams } from '#cluster/base/local-rpc.js';
 import { vaultErrors } from '../errors.js';
 import type { Journal } from '../journal/journal.js';
 

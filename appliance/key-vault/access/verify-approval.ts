@@ -1,7 +1,7 @@
 /** Verifies a person's signature over a statement, made with a browser key or a passkey. Pure. */
 import { createHash, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { Approval, ApproverCredential } from '../../../cluster/contracts/key-vault.js';
+import type { Approval, ApproverCredential } from '#cluster/contracts/key-vault.js';
 
 const RP_ID_HASH_BYTES = 32;
 const USER_PRESENT_AND_VERIFIED = 0x05;

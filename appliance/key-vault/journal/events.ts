@@ -1,10 +1,10 @@
 /** The events of the vault's journal. The vault has no other state on disk. No event contains a secret. */
-import type { TreeHead } from '../../../cluster/audit/audit-types.js';
+import type { TreeHead } from '#cluster/audit/audit-types.js';
 import type {
   ApproverCredential,
   DestructionCertificate,
   RetentionChange,
-} from '../../../cluster/contracts/key-vault.js';
+} from '#cluster/contracts/key-vault.js';
 
 type Custodians = readonly string[];
 

@@ -17,10 +17,10 @@ import {
 } from 'node:fs';
 import { open, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { JournalHead, JournalReport } from '../../../cluster/contracts/vault-console.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { JournalHead, JournalReport } from '#cluster/contracts/vault-console.js';
 import { vaultErrors } from '../errors.js';
 import type { VaultEvent } from './events.js';
 

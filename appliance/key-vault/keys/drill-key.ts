@@ -2,15 +2,15 @@
  * The key for the recordings of shadow drills, which is the only one that works without a grant (docs/adr/0057). It is
  * not part of the keyring, so no real recording is encrypted or rewrapped to it, and it can reach no other key.
  */
-import type { KeyPacket } from '../../../cluster/contracts/recorder.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import {
   armourCertificate,
   describePublicKey,
   encryptionSubkeyPackets,
   primaryPackets,
   type PublicKey,
-} from '../../../cluster/openpgp/certificate.js';
-import { findSessionKey } from '../../../cluster/openpgp/key-packet.js';
+} from '#cluster/openpgp/certificate.js';
+import { findSessionKey } from '#cluster/openpgp/key-packet.js';
 import { refusal } from '../errors.js';
 import type { Journal } from '../journal/journal.js';
 import type { KeyUsage, Token } from '../token/token.js';

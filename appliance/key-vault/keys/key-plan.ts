@@ -1,6 +1,6 @@
 /** The names and lifetimes of the vault's keys. Pure. */
-import type { VaultKey } from '../../../cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES, type RetentionClass } from '../../../cluster/contracts/recorder.js';
+import type { VaultKey } from '#cluster/contracts/key-vault.js';
+import { RETENTION_CLASSES, type RetentionClass } from '#cluster/contracts/recorder.js';
 
 export const DAY_MS = 86_400_000;
 /** A quarter's key is generated this long before the quarter, and recorders use it from then on. */

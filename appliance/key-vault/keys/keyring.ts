@@ -1,8 +1,8 @@
 /** The vault's keys and certificates. The private halves are in the token; the journal holds the public parts. */
 import { createECDH } from 'node:crypto';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { DestructionCertificate } from '../../../cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES, type KeyPacket } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { DestructionCertificate } from '#cluster/contracts/key-vault.js';
+import { RETENTION_CLASSES, type KeyPacket } from '#cluster/contracts/recorder.js';
 import {
   armourCertificate,
   describePublicKey,
@@ -11,10 +11,10 @@ import {
   signDetached,
   signingSubkeyPackets,
   type SigningKey,
-} from '../../../cluster/openpgp/certificate.js';
-import { findSessionKey } from '../../../cluster/openpgp/key-packet.js';
-import { findInnerKeyPacket, isWrappedKeyPacket } from '../../../cluster/sm/recording-envelope.js';
-import { sm2PublicKeyOf } from '../../../cluster/sm/sm2.js';
+} from '#cluster/openpgp/certificate.js';
+import { findSessionKey } from '#cluster/openpgp/key-packet.js';
+import { findInnerKeyPacket, isWrappedKeyPacket } from '#cluster/sm/recording-envelope.js';
+import { sm2PublicKeyOf } from '#cluster/sm/sm2.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { VaultEvent } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';

@@ -1,8 +1,8 @@
 /** Decides whether the vault is logged in to its token, and holds the key ceremony. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { describeErrorChain, isOperatingError } from '../../../cluster/base/errors.js';
-import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { Journal } from '../journal/journal.js';
 import { prepareSoftHsm, writePrivateFile } from '../token/soft-hsm.js';

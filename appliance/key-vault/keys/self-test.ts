@@ -1,7 +1,7 @@
 /** The test that ends the key ceremony. */
-import { RETENTION_CLASSES } from '../../../cluster/contracts/recorder.js';
-import { findRecipient } from '../../../cluster/openpgp/certificate.js';
-import { createSessionKey } from '../../../cluster/openpgp/segment.js';
+import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
+import { findRecipient } from '#cluster/openpgp/certificate.js';
+import { createSessionKey } from '#cluster/openpgp/segment.js';
 import { vaultErrors } from '../errors.js';
 import { isEncryptionKey } from './key-plan.js';
 import type { Keyring } from './keyring.js';

@@ -2,7 +2,7 @@
  * Each encryption subkey has an SM2 key, which is derived in memory from a secret that only the token can compute.
  * PKCS#11 has no SM2. The SM2 key is never stored, so it cannot be lost without its subkey, nor outlive it.
  */
-import { deriveSm2Key } from '../../../cluster/sm/sm2.js';
+import { deriveSm2Key } from '#cluster/sm/sm2.js';
 import type { Token } from '../token/token.js';
 
 /**

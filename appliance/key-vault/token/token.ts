@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import pkcs11, { type Handle, type Template } from 'pkcs11js';
-import { describeErrorChain, isOperatingError } from '../../../cluster/base/errors.js';
-import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { vaultErrors } from '../errors.js';
 
 const P384_PARAMETERS = Buffer.from('06052b81040022', 'hex');

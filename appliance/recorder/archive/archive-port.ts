@@ -5,7 +5,7 @@
  * The partner has a copy of a segment about 1.5 s after `append`. To survive the loss of the node, audio must stay in
  * the partner's mirror for longer than that. Parts may overlap in time; the higher generation wins.
  */
-import type { KeyPacket, PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
+import type { KeyPacket, PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
 
 /** Both IDs come from `createIdSource`. */
 export interface NewPart extends Pick<

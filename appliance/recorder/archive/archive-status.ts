@@ -1,6 +1,6 @@
 /** Reports the archive's usage, backlogs and alarms. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { ArchiveAlarmCode, RecorderStatus, ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { ArchiveAlarmCode, RecorderStatus, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { ChangeLog } from './change-log.js';
 import { DAY_MS, predictFullWallMs, type DailyUsage, type DiskSpace } from './disk-space.js';
 import type { PartWriters } from './part-writers.js';

@@ -6,13 +6,13 @@
  */
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { idTimeMs } from '../../../cluster/base/ids.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { CallRecord, ClosedPart } from '../../../cluster/contracts/recorder-replication.js';
-import type { PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
-import { matchesEntry, sha256Of } from '../../../cluster/recording/manifest.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { idTimeMs } from '#cluster/base/ids.js';
+import type { Log } from '#cluster/base/log.js';
+import type { CallRecord, ClosedPart } from '#cluster/contracts/recorder-replication.js';
+import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
+import { matchesEntry, sha256Of } from '#cluster/recording/manifest.js';
 import type { ChangeLog, Totals } from './change-log.js';
 import { archiveErrors } from './errors.js';
 import { ensureFolder, ifMissing, readAt, replaceFile } from './files.js';

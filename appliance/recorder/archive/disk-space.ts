@@ -1,6 +1,6 @@
 /** Watches the free space of the archive's disk, and predicts when it will run out. */
 import { statfs } from 'node:fs/promises';
-import type { RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import type { ChangeLog } from './change-log.js';
 import { archiveErrors } from './errors.js';
 

@@ -1,5 +1,5 @@
 /** Error catalogue for the recording archive. */
-import { defineErrors } from '../../../cluster/base/errors.js';
+import { defineErrors } from '#cluster/base/errors.js';
 
 export const archiveErrors = defineErrors({
   RECORDING_BAD_PARAM: {

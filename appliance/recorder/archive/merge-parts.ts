@@ -3,8 +3,8 @@
  * several signed versions can exist, each a prefix of the longest. Every node applies the same order, so the copies
  * converge. Pure.
  */
-import type { ClosedPart, DatedKeyPacket } from '../../../cluster/contracts/recorder-replication.js';
-import type { PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
+import type { ClosedPart, DatedKeyPacket } from '#cluster/contracts/recorder-replication.js';
+import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
 
 export function bytesOf(entries: readonly SegmentEntry[]): number {
   return entries.reduce((sum, { bytes }) => sum + bytes, 0);

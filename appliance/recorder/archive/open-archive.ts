@@ -1,11 +1,11 @@
 /** Opens the archive of a node from its configuration. */
-import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
-import { openConnector } from '../../../cluster/outbound/open-connector.js';
-import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
-import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
-import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
-import type { NodeConfig } from '../../../firmware-config/schema/node.js';
-import type { SiteNode } from '../../../firmware-config/schema/site.js';
+import type { ReplicationContract } from '#cluster/contracts/recorder-replication.js';
+import { openConnector } from '#cluster/outbound/open-connector.js';
+import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
+import { recorderFiles } from '#firmware-config/paths/recording-files.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import type { SiteNode } from '#firmware-config/schema/site.js';
 import type { Peer } from './copy-call.js';
 import { measureDisk } from './disk-space.js';
 import { startArchive, type Archive, type ArchiveOptions } from './start-archive.js';

@@ -1,10 +1,10 @@
 /** Implements ARCHIVE_CONTRACT, which the panels call. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Handlers } from '../../../cluster/contracts/contract.js';
-import type { CallRecord } from '../../../cluster/contracts/recorder-replication.js';
-import type { ArchiveContract, KeyPacket, RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { CallRecord } from '#cluster/contracts/recorder-replication.js';
+import type { ArchiveContract, KeyPacket, RecorderStatus } from '#cluster/contracts/recorder.js';
 import { findPart, type CallStore, type PartIds } from './call-store.js';
 import { archiveErrors } from './errors.js';
 import { mergePart } from './merge-parts.js';

@@ -1,5 +1,5 @@
 /** Reads recordings wherever this node has them: still open, closed on its disk, or in S3. */
-import type { StoredPart } from '../../../cluster/contracts/recorder.js';
+import type { StoredPart } from '#cluster/contracts/recorder.js';
 import { findPart, rangeOf, type CallStore, type PartIds, type SegmentRange } from './call-store.js';
 import { archiveErrors } from './errors.js';
 import { manifestOf, type OpenParts } from './open-parts.js';

@@ -2,12 +2,12 @@
  * Writes the segments that this node records. While the disk refuses them they wait in a bounded buffer; what does not
  * fit is stated as a gap in the manifest.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { PartHeader } from '../../../cluster/contracts/recorder-replication.js';
-import type { PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
-import { sha256Of } from '../../../cluster/recording/manifest.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
+import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
+import { sha256Of } from '#cluster/recording/manifest.js';
 import type { ArchivePort, NewPart, PartWriter, SealedSegment } from './archive-port.js';
 import { segmentsName } from './call-store.js';
 import { DAY_MS, type DiskSpace } from './disk-space.js';

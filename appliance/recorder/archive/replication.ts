@@ -2,11 +2,11 @@
  * Replication between recorders. Each node pulls from every other: closed parts by following its change log, and open
  * parts once a second. A copy enters the puller's own change log, so it travels on even if its recorder is gone.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Handlers, ResultOf } from '../../../cluster/contracts/contract.js';
-import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
-import { matchesEntry } from '../../../cluster/recording/manifest.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Handlers, ResultOf } from '#cluster/base/contract.js';
+import type { ReplicationContract } from '#cluster/contracts/recorder-replication.js';
+import { matchesEntry } from '#cluster/recording/manifest.js';
 import { findPart, rangeOf, type CallStore } from './call-store.js';
 import type { ChangeLog } from './change-log.js';
 import type { CallCopier, Peer } from './copy-call.js';

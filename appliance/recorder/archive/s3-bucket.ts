@@ -3,10 +3,10 @@ import { createReadStream } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { AwsV4Signer } from 'aws4fetch';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { DatedS3Settings } from '../../../cluster/contracts/recorder-replication.js';
-import type { Connector } from '../../../cluster/outbound/connector.js';
-import { streamHttp } from '../../../cluster/outbound/http.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { DatedS3Settings } from '#cluster/contracts/recorder-replication.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import { streamHttp } from '#cluster/outbound/http.js';
 import { archiveErrors } from './errors.js';
 
 export type BucketSettings = NonNullable<DatedS3Settings['settings']>;

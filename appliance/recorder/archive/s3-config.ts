@@ -1,8 +1,8 @@
 /** This node's S3 settings. They contain a secret, so they are kept in the recorder's folder and not in the store. */
 import { X509Certificate } from 'node:crypto';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { DatedS3Settings } from '../../../cluster/contracts/recorder-replication.js';
-import type { S3Settings } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { DatedS3Settings } from '#cluster/contracts/recorder-replication.js';
+import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { archiveErrors } from './errors.js';
 import { findJsonFile, replaceFile } from './files.js';
 import type { BucketSettings } from './s3-bucket.js';

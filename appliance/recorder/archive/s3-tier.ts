@@ -2,10 +2,10 @@
  * Moves the segments of older recordings to S3. Manifests and key packets stay on the nodes. The nodes do not
  * coordinate: each one reads the whole object back, and uploads it if necessary, before it deletes its own copy.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { idTimeMs } from '../../../cluster/base/ids.js';
-import type { PartManifest } from '../../../cluster/contracts/recorder.js';
-import type { Connector } from '../../../cluster/outbound/connector.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { idTimeMs } from '#cluster/base/ids.js';
+import type { PartManifest } from '#cluster/contracts/recorder.js';
+import type { Connector } from '#cluster/outbound/connector.js';
 import {
   findSegments,
   rangeOf,

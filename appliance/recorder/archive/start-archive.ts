@@ -1,18 +1,14 @@
 /** Wires the archive together and starts its background loops. See docs/developer/recording.md. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { implement } from '../../../cluster/contracts/contract.js';
-import type { InvalidParam } from '../../../cluster/contracts/params.js';
-import { REPLICATION_CONTRACT } from '../../../cluster/contracts/recorder-replication.js';
-import {
-  ARCHIVE_CONTRACT,
-  type PartManifest,
-  type RecorderStatus,
-} from '../../../cluster/contracts/recorder.js';
-import type { Connector } from '../../../cluster/outbound/connector.js';
-import type { Credentials, ServiceName } from '../../../cluster/pki/credentials.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import type { Log } from '#cluster/base/log.js';
+import { implement } from '#cluster/base/contract.js';
+import type { InvalidParam } from '#cluster/base/params.js';
+import { REPLICATION_CONTRACT } from '#cluster/contracts/recorder-replication.js';
+import { ARCHIVE_CONTRACT, type PartManifest, type RecorderStatus } from '#cluster/contracts/recorder.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import type { Credentials, ServiceName } from '#cluster/pki/credentials.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { ArchivePort } from './archive-port.js';
 import { readArchiveStatus, type StatusSources } from './archive-status.js';
 import { CallStore } from './call-store.js';

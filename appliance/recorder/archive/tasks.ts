@@ -1,8 +1,8 @@
 /** The background loops of the archive, and the locks that keep them apart. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 
 /** Runs actions that have the same key one after another. */
 export class KeyedMutex {

@@ -1,7 +1,7 @@
 /** Collects the audio of one call and cuts it into segments. Pure. A position counts samples since the Unix epoch. */
-import { decodeALaw, encodeALaw } from '../../../cluster/base/tone.js';
-import type { GapReason, RecordedCall } from '../../../cluster/contracts/recorder.js';
-import { ALAW_SILENCE, SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
+import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
+import type { GapReason, RecordedCall } from '#cluster/contracts/recorder.js';
+import { ALAW_SILENCE, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
 
 const SEGMENT_MS = 2000;
 /** If neither party sends for longer than this, the recording has a gap. A shorter hole is filled with silence. */

@@ -1,10 +1,10 @@
 /** Records one call on this node. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { RecordedCall } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { RecordedCall } from '#cluster/contracts/recorder.js';
 import { AudioBuffer, endMsOf, type Channel, type Chunk } from './audio-buffer.js';
 import type { EndReason, OpenPart, PartSealer } from './part-sealer.js';
-import type { RtpAudio } from '../../../cluster/base/rtp-packet.js';
+import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 import { StreamPlacer, type Anchor } from './stream-placer.js';
 
 /** How long a segment waits for reordered packets while both parties are sending. */

@@ -1,6 +1,6 @@
 /** The calls that this node is recording, and the RTP source of each. */
-import type { ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
-import type { RecordedCall, RecorderContract } from '../../../cluster/contracts/recorder.js';
+import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
 import {
   CallCapture,
   sourceOf,
@@ -10,7 +10,7 @@ import {
 } from './call-capture.js';
 import type { EndReason } from './part-sealer.js';
 import type { Sender } from './rtp-batch.js';
-import { findRtpAudio } from '../../../cluster/base/rtp-packet.js';
+import { findRtpAudio } from '#cluster/base/rtp-packet.js';
 
 /** A call that is neither listed nor sending for this long has ended without notice. */
 const ABANDONED_MS = 15_000;

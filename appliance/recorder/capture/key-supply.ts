@@ -1,23 +1,23 @@
 /** Keeps the vaults' public keys, and session keys that are already encrypted to them. */
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { VaultCertificates } from '../../../cluster/contracts/key-vault.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Log } from '#cluster/base/log.js';
+import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
 import {
   RETENTION_CLASSES,
   type CaptureAlarmCode,
   type RetentionClass,
   type ServiceAlarm,
-} from '../../../cluster/contracts/recorder.js';
+} from '#cluster/contracts/recorder.js';
 import {
   createSessionKey,
   readRecipient,
   type Recipient,
   type SessionKey,
-} from '../../../cluster/openpgp/segment.js';
-import type { CryptoProfile } from '../../../cluster/sm/profile.js';
-import { checkSm2PublicKey } from '../../../cluster/sm/sm2.js';
+} from '#cluster/openpgp/segment.js';
+import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
+import { checkSm2PublicKey } from '#cluster/sm/sm2.js';
 
 const REFRESH_MS = 30_000;
 /** Unchanged certificates are verified again only to notice their expiry. */

@@ -1,9 +1,9 @@
 /** Encrypts segments and hands them to the archive. This is the only path from audio or text to the disk. */
-import type { Log } from '../../../cluster/base/log.js';
-import type { PartManifest, RetentionClass } from '../../../cluster/contracts/recorder.js';
-import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
-import type { sealSegment, SessionKey } from '../../../cluster/openpgp/segment.js';
-import { wrapSegment } from '../../../cluster/sm/recording-envelope.js';
+import type { Log } from '#cluster/base/log.js';
+import type { PartManifest, RetentionClass } from '#cluster/contracts/recorder.js';
+import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
+import type { sealSegment, SessionKey } from '#cluster/openpgp/segment.js';
+import { wrapSegment } from '#cluster/sm/recording-envelope.js';
 import type { ArchivePort, NewPart, PartWriter } from '../archive/archive-port.js';
 import type { PlainSegment } from './audio-buffer.js';
 

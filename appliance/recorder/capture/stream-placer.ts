@@ -5,8 +5,8 @@
  * not match the time of arrival) may belong to a later call that was given the same source port. It is held until call
  * control has confirmed, after its arrival, that the source still belongs to this call.
  */
-import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
-import type { RtpAudio } from '../../../cluster/base/rtp-packet.js';
+import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
+import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 
 /** How far a packet's timestamp may disagree with its time of arrival. */
 const TOLERANCE_MS = 500;

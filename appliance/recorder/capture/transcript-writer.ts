@@ -2,10 +2,10 @@
  * Stores the transcript of a call as a further part of its recording, with one segment per line. The archive treats it
  * like any other part, so it is replicated, held and erased with the audio.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
-import { encodeLine } from '../../../cluster/recording/transcript-segment.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { RecorderContract } from '#cluster/contracts/recorder.js';
+import { encodeLine } from '#cluster/recording/transcript-segment.js';
 import type { EndReason, OpenPart, PartIdentity, PartSealer } from './part-sealer.js';
 
 /** The last utterance is recognised after the call has ended. A line that comes even later starts another part. */

@@ -1,7 +1,7 @@
 /** The method by which a recorder mirrors its calls into the memory of its partner (continuity rule 18). */
-import { method } from '../../../cluster/contracts/contract.js';
-import { array, integer, number, object, oneOf, optional, text } from '../../../cluster/contracts/params.js';
-import { channel, retentionClass } from '../../../cluster/contracts/recorder.js';
+import { method } from '#cluster/base/contract.js';
+import { array, integer, number, object, oneOf, optional, text } from '#cluster/base/params.js';
+import { channel, retentionClass } from '#cluster/contracts/recorder.js';
 
 const anchor = object({ ssrc: integer(0), timestamp: integer(0), position: integer(0) });
 

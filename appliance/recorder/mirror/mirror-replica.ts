@@ -1,7 +1,7 @@
 /** Holds the partner's most recent audio in memory, and seals it if the partner's recorder fails. */
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { PartManifest } from '../../../cluster/contracts/recorder.js';
-import { stitchParts } from '../../../cluster/recording/timeline.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { PartManifest } from '#cluster/contracts/recorder.js';
+import { stitchParts } from '#cluster/recording/timeline.js';
 import { AudioBuffer } from '../capture/audio-buffer.js';
 import { sourceOf, type CallSnapshot, type CaptureContext } from '../capture/call-capture.js';
 import type { PartnerCalls } from '../capture/capture.js';

@@ -1,8 +1,8 @@
 /** Sends the newest audio and the state of every call to the partner's recorder. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Client } from '../../../cluster/contracts/contract.js';
-import type { CaptureAlarmCode, ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { CaptureAlarmCode, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { Chunk } from '../capture/audio-buffer.js';
 import type { CallUpdate } from '../capture/call-capture.js';
 import type { MirrorContract } from './mirror-contract.js';

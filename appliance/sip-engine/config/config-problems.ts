@@ -1,5 +1,5 @@
 /** Collects configuration problems, so that the operator can fix them in one pass. */
-import type { OperatingError } from '../../../cluster/base/errors.js';
+import type { OperatingError } from '#cluster/base/errors.js';
 import { sipErrors } from '../errors.js';
 
 export class ConfigProblems {

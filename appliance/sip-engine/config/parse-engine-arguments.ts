@@ -2,7 +2,7 @@
  * Builds a frozen `EngineConfig` from the command line, file and secret, or throws one error that lists the problems.
  * File access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
  */
-import { describeErrorChain } from '../../../cluster/base/errors.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 import { ConfigProblems } from './config-problems.js';
 import type { EngineConfig } from './engine-config.js';
 import { parseCommandLine } from './parse-command-line.js';

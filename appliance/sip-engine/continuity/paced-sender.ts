@@ -6,7 +6,7 @@
  * Jobs added in the same event-loop turn are sorted before the first one runs. A job never runs twice, and a failing
  * job does not stop the others.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 export interface PacedJob {
   /** Lower values run first. */

@@ -7,9 +7,9 @@
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { Socket } from 'node:net';
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import { childLog, type Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { childLog, type Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { Application } from './application-router.js';
 import { ControlParseError, parseControlCommand, type EngineCommand } from './control-command.js';
 import { encodeFrame, FrameDecoder, PAYLOAD_BYTES_MAX, type ControlReply } from './control-framing.js';

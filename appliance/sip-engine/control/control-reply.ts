@@ -7,7 +7,7 @@
  * sent, received back and stored is always the same string.
  */
 import { codeAt } from '../message/code-at.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { ControlReply } from './control-framing.js';
 
 /**

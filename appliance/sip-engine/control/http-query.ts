@@ -6,7 +6,7 @@
  */
 import { request as requestHttp, type ClientRequest, type IncomingMessage } from 'node:http';
 import { request as requestHttps } from 'node:https';
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 export interface HttpQuery {
   readonly url: URL;

@@ -5,8 +5,8 @@
  * Invariant: every request gets a decision within the handler's timeout, and an unhealthy service ties up at most
  * `inFlightMax` requests.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import { findDirectApplication } from '../config/address-texts.js';
 import type { RequestHandlerConfig } from '../config/engine-config.js';
 import type { SipMessage } from '../message/sip-message.js';

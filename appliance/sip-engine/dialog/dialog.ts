@@ -12,7 +12,7 @@
  * - confirmed: the call is established. A SUBSCRIBE dialog is confirmed by its 2xx.
  * - terminated: removed. Only responses to pending requests can still arrive.
  */
-import type { Timer } from '../../../cluster/base/clock.js';
+import type { Timer } from '#cluster/base/clock.js';
 import { parseNameAddress } from '../message/name-address.js';
 import { ignoringSyntax } from '../message/sip-syntax-error.js';
 import { parseSipUri } from '../message/sip-uri.js';

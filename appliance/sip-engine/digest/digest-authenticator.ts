@@ -10,7 +10,7 @@
  * after a restart. Use TLS to prevent that.
  */
 import { createHmac } from 'node:crypto';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { isAllOf, QUOTED } from '../message/sip-characters.js';
 import { SipSyntaxError } from '../message/sip-syntax-error.js';
 import { toWireText } from '../message/wire-text.js';

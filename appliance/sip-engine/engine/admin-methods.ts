@@ -1,7 +1,7 @@
 /** RPC methods on the engine's admin socket, used by the node service and by operators. */
-import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
-import { implement, type Handlers, type ParamsOf } from '../../../cluster/contracts/contract.js';
-import { SIP_ENGINE_CONTRACT, type SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import { implement, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
+import { SIP_ENGINE_CONTRACT, type SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { sipErrors } from '../errors.js';
 import type { ControlServer } from '../control/control-server.js';
 import type { LadderTrace, LadderTraceRequest } from '../observability/ladder-trace.js';

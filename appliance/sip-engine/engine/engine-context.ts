@@ -1,7 +1,7 @@
 /** State shared by the parts of the engine. sip-engine.ts creates it once, and no part modifies it. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { FallbackConfig } from '../config/engine-config.js';
 import type { SnapshotPublisher } from '../continuity/snapshot-publisher.js';
 import type { ApplicationRouter } from '../control/application-router.js';

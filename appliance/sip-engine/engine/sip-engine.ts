@@ -5,9 +5,9 @@
  * Invariants: network input is validated and rewritten before an application sees it; an application crash loses no
  * dialog; no input makes the engine throw.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { ContinuityPort } from '../continuity/continuity-port.js';
 import { SnapshotPublisher } from '../continuity/snapshot-publisher.js';
 import type { EngineCommand } from '../control/control-command.js';

@@ -7,7 +7,7 @@
  * old binding (RFC 5626 6). A phone registered at both service addresses has two bindings, even while this node holds
  * both. The table is bounded and bindings expire.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { unquote } from '../message/value-scanner.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 

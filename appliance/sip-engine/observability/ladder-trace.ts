@@ -5,8 +5,8 @@
  * A trace stores the start line, the CSeq and whether To has a tag, but never bodies or other headers. Start lines
  * contain dialled numbers, so every trace expires and its data is deleted.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { parseSipMessage } from '../message/parse-sip-message.js';
 import { SipSyntaxError } from '../message/sip-syntax-error.js';
 import type { SipMessage } from '../message/sip-message.js';

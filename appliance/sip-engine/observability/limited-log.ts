@@ -2,8 +2,8 @@
  * Logs at most one line per second for each message text. An attacker may control the frequency, so metrics count it
  * instead.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 
 const SPAN_MS = 1000;
 

@@ -5,7 +5,7 @@
  * The overload state changes only after several consecutive samples: one long garbage collection must not set it, and
  * one quiet moment must not clear it. `isOverloaded` is reported by the health check and the metrics.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 const INTERVAL_MS = 100;
 /** Covers 100 s. If the samples are not read in that time, the oldest are overwritten. */

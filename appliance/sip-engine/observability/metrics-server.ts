@@ -4,8 +4,8 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 
 export interface MetricsSource {
   readonly contentType: string;

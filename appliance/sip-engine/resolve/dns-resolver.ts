@@ -5,8 +5,8 @@
  * Invariant: every lookup ends within its deadline, and pending queries and cached results are bounded. An unresolvable
  * name yields an empty list rather than an exception; the caller decides how to respond (503).
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { SipProtocol } from '../transport/sip-flow.js';
 import type { ResolveTarget } from './next-hop.js';
 import { QueryCache } from './query-cache.js';

@@ -2,7 +2,7 @@
  * Caches DNS results of one kind and deduplicates concurrent queries. Its size is bounded, because names come from the
  * network and an attacker can supply any number of them.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 export interface QueryCacheOptions<T> {
   readonly clock: Clock;

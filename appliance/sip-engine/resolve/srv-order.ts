@@ -1,5 +1,5 @@
 /** Orders SRV records (RFC 2782, "Usage rules" and the algorithm under "Weight"). */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 export interface SrvRecord {
   readonly name: string;

@@ -2,7 +2,7 @@
  * Base class of client and server transactions, which executes the effects of a step. Only transaction user callbacks
  * may throw, and those errors are caught, so a step always completes and never leaves a transaction half-updated.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { loadMessage, type StoredMessage } from './stored-message.js';
 import type { TimerTarget, TimerWheel, WheelTimer } from './timer-wheel.js';
 import type {

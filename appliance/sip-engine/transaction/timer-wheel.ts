@@ -15,7 +15,7 @@
  * error rethrown (several as an `AggregateError`). On the real clock this ends the process like any programming error,
  * so callbacks that run external code must catch its exceptions.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 
 export const TICK_MS = 10;
 /**

@@ -13,7 +13,7 @@
  * no security: anyone who knows a branch and sent-by can inject messages into that transaction, and an attacker who
  * crafts a colliding key could have sent the original values anyway.
  */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 /** The message fields used in keys. For a response, only the branch and the CSeq method are used. */
 export interface KeyFields {

@@ -10,7 +10,7 @@
  * The layer does not replicate anything itself: `exportRecord` returns a transaction's current record, and `restore`
  * resumes it on another node.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { TransactionCore } from './base-transaction.js';
 import { ClientTransaction, type ClientTransactionOptions } from './client-transaction.js';
 import { startInviteClient } from './invite-client-state.js';

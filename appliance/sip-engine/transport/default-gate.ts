@@ -3,7 +3,7 @@
  * on: with non-local binding it sends from IPv6 addresses that the node does not have.
  */
 import { networkInterfaces } from 'node:os';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { AddressGate } from './transport-port.js';
 
 /** Reading the interfaces takes about 0.1 ms, which is too slow for every message. */

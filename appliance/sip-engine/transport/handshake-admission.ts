@@ -2,7 +2,7 @@
  * Limits the concurrency and rate of TLS handshakes and queues the rest in arrival order. After a takeover all phones
  * reconnect at once, and their handshakes must not stall calls.
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { TransportLimits } from './transport-port.js';
 
 export type HandshakeLimits = Pick<

@@ -4,7 +4,7 @@
  *
  * Evicting a source only resets its rate and penalty, so a flood from many addresses cannot get a phone rejected.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { isInClass, TOKEN } from '../message/sip-characters.js';
 import { NetworkSet } from './network-set.js';
 import type { RefusalReason, TransportLimits } from './transport-port.js';

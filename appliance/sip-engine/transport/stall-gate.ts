@@ -5,7 +5,7 @@
  *
  * Traffic is held for at most `CHECK_TIMEOUT_MS`. A node that cannot find out keeps the addresses it had (rule 5).
  */
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { AddressGate } from './transport-port.js';
 
 export interface StallGateOptions {

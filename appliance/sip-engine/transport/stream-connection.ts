@@ -7,7 +7,7 @@
  */
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import type { Timer } from '../../../cluster/base/clock.js';
+import type { Timer } from '#cluster/base/clock.js';
 import type { WireSender } from '../transaction/transaction-port.js';
 import type { SipFlow } from './sip-flow.js';
 import { StreamFramer, type FramedMessage } from './stream-framer.js';

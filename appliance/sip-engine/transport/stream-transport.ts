@@ -1,7 +1,7 @@
 /** Manages all inbound and outbound TCP and TLS connections. */
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { WireSender } from '../transaction/transaction-port.js';
 import { canonicalAddress } from './listen-address.js';
 import type { SipFlow } from './sip-flow.js';

@@ -1,5 +1,5 @@
 /** State shared by all parts of one transport layer. */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { WireSender } from '../transaction/transaction-port.js';
 import type { LimitedLog } from '../observability/limited-log.js';
 import type { SipFlow } from './sip-flow.js';

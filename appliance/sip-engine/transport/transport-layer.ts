@@ -6,7 +6,7 @@
  * never stops a listener or the process.
  */
 import { isIPv6 } from 'node:net';
-import { isOperatingError } from '../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { sipErrors } from '../errors.js';
 import type { Wire, WireSender } from '../transaction/transaction-port.js';
 import { InterfaceGate } from './default-gate.js';

@@ -1,7 +1,7 @@
 /** Types of the transport layer's interface: addresses, limits, counters and failure reasons. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Log } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import type { SipFlow, SipProtocol } from './sip-flow.js';
 
 /**

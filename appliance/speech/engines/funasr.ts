@@ -3,8 +3,8 @@
  * (runtime/docs/websocket_protocol.md in the FunASR repository). Its file and real-time servers both have that mode.
  */
 import { WebSocket } from 'ws';
-import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { FunAsrSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { FunAsrSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { RECOGNISER_RATE } from '../model/signal.js';
 import type { Recogniser } from './recogniser.js';
 

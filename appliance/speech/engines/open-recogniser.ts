@@ -1,10 +1,10 @@
 /** Opens the configured engine and proves it on a known clip, because a wrong model may load without an error. */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { decodeALaw } from '../../../cluster/base/tone.js';
-import { HEAD_BYTES } from '../../../firmware-config/speech/a-law-wav.js';
-import { PROMPTS } from '../../../firmware-config/speech/model/prompt-catalogue.js';
-import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { decodeALaw } from '#cluster/base/tone.js';
+import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { upsample } from '../model/signal.js';
 import { openFunAsr } from './funasr.js';
 import { openLocalModel } from './local-model.js';

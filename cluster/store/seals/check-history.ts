@@ -3,7 +3,7 @@
  * one of them nor make the list fail. Pure.
  */
 import { grant } from '../../contracts/key-vault.js';
-import * as schema from '../../contracts/params.js';
+import * as schema from '../../base/params.js';
 import type { Row } from '../store-port.js';
 import type { SealedTable } from './sealed-tables.js';
 

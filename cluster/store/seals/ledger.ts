@@ -3,7 +3,7 @@
  * store can take it back to an earlier version.
  */
 import type { Log } from '../../base/log.js';
-import { findFileText, replaceFile } from '../../audit/durable-file.js';
+import { findFileText, replaceFile } from '../../base/durable-file.js';
 import { decideVersion, type RowVersion } from './row-version.js';
 import { isHistory, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
 

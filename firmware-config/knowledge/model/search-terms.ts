@@ -3,7 +3,7 @@
  * of two characters. So each ideograph is one token, and a word is a phrase of tokens. Pinyin is indexed in the same
  * way, with one token for each syllable or initial. Pure.
  */
-import { foldText, plainText } from '../../../cluster/base/written-text.js';
+import { foldText, plainText } from '#cluster/base/written-text.js';
 
 /** Returns the toneless pinyin of each character of a Chinese text. */
 export type ToPinyin = (han: string) => readonly string[];

@@ -1,6 +1,6 @@
 /** A patient's side of a web chat, for the demo traffic, the tests and the benchmark. */
 import { randomUUID } from 'node:crypto';
-import type { ChatMessage, ChatView, SendOutcome } from '../../../cluster/contracts/chat.js';
+import type { ChatMessage, ChatView, SendOutcome } from '#cluster/contracts/chat.js';
 import { opsErrors } from '../../errors.js';
 
 /** Longer than the server's wait. */

@@ -1,5 +1,5 @@
 /** Sets up electronic signatures with the demo CA. The panel adds the templates on first use. */
-import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import type { Box } from '../box.js';
 
 /** @param publicUrl The address at which the host reaches the public listener. */

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { sourceAddressOf } from '../box-plan.js';
 import type { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';

@@ -1,5 +1,5 @@
 /** Defines the commands for a running lab site and parses them into requests to its owner process. Pure. */
-import type { RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { RpcParams } from '#cluster/base/local-rpc.js';
 import { HIS_MODES } from '../his/his-contract.js';
 import { SMS_CENTRE_MODES } from '../sms/sms-centre-contract.js';
 import type { Cut } from '../network-commands.js';

@@ -1,8 +1,8 @@
 /** Finds the lab site that a command is meant for and sends the command to its owner process. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { callRpc } from '../../../cluster/base/local-rpc.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { callRpc } from '#cluster/base/local-rpc.js';
 import { opsErrors } from '../../errors.js';
 import { isAlive, readOwner } from '../box-owner.js';
 import { formatStatusJson, type BoxStatus } from '../box-status.js';

@@ -2,9 +2,9 @@
  * RPC methods of a lab site's owner process, one per command in lab-arguments.ts. They validate the arguments that
  * depend on the running site, and reply with a message and the undo command.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { RpcParams } from '#cluster/base/local-rpc.js';
 import { opsErrors } from '../../errors.js';
 import type { Box } from '../box.js';
 import type { BoxStatus } from '../box-status.js';

@@ -5,12 +5,12 @@
  */
 import { readFile } from 'node:fs/promises';
 import { get } from 'node:https';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import { serveRpc, type RpcServer } from '../../../cluster/base/local-rpc.js';
-import { DEFAULTS } from '../../../firmware-config/defaults/defaults.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
+import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { opsErrors } from '../../errors.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
@@ -27,7 +27,7 @@ import { enableDemoConsents } from '../chat/demo-consents.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf, STATE_ROOT } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
-import { systemRng } from '../../../cluster/base/rng.js';
+import { systemRng } from '#cluster/base/rng.js';
 import { prepareDemoSpeech } from '../traffic/demo-speech.js';
 import { HospitalTraffic } from '../traffic/hospital-traffic.js';
 import { TextTraffic } from '../traffic/text-traffic.js';

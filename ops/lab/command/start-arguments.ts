@@ -1,7 +1,7 @@
 /** Parses the arguments of `npm start`. Pure. */
-import { LAYOUT_NAMES } from '../../../cluster/base/site-layout.js';
+import { LAYOUT_NAMES } from '#cluster/base/site-layout.js';
 import { isIPv4 } from 'node:net';
-import type { SiteConfig } from '../../../firmware-config/schema/site.js';
+import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { opsErrors } from '../../errors.js';
 import { DEFAULT_MODEL } from '../../speech/download-model.js';
 import type { AttachOptions } from '../attach.js';

@@ -1,6 +1,6 @@
 /** Builds the segments and feed messages of the demo HIS. Pure. */
-import { segment } from '../../../cluster/hl7/message.js';
-import type { Timestamps } from '../../../cluster/hl7/timestamp.js';
+import { segment } from '#cluster/hl7/message.js';
+import type { Timestamps } from '#cluster/hl7/timestamp.js';
 import { demoPatient, type DemoPatient } from './demo-patients.js';
 import { DAY_MS, type DemoAppointment, type DemoSlot } from './demo-schedule.js';
 

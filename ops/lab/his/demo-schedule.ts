@@ -1,5 +1,5 @@
 /** The appointments and slots of the demo HIS. They are kept in memory, and start afresh with each lab site. */
-import type { Timestamps } from '../../../cluster/hl7/timestamp.js';
+import type { Timestamps } from '#cluster/hl7/timestamp.js';
 import type { DemoPatient } from './demo-patients.js';
 
 const CLINICS = [

@@ -1,6 +1,6 @@
 /** The methods with which the lab and the tests control the demo HIS. */
-import { method } from '../../../cluster/contracts/contract.js';
-import { integer, oneOf, text } from '../../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { integer, oneOf, text } from '#cluster/base/params.js';
 
 /**
  * - `slow`: carries out each request at once, and answers 2 s later.

@@ -3,10 +3,10 @@
  *
  * Arguments: the control socket, and DemoHisSettings as JSON. Writes one line to standard output once it listens.
  */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { serveRpc } from '../../../cluster/base/local-rpc.js';
-import { implement } from '../../../cluster/contracts/contract.js';
-import type { InvalidParam } from '../../../cluster/contracts/params.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { implement } from '#cluster/base/contract.js';
+import type { InvalidParam } from '#cluster/base/params.js';
 import { DemoSmsCentre } from '../sms/demo-sms-centre.js';
 import { DEMO_SMS_PORT, SMS_CENTRE_CONTRACT } from '../sms/sms-centre-contract.js';
 import { DemoHis, type DemoHisSettings } from './demo-his.js';

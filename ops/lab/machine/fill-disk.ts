@@ -1,6 +1,6 @@
 /** Fills a machine's disk to the last block, and frees it again. */
 import { rm, stat, statfs } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { run } from '../shell.js';
 
 /** Name of the filler file in the node's data folder, chosen to be self-explanatory. */

@@ -1,6 +1,6 @@
 /** Reads system information from inside a machine. */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { run } from '../shell.js';
 
 interface IpAddressEntry {

@@ -3,16 +3,16 @@
  * its own deadline. One that does not respond is omitted, so inspecting a broken node never fails.
  */
 import { readFile, statfs } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
-import type { OwnershipStatus } from '../../../cluster/ownership/ownership.js';
-import { parseVrrpLine } from '../../../cluster/ownership/vrrp-notify.js';
-import type { RaftStatus, RqliteClient } from '../../../cluster/store/rqlite-client.js';
-import { findPartner, getHost } from '../../../firmware-config/derive/site-nodes.js';
-import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
-import { storeLogin } from '../../../firmware-config/paths/store-files.js';
-import { vrrpFiles, vrrpInstance } from '../../../firmware-config/paths/vrrp-files.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
+import type { OwnershipStatus } from '#cluster/ownership/ownership.js';
+import { parseVrrpLine } from '#cluster/ownership/vrrp-notify.js';
+import type { RaftStatus, RqliteClient } from '#cluster/store/rqlite-client.js';
+import { findPartner, getHost } from '#firmware-config/derive/site-nodes.js';
+import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
+import { storeLogin } from '#firmware-config/paths/store-files.js';
+import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
 import { findAddresses } from './inspect.js';
 import type { MachineConfigs } from './machine-layout.js';
 import { queryReplication, type RedisReplication } from './redis-info.js';
@@ -85,7 +85,7 @@ let store: RqliteClient | undefined;
 
 async function inspectRaft({ configs, clock }: InspectionOptions): Promise<RaftStatus> {
   // Imported on first use, because the rqlite package would slow down every boot.
-  const { openStoreNode } = await import('../../../cluster/store/open-store.js');
+  const { openStoreNode } = await import('#cluster/store/open-store.js');
   const { site, node } = configs;
   store ??= openStoreNode(getHost(site, node.nodeId), { site, login: storeLogin(node, 'operator'), clock });
   return store.raftStatus(PART_DEADLINE_MS);

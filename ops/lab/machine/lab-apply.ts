@@ -1,8 +1,8 @@
 /** Stands in for `wardline apply` on a managed lab machine. It covers only the pki folder, which is all that a key rotation changes. */
-import { findFileText } from '../../../cluster/audit/durable-file.js';
-import { unitName } from '../../../firmware-config/render/systemd-unit.js';
-import type { NodeConfig } from '../../../firmware-config/schema/node.js';
-import { planServices } from '../../../firmware-config/services/plan-services.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import { unitName } from '#firmware-config/render/systemd-unit.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
 import { renderPkiFolder, replaceRendered } from '../../membership/apply.js';
 import { planRestarts } from '../../membership/plan-restarts.js';
 import {

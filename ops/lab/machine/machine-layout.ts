@@ -2,10 +2,10 @@
  * Defines the layout of a machine's state folder on the host, and its boot script. Apart from the read-only root, the
  * state folder is all that a machine shares with the host.
  */
-import type { CallConfigs, RenderedFile } from '../../../firmware-config/render/render-node.js';
-import type { NodeConfig } from '../../../firmware-config/schema/node.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
-import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import type { CallConfigs, RenderedFile } from '#firmware-config/render/render-node.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import type { LabMember } from './lab-apply.js';
 
 /** A machine's configuration, already validated on the host. */

@@ -5,17 +5,17 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { appendFile, cp, mkdir, readFile, rm } from 'node:fs/promises';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
-import { businessFiles } from '../../../firmware-config/paths/business-files.js';
-import { nftablesPath, renderNftables } from '../../../firmware-config/render/nftables.js';
-import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
-import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
-import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
-import { speechFiles } from '../../../firmware-config/paths/speech-files.js';
-import { writeSetting } from '../../../firmware-config/speech/recogniser-setting.js';
-import { planServices } from '../../../firmware-config/services/plan-services.js';
-import type { ServiceSpec } from '../../../firmware-config/services/service-spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { callRpc, serveRpc, type RpcParams } from '#cluster/base/local-rpc.js';
+import { businessFiles } from '#firmware-config/paths/business-files.js';
+import { nftablesPath, renderNftables } from '#firmware-config/render/nftables.js';
+import { renderNetworkSysctl, renderNode } from '#firmware-config/render/render-node.js';
+import { writeRendered } from '#firmware-config/render/write-rendered.js';
+import { restartFolder } from '#firmware-config/paths/restart-commands.js';
+import { speechFiles } from '#firmware-config/paths/speech-files.js';
+import { writeSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 import type { ServiceAction } from '../../host/service-manager-port.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
 import { run } from '../shell.js';

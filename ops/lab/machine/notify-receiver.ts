@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, rm } from 'node:fs/promises';
 import { diesWithParent } from '../shell.js';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 /** The fields of one datagram by key: `READY=1`, `STATUS=...`, `WATCHDOG=1`, `MAINPID=...`. */
 export type NotifyMessage = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** Finds and kills the descendants of a process. */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { findStartTicks } from '../box-owner.js';
 import { sendSignal } from './send-signal.js';
 

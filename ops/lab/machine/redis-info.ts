@@ -3,8 +3,8 @@
  * is used, so a frozen Redis costs one timeout and leaves no connection open.
  */
 import { createConnection } from 'node:net';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { parseRedisInfo } from '../../../cluster/live-state/redis-probe.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { parseRedisInfo } from '#cluster/live-state/redis-probe.js';
 
 export type RedisReplication =
   | {

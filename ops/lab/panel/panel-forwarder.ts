@@ -7,7 +7,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { opsErrors } from '../../errors.js';
 import { diesWithParent, inNamespace } from '../shell.js';
 import { createStreamProxy, type StreamProxyLimits } from './stream-proxy.js';

@@ -5,7 +5,7 @@
  * Argument: one JSON object {socket, addresses, port}. Writes one line to standard output once it listens.
  */
 import { rmSync } from 'node:fs';
-import { RealClock } from '../../../cluster/base/clock.js';
+import { RealClock } from '#cluster/base/clock.js';
 import type { PanelHubArguments } from './panel-forwarder.js';
 import { createStreamProxy } from './stream-proxy.js';
 

@@ -5,7 +5,7 @@
  * Invariant: an error ends only the affected connection, and no connection outlives its timeouts.
  */
 import { createConnection, createServer, type NetConnectOpts, type Server, type Socket } from 'node:net';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 
 export interface StreamProxyOptions {
   /** Tried in this order for each connection. */

@@ -1,6 +1,6 @@
 /** Sample reminders and broadcasts. They have no quiet hours, so that the demo works at any time of day. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { CampaignSettings } from '../../../cluster/contracts/campaigns.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';
 

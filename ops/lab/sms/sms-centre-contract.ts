@@ -1,6 +1,6 @@
 /** The methods with which the lab and the tests control the demo SMS centre. */
-import { method } from '../../../cluster/contracts/contract.js';
-import { oneOf, text } from '../../../cluster/contracts/params.js';
+import { method } from '#cluster/base/contract.js';
+import { oneOf, text } from '#cluster/base/params.js';
 
 export const DEMO_SMS_PORT = 2775;
 export const DEMO_SMS_LOGIN = { account: 'wardline', secret: 'demo' } as const;

@@ -1,5 +1,5 @@
 /** Enables all three kinds of survey in the demo. Calls to the other departments end when the agent hangs up. */
-import type { SurveySettings } from '../../../firmware-config/schema/surveys.js';
+import type { SurveySettings } from '#firmware-config/schema/surveys.js';
 import type { Box } from '../box.js';
 
 /** @param url The address at which the host reaches the public listener. */

@@ -1,7 +1,7 @@
 /** What the simulated callers say when speech recognition is enabled. They speak with the voice of the prompts. */
-import { decodeALaw, encodeMuLaw } from '../../../cluster/base/tone.js';
-import { HEAD_BYTES } from '../../../firmware-config/speech/a-law-wav.js';
-import { Voice } from '../../../firmware-config/speech/voice.js';
+import { decodeALaw, encodeMuLaw } from '#cluster/base/tone.js';
+import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { Voice } from '#firmware-config/speech/voice.js';
 import { readChinese } from '../../prompts/dictionary.js';
 
 /** Audio for the softphone's `say` command. */

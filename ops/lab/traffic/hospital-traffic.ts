@@ -2,10 +2,10 @@
  * Generates traffic for the demonstration hospital, with phones and a carrier that send real audio. A call counts as
  * answered by its audio, never by signalling. Errors here end calls, not the lab site.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { ControlSeat } from '../../../cluster/contracts/call-control-status.js';
-import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { ControlSeat } from '#cluster/contracts/call-control-status.js';
+import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
 import type { Box } from '../box.js';
 import { getSpace, lanOf } from '../box-plan.js';
 import type { HostPort } from '../../softphone/sip-wire.js';

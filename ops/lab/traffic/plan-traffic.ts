@@ -1,5 +1,5 @@
 /** Plans the simulated calls to the demonstration hospital. Pure; the same random sequence gives the same calls. */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { findDemoPatients } from '../his/demo-patients.js';
 
 export interface TrafficSettings {

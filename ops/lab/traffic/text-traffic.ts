@@ -1,6 +1,6 @@
 /** Simulated patients who use the sample page's web chat, or send an SMS. A failure ends only that patient's visit. */
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { ChatClient } from '../chat/chat-client.js';
 import type { LabHis } from '../his/lab-his.js';
 

@@ -4,7 +4,7 @@
  * Packet order is preserved: leased lines and tunnels add jitter without reordering, and a reordering link would test
  * TCP more than the product.
  */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 /** Impairment of one link, the same in both directions. */
 export interface Impairment {

@@ -1,7 +1,7 @@
 /** Controls the shuttle process that emulates a WAN link. */
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { opsErrors } from '../../errors.js';
 import { DEFAULT_IMPAIRMENT, type Impairment } from './impairment.js';
 

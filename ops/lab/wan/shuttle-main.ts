@@ -8,8 +8,8 @@
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { createInterface } from 'node:readline';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { seededRng } from '../../../cluster/base/rng.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { seededRng } from '#cluster/base/rng.js';
 import { decideDeparture, mergeImpairment, type Impairment } from './impairment.js';
 import type { WanPlan } from '../box-plan.js';
 

@@ -4,10 +4,10 @@
  */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { NICENESS } from '../../../firmware-config/services/service-defaults.js';
-import { withNiceness } from '../../../ops/lab/shell.js';
-import { largeSeats } from '../../support/box/large-hospital.js';
-import { LineProcess } from '../../support/sip/line-process.js';
+import { NICENESS } from '#firmware-config/services/service-defaults.js';
+import { withNiceness } from '#ops/lab/shell.js';
+import { largeSeats } from '#test/support/box/large-hospital.js';
+import { LineProcess } from '#test/support/sip/line-process.js';
 import { AGENTS, NUMBERS, SEATS, type Contender } from './contender.js';
 
 /** The address of the lab's HIS host, which this benchmark does not otherwise use. */

@@ -5,9 +5,9 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { run } from '../../../ops/lab/shell.js';
-import { clock } from '../../support/box/test-box.js';
-import { projectRoot } from '../../support/project-files.js';
+import { run } from '#ops/lab/shell.js';
+import { clock } from '#test/support/box/test-box.js';
+import { projectRoot } from '#test/support/project-files.js';
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 const OPTIONS = { clock, deadlineMs: 15 * 60_000 };

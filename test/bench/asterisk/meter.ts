@@ -1,6 +1,6 @@
 /** Measures the CPU time, time to ring and memory of one system under the loads of the comparison. */
-import { readNodeUsage, readPssMiB } from '../../support/box/node-usage.js';
-import { clock } from '../../support/box/test-box.js';
+import { readNodeUsage, readPssMiB } from '#test/support/box/node-usage.js';
+import { clock } from '#test/support/box/test-box.js';
 import { NUMBERS, type Contender } from './contender.js';
 import { SippLoad, type Load, type LoadReport, type Parties } from './sipp-load.js';
 

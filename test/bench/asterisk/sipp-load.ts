@@ -1,8 +1,8 @@
 /** Places calls with SIPp from the trunk into a queue, and answers them with SIPp. Both parties send G.711. */
 import { readFileSync } from 'node:fs';
-import { clock } from '../../support/box/test-box.js';
-import { agentScenario, talkingCallerScenario } from '../../support/sip/sipp-scenarios.js';
-import { Sipp } from '../../support/sip/sipp.js';
+import { clock } from '#test/support/box/test-box.js';
+import { agentScenario, talkingCallerScenario } from '#test/support/sip/sipp-scenarios.js';
+import { Sipp } from '#test/support/sip/sipp.js';
 import { AGENTS } from './contender.js';
 
 const RING_MS = 200;

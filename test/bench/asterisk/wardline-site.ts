@@ -1,14 +1,14 @@
 /** Prepares the two site nodes of a lab site for the comparison. */
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { run } from '../../../ops/lab/shell.js';
-import { largeHospital, largeSeats, PASSWORD, PIN } from '../../support/box/large-hospital.js';
-import { clock, SERVICE_ADDRESSES, SITE_NODES } from '../../support/box/test-box.js';
-import { registerScenario } from '../../support/sip/sipp-scenarios.js';
-import { Sipp } from '../../support/sip/sipp.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { recorderFiles } from '#firmware-config/paths/recording-files.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { run } from '#ops/lab/shell.js';
+import { largeHospital, largeSeats, PASSWORD, PIN } from '#test/support/box/large-hospital.js';
+import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { registerScenario } from '#test/support/sip/sipp-scenarios.js';
+import { Sipp } from '#test/support/sip/sipp.js';
 import { AGENTS, SEATS, type Contender } from './contender.js';
 import { injectionFile } from './sipp-load.js';
 

@@ -1,9 +1,9 @@
 /** Measures `emergencyRingDuringBroadcastMs` while both nodes play a voice broadcast at their full rate. */
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { openCarriers, staffSeats, withBenchBox } from '../../support/box/bench-box.js';
-import { largeHospital } from '../../support/box/large-hospital.js';
-import { clock } from '../../support/box/test-box.js';
-import { startBroadcast, timeEmergency } from '../../support/box/voice-broadcast.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { clock } from '#test/support/box/test-box.js';
+import { startBroadcast, timeEmergency } from '#test/support/box/voice-broadcast.js';
 import type { BenchContext } from '../frame.js';
 
 const SEATS = 4;

@@ -1,9 +1,9 @@
 /** Measures `smsPerSecond` in the first half of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
-import type { CampaignProgress } from '../../../cluster/contracts/campaigns.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { clock } from '../../support/box/test-box.js';
-import { countStates, LabBroadcast } from '../../support/business/lab-broadcast.js';
+import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
+import type { Box } from '#ops/lab/box.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { clock } from '#test/support/box/test-box.js';
+import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
 import type { BenchContext } from '../frame.js';
 
 const PATIENTS = { full: 10_000, quick: 3000 };

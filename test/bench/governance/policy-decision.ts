@@ -1,17 +1,17 @@
 /** Measures a sharing decision from the agreement's row to the verdict, without the store's reads and the audit entry. */
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import { RealClock } from '../../../cluster/base/clock.js';
+import { RealClock } from '#cluster/base/clock.js';
 import {
   agreementOf,
   draftDocument,
   signForHospital,
-} from '../../../web-admin/features/sharing/agreements.js';
-import { findDenial } from '../../../web-admin/features/sharing/decide-access.js';
-import { CONSENT_METHODS, DATA_KINDS } from '../../../web-admin/features/sharing/model/terms.js';
-import { partnerOf } from '../../../web-admin/features/sharing/partners.js';
-import { loadSharingPolicy } from '../../../web-admin/features/sharing/policy.js';
-import { createTestCa } from '../../support/pki/test-credentials.js';
+} from '#web-admin/features/governance/sharing/agreements.js';
+import { findDenial } from '#web-admin/features/governance/sharing/decide-access.js';
+import { CONSENT_METHODS, DATA_KINDS } from '#web-admin/features/governance/sharing/model/terms.js';
+import { partnerOf } from '#web-admin/features/governance/sharing/partners.js';
+import { loadSharingPolicy } from '#web-admin/features/governance/sharing/policy.js';
+import { createTestCa } from '#test/support/pki/test-credentials.js';
 import type { BenchContext } from '../frame.js';
 
 const AGREEMENTS = 20;

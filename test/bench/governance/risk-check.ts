@@ -1,10 +1,10 @@
 /** Times the risk check of a composed call control. Half of the callers are on the block list. */
 import { setImmediate } from 'node:timers/promises';
-import { RiskLists } from '../../../appliance/call-control/risk/risk-lists.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { FakeCallNode } from '../../support/fakes/fake-call-node.js';
-import { FakeRiskStore } from '../../support/fakes/fake-risk-store.js';
-import { dataKey } from '../../support/store/test-data-key.js';
+import { RiskLists } from '#appliance/call-control/risk/risk-lists.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { FakeRiskStore } from '#test/support/fakes/fake-risk-store.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 import type { BenchContext } from '../frame.js';
 
 const LISTED = 100_000;

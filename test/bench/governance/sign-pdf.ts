@@ -2,12 +2,12 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runSigner } from '../../../appliance/business/consents/signer/run-signer.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { createDemoSigningCa } from '../../../firmware-config/secrets/demo-signing-ca.js';
-import { exampleConsent } from '../../support/business/example-consent.js';
-import { connector } from '../../support/loopback-connector.js';
-import { SigningPeers } from '../../support/pki/signing-peers.js';
+import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
+import { exampleConsent } from '#test/support/business/example-consent.js';
+import { connector } from '#test/support/loopback-connector.js';
+import { SigningPeers } from '#test/support/pki/signing-peers.js';
 import type { BenchContext } from '../frame.js';
 
 const DURATION_MS = 16_000;

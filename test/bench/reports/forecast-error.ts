@@ -1,10 +1,10 @@
 /** Back-tests the forecast on a year of the demo hospital's simulated calls. */
-import { seededRng } from '../../../cluster/base/rng.js';
-import { DemoDay } from '../../../web-admin/features/reports/model/demo-day.js';
-import { listDays } from '../../../web-admin/features/reports/model/local-days.js';
-import { backtest, HISTORY_DAYS } from '../../../web-admin/features/staffing/model/forecast.js';
-import { DAY_SLOTS, range } from '../../../web-admin/features/staffing/model/week.js';
-import { DEMO_DIRECTORY } from '../../support/staffing/staffing-site.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
+import { listDays } from '#cluster/base/local-days.js';
+import { backtest, HISTORY_DAYS } from '#web-admin/features/workforce/staffing/model/forecast.js';
+import { DAY_SLOTS, range } from '#web-admin/features/workforce/staffing/model/week.js';
+import { DEMO_DIRECTORY } from '#test/support/staffing/staffing-site.js';
 
 const SLOT_MS = 1_800_000;
 const BACKTEST_DAYS = 28;

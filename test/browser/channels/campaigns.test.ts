@@ -2,14 +2,14 @@
  * The pages of reminders, broadcasts and call lists in a browser, with a real business process and store. With
  * WARDLINE_SCREENSHOTS=<folder>, it also takes the screenshots of the user guide.
  */
-import { CAMPAIGNS_CONTRACT } from '../../../cluster/contracts/campaigns.js';
-import { encodeText } from '../../../cluster/hl7/charset.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { CampaignScene, HOUR_MS } from '../../support/business/campaign-scene.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { CAMPAIGNS_CONTRACT } from '#cluster/contracts/campaigns.js';
+import { encodeText } from '#cluster/hl7/charset.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SCREENSHOTS = process.env['WARDLINE_SCREENSHOTS'];
 

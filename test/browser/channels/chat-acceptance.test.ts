@@ -3,16 +3,16 @@
  * serves both of them and dispatches conversations is killed.
  */
 import { chromium, type Page } from 'playwright-core';
-import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
-import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { rings } from '../../support/box/call-lab.js';
-import { clock } from '../../support/box/test-box.js';
-import { openWorkspaceSite, type WorkspaceSite } from '../../support/browser/workspace-site.js';
-import { MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { rings } from '#test/support/box/call-lab.js';
+import { clock } from '#test/support/box/test-box.js';
+import { openWorkspaceSite, type WorkspaceSite } from '#test/support/browser/workspace-site.js';
+import { MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { family, given, birthDate, phones } = demoPatient(0);
 const [NUMBER = ''] = phones;

@@ -1,15 +1,15 @@
 /** The chat widget and its settings page in a browser, against real listeners and business processes. */
 import { join } from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
-import { planAddMessage } from '../../../cluster/conversations/conversation-rows.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { openChatScene, type ChatScene } from '../../support/business/chat-scene.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
+import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEADLINE_MS = 100_000;
 const DESKTOP = { viewport: { width: 1366, height: 768 } };

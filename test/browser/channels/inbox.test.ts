@@ -1,14 +1,14 @@
 /** The pages for chats and SMS conversations in a browser, on a real store. The agent uses only the keyboard. */
 import { join } from 'node:path';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { openInboxScene } from '../../support/panel/inbox-scene.js';
-import { FAMILY_NUMBER } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { openInboxScene } from '#test/support/panel/inbox-scene.js';
+import { FAMILY_NUMBER } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 

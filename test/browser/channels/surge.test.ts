@@ -1,11 +1,11 @@
 /** The surge plan's page and its banner on the wall board, in a browser against an in-memory panel. */
-import type { Surge, SurgeStatus } from '../../../cluster/contracts/surge.js';
-import type { SurgePlan } from '../../../firmware-config/schema/surge.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { findClipped } from '../../support/browser/find-clipped.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { assert, spec } from '../../support/spec.js';
+import type { Surge, SurgeStatus } from '#cluster/contracts/surge.js';
+import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { findClipped } from '#test/support/browser/find-clipped.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const HOUR_MS = 3_600_000;
 const PLAN: SurgePlan = {

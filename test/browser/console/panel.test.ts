@@ -2,20 +2,20 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { CallLab, CARRIER_HZ, isOver, rings } from '../../support/box/call-lab.js';
+import { CallLab, CARRIER_HZ, isOver, rings } from '#test/support/box/call-lab.js';
 import {
   clock,
   findHolders,
   isEverythingInSync,
   makeTestBox,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { findClipped } from '../../support/browser/find-clipped.js';
-import { PanelBrowser, PASSWORD, readFirstCode } from '../../support/browser/panel-browser.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { writePcmWav } from '../../support/pcm-wav.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { findClipped } from '#test/support/browser/find-clipped.js';
+import { PanelBrowser, PASSWORD, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { writePcmWav } from '#test/support/pcm-wav.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const URL_A = `https://${SERVICE_ADDRESSES.a}:8443/`;
 /** Viewport sizes: a laptop, a wall screen, and last the default size of the other tests. */

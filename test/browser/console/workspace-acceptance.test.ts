@@ -3,19 +3,19 @@
  * that has the call, the conference and the page is killed.
  */
 import type { Page } from 'playwright-core';
-import type { TicketSummary, TicketView } from '../../../web-admin/features/tickets/api.js';
-import { CARRIER_HZ, isOver, rings, type Party } from '../../support/box/call-lab.js';
-import { untilHeardTogether } from '../../support/box/hearing.js';
-import { clock, isEverythingInSync } from '../../support/box/test-box.js';
+import type { TicketSummary, TicketView } from '#web-admin/features/patients/tickets/api.js';
+import { CARRIER_HZ, isOver, rings, type Party } from '#test/support/box/call-lab.js';
+import { untilHeardTogether } from '#test/support/box/hearing.js';
+import { clock, isEverythingInSync } from '#test/support/box/test-box.js';
 import {
   logInToDemo,
   openWorkspaceSite,
   requestInPage,
   type WorkspaceSite,
-} from '../../support/browser/workspace-site.js';
-import { MAIN_NUMBER } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+} from '#test/support/browser/workspace-site.js';
+import { MAIN_NUMBER } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const CALLER = '13800180001';
 const CLINICIAN = '8009';

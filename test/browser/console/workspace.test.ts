@@ -3,21 +3,21 @@
  * guide's screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { maskLiveCalls } from '../../../web-admin/features/calls/model/mask-numbers.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { exampleSpeechStatus } from '../../support/panel/example-speech.js';
-import { EMPTY_CONTROL, WALL_MS } from '../../support/panel/open-panel.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
+import { EMPTY_CONTROL, WALL_MS } from '#test/support/panel/open-panel.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()), true);
 const DIRECTORY = {

@@ -1,15 +1,15 @@
 /** The Cryptography page against an in-memory panel with a real rqlited. Screenshots are left in artefacts/panel-shots. */
 import { join } from 'node:path';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { ProfileServices } from '../../support/panel/profile-services.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { seedTickets } from '../../support/tickets/seed-tickets.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { ProfileServices } from '#test/support/panel/profile-services.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { seedTickets } from '#test/support/tickets/seed-tickets.js';
 
 class HurriedClock extends FakeClock {
   override sleep(delayMs: number): Promise<void> {

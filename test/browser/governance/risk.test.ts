@@ -3,15 +3,15 @@
  * guide's screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
 const TABS = ['events', 'lists', 'packs'] as const;

@@ -1,10 +1,10 @@
 /** The Store integrity page against an in-memory panel with a real rqlited. Screenshots are left in artefacts/panel-shots. */
 import { join } from 'node:path';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { DEADLINE_MS, insertOf, readRowMaker, startSecuredStore } from '../../support/store/sealed-site.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { DEADLINE_MS, insertOf, readRowMaker, startSecuredStore } from '#test/support/store/sealed-site.js';
 
 spec('the Store integrity page', { deadlineMs: 120_000 }, (it) => {
   it('lists the changed records, and clears the alarm', async (t) => {

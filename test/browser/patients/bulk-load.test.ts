@@ -1,18 +1,18 @@
 /** The bulk load in a browser, with the real business process and store. */
 import { writeFile } from 'node:fs/promises';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { HisBulkContract } from '../../../cluster/contracts/his-bulk.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { startBulkLoad } from '../../support/browser/bulk-load-form.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { HisScene } from '../../support/business/his-scene.js';
-import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '../../support/his/batch-file.js';
-import { projectRoot } from '../../support/project-files.js';
-import { scaledMs } from '../../support/slowness.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { HisBulkContract } from '#cluster/contracts/his-bulk.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { HisScene } from '#test/support/business/his-scene.js';
+import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const LANGUAGES = [
   ['en', 'Paused before', 'Finished. Records stored: 40. Problems: 2.'],

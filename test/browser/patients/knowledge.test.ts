@@ -1,18 +1,18 @@
 /** The knowledge base, the notes and the history in a browser, against an in-memory panel and a real rqlited. */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { clusterErrors } from '../../../cluster/errors.js';
-import type { ArticleView } from '../../../web-admin/features/knowledge/api.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { findViolations, type Violation } from '../../support/browser/find-violations.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { clusterErrors } from '#cluster/errors.js';
+import type { ArticleView } from '#web-admin/features/patients/knowledge/api.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { findViolations, type Violation } from '#test/support/browser/find-violations.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const DEADLINE_MS = 100_000;
 const NOTE = '家属来电，患者今早漏服降压药，已告知不要加倍补服。';

@@ -1,20 +1,20 @@
 /** The phrases page, the simulator's spoken request and the supervisor's keyword alerts, in a browser. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { DEFAULT_FLOWS } from '../../../firmware-config/defaults/default-flows.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
-import { PromptFolder } from '../../../web-admin/features/prompts/prompt-folder.js';
-import type { SnapshotCall } from '../../../web-admin/site-state/site-snapshot.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { NO_PROMPTS } from '../../support/panel/open-panel.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { PromptFolder } from '#web-admin/features/telephony/prompts/prompt-folder.js';
+import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { NO_PROMPTS } from '#test/support/panel/open-panel.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SHOTS = join(projectRoot, 'artefacts/screenshots');
 const SENTENCES = ['没有胸痛，但是喘不过气', '孩子发骚两天了', '我从中风险地区回来，想挂号'];

@@ -1,15 +1,15 @@
 /** The review list and the patient card in a browser, with the demo's messages, the business process and a real store. */
-import { irregularMessages, registration } from '../../../ops/lab/his/demo-messages.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { Hl7Site } from '../../support/his/hl7-site.js';
-import { pid } from '../../support/his/hl7-text.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { scaledMs } from '../../support/slowness.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { irregularMessages, registration } from '#ops/lab/his/demo-messages.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { Hl7Site } from '#test/support/his/hl7-site.js';
+import { pid } from '#test/support/his/hl7-text.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const TIME = '20250301080000';
 const METHODS = [

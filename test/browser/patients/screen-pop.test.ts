@@ -1,23 +1,23 @@
 /** Browser tests of the screen pop with real calls and the demo HIS. The calls arrive at node A, and node B serves the pages. */
 import type { Locator } from 'playwright-core';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { CallLab, rings, type Phone } from '../../support/box/call-lab.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { CallLab, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   requestStore,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const IVR_NUMBER = '01065129100';
 /** Patients 6 and 7 share this number. */

@@ -4,21 +4,21 @@
  */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { encryptCallNumbers, partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
-import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { ensureDemoAccount } from '../../../web-admin/auth/demo-accounts.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEADLINE_MS = 30_000;
 

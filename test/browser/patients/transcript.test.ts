@@ -1,20 +1,20 @@
 /** The live transcript, the keyword alert, the Speech page and the stored transcript in a browser, without a lab site. */
-import { encodeALaw } from '../../../cluster/base/tone.js';
-import type { TranscriptLine } from '../../../cluster/contracts/transcript.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import type { KeywordQuality } from '../../../web-admin/features/speech/api.js';
-import { EXAMPLE_DIRECTORY, exampleSnapshot } from '../../support/browser/example-snapshot.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { exampleSpeechStatus } from '../../support/panel/example-speech.js';
-import { EMPTY_CONTROL, WALL_MS } from '../../support/panel/open-panel.js';
-import { requestSigned, startRecordingSite } from '../../support/panel/recording-site.js';
-import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+import { encodeALaw } from '#cluster/base/tone.js';
+import type { TranscriptLine } from '#cluster/contracts/transcript.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { KeywordQuality } from '#web-admin/features/patients/speech/api.js';
+import { EXAMPLE_DIRECTORY, exampleSnapshot } from '#test/support/browser/example-snapshot.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
+import { EMPTY_CONTROL, WALL_MS } from '#test/support/panel/open-panel.js';
+import { requestSigned, startRecordingSite } from '#test/support/panel/recording-site.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const SCREEN = { width: 1366, height: 768 };
 const DAY_MS = 86_400_000;

@@ -1,22 +1,22 @@
 /** Browser tests of accounts, passkeys, two-person approvals and settings. They use real nodes but place no calls. */
 import type { CDPSession } from 'playwright-core';
-import type { ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
-import { planPanelStatements } from '../../../cluster/store/identity/plan-panel-statements.js';
-import { SealKey } from '../../../cluster/store/seals/seal-key.js';
-import { deriveSealKey } from '../../../firmware-config/secrets/seal-key.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import { planPanelStatements } from '#cluster/store/identity/plan-panel-statements.js';
+import { SealKey } from '#cluster/store/seals/seal-key.js';
+import { deriveSealKey } from '#firmware-config/secrets/seal-key.js';
 import {
   isStoreReady,
   makeTestBox,
   NODE_ADDRESSES,
   requestStore,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../../support/browser/panel-browser.js';
-import { assert, spec } from '../../support/spec.js';
-import { createSeals } from '../../support/store/test-seals.js';
-import { notYet, waitFor } from '../../support/wait.js';
-import { wardline } from '../../support/backup/backup-commands.js';
-import { FakeStore } from '../../support/fakes/fake-store.js';
+} from '#test/support/box/test-box.js';
+import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { assert, spec } from '#test/support/spec.js';
+import { createSeals } from '#test/support/store/test-seals.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import { wardline } from '#test/support/backup/backup-commands.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
 
 const URL_NAMED = `https://${HOST_NAME}:8443/`;
 const URL_B = `https://${SERVICE_ADDRESSES.b}:8443/`;

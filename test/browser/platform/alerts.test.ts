@@ -1,12 +1,12 @@
 /** Sets up an alert channel in a browser on a whole site, then stalls the primary site's panels and cuts its power. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { isEverythingInSync, makeTestBox } from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { isEverythingInSync, makeTestBox } from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const DR_PANEL = 'https://10.78.0.1:8443/';
 const SLOW = { deadlineMs: 90_000, intervalMs: 500 };

@@ -1,10 +1,10 @@
 /** The audit page on a whole site: co-signatures between the panels, tampering with the store, and the loss of a node. */
 import { join } from 'node:path';
-import { verifyExport } from '../../../cluster/audit/verify-export.js';
-import { isEverythingInSync, makeTestBox } from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { verifyExport } from '#cluster/audit/verify-export.js';
+import { isEverythingInSync, makeTestBox } from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ hasDemoLogin: true });
 const ENGLISH = { language: 'en', theme: 'light', width: 1440, height: 900 };

@@ -1,10 +1,10 @@
 /** A person's way from a new account to a confirmed one, and a console override, on an in-memory panel. */
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { Person } from '../../support/panel/person.js';
-import { totpCodeOf } from '../../support/panel/visit.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { Person } from '#test/support/panel/person.js';
+import { totpCodeOf } from '#test/support/panel/visit.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('confirming an account in the browser', { deadlineMs: 120_000 }, (it) => {
   it('leads from the enrolment code to the check code, and explains the console in both languages', async (t) => {

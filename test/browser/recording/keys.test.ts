@@ -1,8 +1,8 @@
 /** Approval keys in a real browser, and the Keys and Retention pages, against the lab's vaults. */
-import { isStoreReady, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { HOST_NAME, PanelBrowser } from '../../support/browser/panel-browser.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { isStoreReady, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { HOST_NAME, PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const ENGLISH = { language: 'en', theme: 'light', width: 1440, height: 1100 };
 const CHINESE = { ...ENGLISH, language: 'zh', theme: 'dark' };

@@ -1,13 +1,13 @@
 /** Browser tests of requesting, approving, playing and exporting the recording of a real call in the demo. */
 import { readFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
-import { CallLab, CARRIER_HZ, rings, type Phone } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { channelsOf, mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { CallLab, CARRIER_HZ, rings, type Phone } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CALLER = '13800130077';
 const TALK_MS = 7000;

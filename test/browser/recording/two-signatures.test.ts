@@ -1,13 +1,13 @@
 /** A requester who starts without an approval key, in a browser, against vaults outside demo mode. */
 import { join } from 'node:path';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { RequestView } from '../../../web-admin/features/recordings/api.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { startRecordingSite } from '../../support/panel/recording-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { createApprover } from '../../support/vault/test-approver.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { startRecordingSite } from '#test/support/panel/recording-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { createApprover } from '#test/support/vault/test-approver.js';
 
 spec('two signatures in a browser', { deadlineMs: 240_000 }, (it) => {
   it('keeps a request until its key is active, and requests and approves voicemail grants', async (t) => {

@@ -1,10 +1,10 @@
 /** The Backups page in a real browser: the kit, a backup, its download and upload, and a restore by two people. */
-import { isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
-import { PanelSession } from '../../support/site/panel-session.js';
+import { isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
+import { PanelSession } from '#test/support/site/panel-session.js';
 
 const ENGLISH = { language: 'en', theme: 'light', width: 1440, height: 1000 };
 const PASSPHRASE = 'correct horse battery staple';

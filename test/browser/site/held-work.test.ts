@@ -1,12 +1,12 @@
 /** The operator's decisions after a promotion, with a real store. WARDLINE_SCREENSHOTS=<folder> takes screenshots. */
-import type { DrStatus } from '../../../cluster/contracts/node-service.js';
-import { FIRST_EPOCH } from '../../../cluster/dr/epoch-state.js';
-import { HOLD_UNFINISHED } from '../../../cluster/dr/held-work.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import type { DrStatus } from '#cluster/contracts/node-service.js';
+import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
+import { HOLD_UNFINISHED } from '#cluster/dr/held-work.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SCREENSHOTS = process.env['WARDLINE_SCREENSHOTS'];
 const PROMOTED: DrStatus = {

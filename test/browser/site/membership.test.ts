@@ -1,7 +1,7 @@
 /** The part of the Nodes page that adds a machine, against a fake host service. */
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const A = { id: 'a', location: 'site', role: 'full', address: '10.77.0.1' };
 const WORDS = 'panda river salt zebra map';

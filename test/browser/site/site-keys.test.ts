@@ -1,10 +1,10 @@
 /** The Site keys page against an in-memory panel. Screenshots are left in artefacts/panel-shots. */
-import { describeRotation } from '../../../ops/membership/rotate-keys.js';
-import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { describeRotation } from '#ops/membership/rotate-keys.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('the Site keys page', { deadlineMs: 120_000 }, (it) => {
   it('requests a rotation, and shows its progress once a second person has approved it', async (t) => {

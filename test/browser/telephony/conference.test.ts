@@ -3,13 +3,13 @@
  * screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { callOf, prepareScreenPop, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { pollOnce, STAFF_SEATS, staffDirectory } from '../../support/panel/supervision-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { pollOnce, STAFF_SEATS, staffDirectory } from '#test/support/panel/supervision-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const DOCTOR = {
   guestId: 'g1',

@@ -1,19 +1,19 @@
 /** The flow editor in a browser, with a real store for drafts and the real validation of versions. */
 import { readFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
-import type { Cdr } from '../../../cluster/store/cdr/cdr-read-port.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { DEFAULT_FLOWS } from '../../../firmware-config/defaults/default-flows.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import type { Flows } from '../../../firmware-config/flows/model/flow-types.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { PROMPTS } from '../../../firmware-config/speech/model/prompt-catalogue.js';
-import { checkFlowsChange } from '../../../firmware-config/validate/check-flows.js';
-import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { NO_PROMPTS } from '../../support/panel/open-panel.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import type { Flows } from '#firmware-config/flows/model/flow-types.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { checkFlowsChange } from '#firmware-config/validate/check-flows.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { NO_PROMPTS } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const BUILT_IN = Object.entries(PROMPTS).map(([name, { zh }]) => ({
   language: 'zh-CN',

@@ -1,7 +1,7 @@
 /** Types a prompt in a browser, against an in-memory panel with the real voice. */
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { openPromptStore } from '../../support/panel/open-prompt-store.js';
-import { assert, spec } from '../../support/spec.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { openPromptStore } from '#test/support/panel/open-prompt-store.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('the prompt dialog', { deadlineMs: 120_000 }, (it) => {
   it('previews a text, corrects a reading and saves the prompt', async (t) => {

@@ -4,17 +4,17 @@
  */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { ensureDemoAccount } from '../../../web-admin/auth/demo-accounts.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { demoDirectory } from '../../support/panel/qualification-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { demoDirectory } from '#test/support/panel/qualification-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before) => {
   let pages: PagesBrowser;

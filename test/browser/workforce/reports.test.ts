@@ -5,17 +5,17 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { WALL_MS } from '../../support/panel/open-panel.js';
-import { projectRoot } from '../../support/project-files.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { WALL_MS } from '#test/support/panel/open-panel.js';
+import { projectRoot } from '#test/support/project-files.js';
 import {
   addMailServer,
   REPORT_DIRECTORY,
   setDirectory,
   startStore,
-} from '../../support/reports/report-site.js';
-import { assert, spec } from '../../support/spec.js';
+} from '#test/support/reports/report-site.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
   let pages: PagesBrowser;

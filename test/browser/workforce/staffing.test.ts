@@ -4,15 +4,15 @@
  */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { answerRouting, prepareStaffing } from '../../support/staffing/staffing-site.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { answerRouting, prepareStaffing } from '#test/support/staffing/staffing-site.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
   let pages: PagesBrowser;

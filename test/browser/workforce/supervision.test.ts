@@ -4,22 +4,22 @@
  */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { seededRng } from '../../../cluster/base/rng.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import { ensureDemoAccount } from '../../../web-admin/auth/demo-accounts.js';
-import type { RequestView } from '../../../web-admin/features/recordings/api.js';
-import type { SiteSnapshot, SnapshotCall } from '../../../web-admin/site-state/site-snapshot.js';
-import { exampleAlarms, exampleSnapshot } from '../../support/browser/example-snapshot.js';
-import { findClipped } from '../../support/browser/find-clipped.js';
-import { findViolations } from '../../support/browser/find-violations.js';
-import { PagesBrowser } from '../../support/browser/pages-browser.js';
-import { WALL_MS } from '../../support/panel/open-panel.js';
-import { addStaff, planCdr, staffDirectory } from '../../support/panel/supervision-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { createApprover } from '../../support/vault/test-approver.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
+import type { SiteSnapshot, SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
+import { exampleAlarms, exampleSnapshot } from '#test/support/browser/example-snapshot.js';
+import { findClipped } from '#test/support/browser/find-clipped.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { WALL_MS } from '#test/support/panel/open-panel.js';
+import { addStaff, planCdr, staffDirectory } from '#test/support/panel/supervision-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { createApprover } from '#test/support/vault/test-approver.js';
 
 const HOUR_MS = 3_600_000;
 const DEADLINE_MS = 30_000;

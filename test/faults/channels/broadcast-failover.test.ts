@@ -2,16 +2,16 @@
  * A node is killed in the middle of a broadcast. Its claims expire after two minutes, and meanwhile the other node places
  * reminder calls. The cases build on each other.
  */
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { openCarriers } from '../../support/box/bench-box.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { largeHospital } from '../../support/box/large-hospital.js';
-import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { REMINDER } from '../../support/business/campaign-scene.js';
-import { countStates, LabBroadcast } from '../../support/business/lab-broadcast.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { openCarriers } from '#test/support/box/bench-box.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { REMINDER } from '#test/support/business/campaign-scene.js';
+import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const RECIPIENTS = 10_000;
 /** One batch of the dead node, and one of the survivor if the election outlasts its retries. */

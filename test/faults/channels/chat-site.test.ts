@@ -1,15 +1,15 @@
 /** Web chat on a lab site: the listener's ports, a node failure in the middle of a chat, and the promoted DR site. */
-import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
-import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
+import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { LabChat } from '#ops/lab/chat/lab-chat.js';
 import {
   clock,
   makeTestBox,
   NODE_ADDRESSES,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 60_000, intervalMs: 300 };
 

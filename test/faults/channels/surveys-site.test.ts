@@ -1,9 +1,9 @@
 /** A keypad survey across a node failure, on a lab site. */
-import { enableDemoSurveys } from '../../../ops/lab/surveys/demo-surveys.js';
-import { CallLab, isOver } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { enableDemoSurveys } from '#ops/lab/surveys/demo-surveys.js';
+import { CallLab, isOver } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS });
 const SLOW = { deadlineMs: 45_000, intervalMs: 1000 };

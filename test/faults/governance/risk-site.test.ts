@@ -1,18 +1,18 @@
 /** The built-in risk rules against real calls and registrations on a lab site, also across a node failure. */
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../../support/box/call-lab.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true, site: RELAXED_TIMERS });
 const SLOW = { deadlineMs: 45_000, intervalMs: 500 };

@@ -1,18 +1,18 @@
 /** The partner API on a lab site: the packet filter, the real patient index, a node failure and the promoted DR site. */
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import type { AgreementView } from '../../../web-admin/features/sharing/api.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { AgreementView } from '#web-admin/features/governance/sharing/api.js';
 import {
   clock,
   makeTestBox,
   NODE_ADDRESSES,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { concludeAgreement } from '../../support/sharing/lab-agreement.js';
-import { TestPartner } from '../../support/sharing/test-partner.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { concludeAgreement } from '#test/support/sharing/lab-agreement.js';
+import { TestPartner } from '#test/support/sharing/test-partner.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 60_000, intervalMs: 700 };
 const OFFICER = 'complianceOfficer';

@@ -1,14 +1,14 @@
 /** Calls that are recorded before and after a switch to the SM profile, played on each node and at the promoted DR site. */
 import { execFileSync } from 'node:child_process';
-import type { VerificationState } from '../../../cluster/audit/audit-port.js';
-import { CIPHERTEXT } from '../../../cluster/store/data-key-port.js';
-import type { ProfileView } from '../../../web-admin/features/crypto-profile/api.js';
-import { CallLab, CARRIER_HZ, type Phone } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { VerificationState } from '#cluster/audit/audit-port.js';
+import { CIPHERTEXT } from '#cluster/store/data-key-port.js';
+import type { ProfileView } from '#web-admin/features/governance/crypto-profile/api.js';
+import { CallLab, CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 90_000, intervalMs: 1000 };
 const [BEFORE, AFTER, TAKEN_OVER] = ['13800130701', '13800130702', '13800130703'];

@@ -1,13 +1,13 @@
 /** A signed consent form on a lab site, through the loss of both nodes and at the promoted DR site. */
-import { enableDemoConsents } from '../../../ops/lab/chat/demo-consents.js';
-import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import type { ConsentRow } from '../../../web-admin/features/consents/api.js';
-import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { ConsentPatient, SIGNING_LINK } from '../../support/business/consent-patient.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { enableDemoConsents } from '#ops/lab/chat/demo-consents.js';
+import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
+import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ hasPublicListener: true, hasDemoLogin: true, site: RELAXED_TIMERS });
 const SLOW = { deadlineMs: 60_000, intervalMs: 1000 };

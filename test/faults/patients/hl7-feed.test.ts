@@ -1,9 +1,9 @@
 /** The HL7 feed on a lab site: through the firewall, to both service addresses, and during a node failure. */
-import { encodeText } from '../../../cluster/hl7/charset.js';
-import { frame } from '../../../cluster/hl7/mllp-frames.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { queryStore } from '../../support/box/store-query.js';
+import { encodeText } from '#cluster/hl7/charset.js';
+import { frame } from '#cluster/hl7/mllp-frames.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { queryStore } from '#test/support/box/store-query.js';
 import {
   clock,
   isEverythingInSync,
@@ -11,9 +11,9 @@ import {
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ site: RELAXED_TIMERS });
 const his = new LabHis(box, clock);

@@ -1,35 +1,35 @@
 /** Callers use the default hospital flow against the demo HIS, also while a node or the HIS fails. */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { HOSPITAL_FLOW } from '../../../firmware-config/flows/model/hospital-flow.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { HEAD_BYTES } from '../../../firmware-config/speech/a-law-wav.js';
-import { Voice } from '../../../firmware-config/speech/voice.js';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { demoPatient, type DemoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { machineLayout } from '../../../ops/lab/machine/machine-layout.js';
-import { CallLab, CARRIER_HZ, rings, type Phone } from '../../support/box/call-lab.js';
-import { untilCodePrompt } from '../../support/box/code-prompt.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { Voice } from '#firmware-config/speech/voice.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { demoPatient, type DemoPatient } from '#ops/lab/his/demo-patients.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { machineLayout } from '#ops/lab/machine/machine-layout.js';
+import { CallLab, CARRIER_HZ, rings, type Phone } from '#test/support/box/call-lab.js';
+import { untilCodePrompt } from '#test/support/box/code-prompt.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { projectRoot } from '../../support/project-files.js';
-import { RunningProgram } from '../../support/running-program.js';
-import { ivrCaller } from '../../support/sip/sipp-ivr-caller.js';
-import { Sipp } from '../../support/sip/sipp.js';
-import { findLogErrors } from '../../support/site/log-errors.js';
-import { scaledMs } from '../../support/slowness.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { RunningProgram } from '#test/support/running-program.js';
+import { ivrCaller } from '#test/support/sip/sipp-ivr-caller.js';
+import { Sipp } from '#test/support/sip/sipp.js';
+import { findLogErrors } from '#test/support/site/log-errors.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const IVR_NUMBER = '01065129500';
 const MAIN_NUMBER = '01065129000';

@@ -1,16 +1,16 @@
 /** A closed department's voicemail, its ticket and the missed calls on a lab site, with a node failure at the end. */
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import type { TicketSummary, TicketView } from '../../../web-admin/features/tickets/api.js';
-import type { MissedCall } from '../../../web-admin/features/voicemail/api.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { TicketSummary, TicketView } from '#web-admin/features/patients/tickets/api.js';
+import type { MissedCall } from '#web-admin/features/patients/voicemail/api.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const example = parseExampleCalls(parseSite(labSite()), true);
 const linked = { ...example, telephony: linkDemoAgent(example.telephony) };

@@ -3,12 +3,12 @@
  * node accepts two-factor logins, shows the current state, performs operations that need no quorum, and explains why
  * other changes cannot be saved.
  */
-import { CallLab } from '../../support/box/call-lab.js';
-import { isEverythingInSync, isStoreReady, makeTestBox, NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { startNameServer } from '../../support/browser/name-server.js';
-import { PanelBrowser, PASSWORD, readFirstCode } from '../../support/browser/panel-browser.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { isEverythingInSync, isStoreReady, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { startNameServer } from '#test/support/browser/name-server.js';
+import { PanelBrowser, PASSWORD, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const HOST = 'wardline.hospital.example';
 const PANEL = `https://${HOST}:8443/`;

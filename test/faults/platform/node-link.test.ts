@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { RealClock, type Timer } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { HEARTBEAT_INTERVAL_MS, NodeLink, LINK_TIMEOUT_MS } from '../../../cluster/node-link/node-link.js';
-import { findFreePort } from '../../support/free-port.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { RealClock, type Timer } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { HEARTBEAT_INTERVAL_MS, NodeLink, LINK_TIMEOUT_MS } from '#cluster/node-link/node-link.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });

@@ -1,13 +1,13 @@
 /** Tests the operation log against a real rqlited, which is killed and restarted. */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { StoredOperationLog } from '../../../web-admin/features/operations/operation-log.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { createSeals } from '../../support/store/test-seals.js';
-import { waitFor } from '../../support/wait.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { StoredOperationLog } from '#web-admin/features/platform/operations/operation-log.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { createSeals } from '#test/support/store/test-seals.js';
+import { waitFor } from '#test/support/wait.js';
 
 const RUNNING: Operation = {
   operationId: 'op1',

@@ -2,17 +2,17 @@
  * Sends valid and invalid requests generated from the API contract to a panel with a real store and business process.
  * None may cause an internal error or a statement that the store rejects.
  */
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { CONTRACT } from '../../../web-admin/http/contract.js';
-import type { Endpoint } from '../../../web-admin/http/endpoint.js';
-import { ROLES } from '../../../firmware-config/schema/roles.js';
-import { requestFor, ROUTES } from '../../support/fuzz/requests.js';
-import { tally } from '../../support/fuzz/send.js';
-import { isFault, openWholePanel } from '../../support/fuzz/whole-panel.js';
-import type { OpenedPanel } from '../../support/panel/open-panel.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { CONTRACT } from '#web-admin/http/contract.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
+import { tally } from '#test/support/fuzz/send.js';
+import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';
+import type { OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 let store: StorePort;
 

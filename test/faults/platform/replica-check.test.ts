@@ -1,12 +1,12 @@
 /** Compares the replicas of three real rqlited processes, one of which has its SQLite file changed behind its back. */
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { compareReplicas, findSampleDigest } from '../../../web-admin/features/dr-status/compare-replicas.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlitedGroup, type Rqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlitedGroup, type Rqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const TIMEOUT_MS = 10_000;

@@ -1,11 +1,11 @@
 /** Promotion, the return of old nodes and failback, with three real rqlited processes on loopback (rule 22). */
-import { assertMayFailBack, decideRejoinState } from '../../../cluster/dr/preconditions.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import { assertRejects } from '../../support/assert.js';
-import { assert, spec } from '../../support/spec.js';
-import { EpochNode } from '../../support/store/epoch-node.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { assertMayFailBack, decideRejoinState } from '#cluster/dr/preconditions.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { assertRejects } from '#test/support/assert.js';
+import { assert, spec } from '#test/support/spec.js';
+import { EpochNode } from '#test/support/store/epoch-node.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const WAIT = { deadlineMs: 60_000, intervalMs: 200 };
 const TIMEOUT_MS = 3000;

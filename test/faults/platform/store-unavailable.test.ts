@@ -3,12 +3,12 @@
  * 21), and every call must have exactly one CDR once the store is up.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { RQLITED } from '../../support/store/test-rqlited.js';
-import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, type TestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { RQLITED } from '#test/support/store/test-rqlited.js';
+import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, type TestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENT = '13800138000';
 

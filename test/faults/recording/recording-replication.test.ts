@@ -1,7 +1,7 @@
 /** Tests how the archives of several nodes converge after dead nodes, outages, empty disks and damaged files. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { DAY_MS } from '../../../appliance/recorder/archive/disk-space.js';
-import { sha256Of } from '../../../cluster/recording/manifest.js';
+import { DAY_MS } from '#appliance/recorder/archive/disk-space.js';
+import { sha256Of } from '#cluster/recording/manifest.js';
 import {
   assertAudio,
   hasSegments,
@@ -10,10 +10,10 @@ import {
   recordPathOf,
   signerOf,
   withCode,
-} from '../../support/recording/archive-checks.js';
-import { ArchiveSite } from '../../support/recording/archive-site.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/recording/archive-checks.js';
+import { ArchiveSite } from '#test/support/recording/archive-site.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('replication of recordings', { deadlineMs: 30_000 }, (it) => {
   it('closes the parts of a dead node, and converges on its longer version when it returns', async (t) => {

@@ -1,9 +1,9 @@
 /** Kills a recorder, and then its node, during 30 recorded calls. The recordings are played through the partner's panel. */
-import { withBenchBox } from '../../support/box/bench-box.js';
-import { SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { RECORDED_CALLS, RecordedCalls, recordedHospital } from '../../support/recording/recorded-calls.js';
-import { assert, spec } from '../../support/spec.js';
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { RECORDED_CALLS, RecordedCalls, recordedHospital } from '#test/support/recording/recorded-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Looser than the benchmark's target, but less than a failure loses without the mirror. */
 const STITCHED_LOSS_MS_MAX = 1000;

@@ -2,23 +2,23 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { planEndMerge } from '../../../cluster/dr/held-work.js';
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { CERTIFICATE_FILES } from '../../../web-admin/features/retention/model/retention-rules.js';
+import { planEndMerge } from '#cluster/dr/held-work.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { CERTIFICATE_FILES } from '#web-admin/features/recording/retention/model/retention-rules.js';
 import {
   CustodySite,
   PASS,
   unreachable,
   type RecordedPart,
   type User,
-} from '../../support/recording/custody-site.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { createSeals, sealAsUpgrade } from '../../support/store/test-seals.js';
-import { DAY_MS } from '../../support/vault/vault-scene.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/recording/custody-site.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { createSeals, sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { DAY_MS } from '#test/support/vault/vault-scene.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** Longer than the emergency period of 2 years plus the rest of the key's quarter. */
 const EXPIRY_DAYS = 2 * 365 + 100;

@@ -1,14 +1,14 @@
 /** Loses the store on all nodes of a lab site while their other files survive, and restores a backup that they hold. */
 import { writeFile } from 'node:fs/promises';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import { listBackups, PEOPLE, wardline } from '../../support/backup/backup-commands.js';
-import { queryStore } from '../../support/box/store-query.js';
-import { clock, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { PASSWORD } from '../../support/browser/panel-browser.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import { listBackups, PEOPLE, wardline } from '#test/support/backup/backup-commands.js';
+import { queryStore } from '#test/support/box/store-query.js';
+import { clock, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { PASSWORD } from '#test/support/browser/panel-browser.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const NODES = Object.keys(NODE_ADDRESSES);
 const PATIENCE = { deadlineMs: 60_000, intervalMs: 1000 };

@@ -3,19 +3,19 @@
  * CA and another data key. backup-files.test.ts covers bad files and the rules for each table.
  */
 import { readFile, writeFile } from 'node:fs/promises';
-import type { SiteStatus } from '../../../ops/drill/contract.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { listBackups, PEOPLE, wardline } from '../../support/backup/backup-commands.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { queryStore } from '../../support/box/store-query.js';
-import { clock, makeTestBox } from '../../support/box/test-box.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { SiteStatus } from '#ops/drill/contract.js';
+import type { Box } from '#ops/lab/box.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { listBackups, PEOPLE, wardline } from '#test/support/backup/backup-commands.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { queryStore } from '#test/support/box/store-query.js';
+import { clock, makeTestBox } from '#test/support/box/test-box.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const DEADLINE_MS = 140_000;
 

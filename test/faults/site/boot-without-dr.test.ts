@@ -3,13 +3,13 @@
  * the DR site reports that it is serving the hospital (rule 7).
  */
 import { fileURLToPath } from 'node:url';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
-import { CallLab, CARRIER_HZ, isOver, rings } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, SITE_NODES } from '../../support/box/test-box.js';
-import { RunningProgram } from '../../support/running-program.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { CallLab, CARRIER_HZ, isOver, rings } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, SITE_NODES } from '#test/support/box/test-box.js';
+import { RunningProgram } from '#test/support/running-program.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const EMERGENCY = '01065129120';

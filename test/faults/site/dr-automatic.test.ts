@@ -1,9 +1,9 @@
 /** Automatic promotion in the two-two-one layout, and the way back (continuity rule 24). */
-import type { CarrierRegistration } from '../../../ops/softphone/carrier-registrar.js';
-import { DrSite, failuresOf, findingOf, SLOW } from '../../support/box/dr-site.js';
-import { clock, SITE_NODES } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import type { CarrierRegistration } from '#ops/softphone/carrier-registrar.js';
+import { DrSite, failuresOf, findingOf, SLOW } from '#test/support/box/dr-site.js';
+import { clock, SITE_NODES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const DR_NODES = ['d', 'e'];
 const REMOTE_NODES = [...DR_NODES, 'w'];

@@ -3,13 +3,13 @@
  * configured once with all three addresses and are told nothing afterwards.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
-import { CallLab, CARRIER_HZ, rings, type Phone } from '../../support/box/call-lab.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { Box } from '#ops/lab/box.js';
+import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
+import { CallLab, CARRIER_HZ, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,
   DR_ADDRESSES,
@@ -18,11 +18,11 @@ import {
   SERVICE_ADDRESSES,
   SITE_NODES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const MAIN = '01065129000';
 const SUBSCRIBER = { username: '861065129000', password: 'of the carrier', expiresSeconds: 120 };

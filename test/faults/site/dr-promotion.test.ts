@@ -3,12 +3,12 @@
  * 24), outside demo mode and with the primary site's vault and the directory down. The
  * story of the same name covers them without these faults.
  */
-import type { Operation } from '../../../ops/runner/plan.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import type { PromotionView } from '../../../web-admin/features/promotion/api.js';
-import { assertRejects } from '../../support/assert.js';
-import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../../support/box/call-lab.js';
-import { findClosedRecords, queryStore, type Rows } from '../../support/box/store-query.js';
+import type { Operation } from '#ops/runner/plan.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import { assertRejects } from '#test/support/assert.js';
+import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { findClosedRecords, queryStore, type Rows } from '#test/support/box/store-query.js';
 import {
   isStoreReady,
   makeTestBox,
@@ -16,12 +16,12 @@ import {
   SERVICE_ADDRESSES,
   SITE_NODES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { wardline } from '../../support/backup/backup-commands.js';
-import { readFirstCode } from '../../support/browser/panel-browser.js';
-import { Person } from '../../support/panel/person.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { wardline } from '#test/support/backup/backup-commands.js';
+import { readFirstCode } from '#test/support/browser/panel-browser.js';
+import { Person } from '#test/support/panel/person.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** No server has this address. */
 const ldap = {

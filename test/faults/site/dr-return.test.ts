@@ -2,12 +2,12 @@
  * Three promotions and failbacks with the `wardline` command. Each has its own faults at the DR site, and its own order in
  * which the old nodes return. dr-promotion.test.ts has the fourth order: B first with the WAN cut.
  */
-import { issueCertificate } from '../../../firmware-config/secrets/cluster-ca.js';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import { DrSite, failuresOf, findingOf, SLOW } from '../../support/box/dr-site.js';
-import { clock, requestStore, SITE_NODES } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import { DrSite, failuresOf, findingOf, SLOW } from '#test/support/box/dr-site.js';
+import { clock, requestStore, SITE_NODES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const HOUR_MS = 3_600_000;
 

@@ -1,13 +1,13 @@
 /** A promotion and a failback repeat no SMS, and lose no opt-out or legal hold that the DR replica lacked. */
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import type { HeldView, PromotionView } from '../../../web-admin/features/promotion/api.js';
-import type { CallRetentionView } from '../../../web-admin/features/retention/api.js';
-import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '../../support/box/dr-site.js';
-import { CARRIER_HZ } from '../../support/box/hearing.js';
-import { clock, SERVICE_ADDRESSES, SITE_NODES } from '../../support/box/test-box.js';
-import { RecordingClient, tonesOf } from '../../support/panel/recording-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { HeldView, PromotionView } from '#web-admin/features/site/promotion/api.js';
+import type { CallRetentionView } from '#web-admin/features/recording/retention/api.js';
+import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';
+import { CARRIER_HZ } from '#test/support/box/hearing.js';
+import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const [SENT, OPTED_OUT, IN_CAMPAIGN, UNSENT, OPTED_OUT_AT_DR, NEW_AT_DR] = [
   '13911110001',

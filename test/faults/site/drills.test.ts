@@ -1,15 +1,15 @@
 /** Runs the drills under calls from the `wardline` command, kills their runner, and verifies a report offline. */
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
-import { runCommand } from '../../../cluster/base/run-command.js';
-import type { SiteStatus } from '../../../ops/drill/contract.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { clock, makeTestBox, NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { SiteStatus } from '#ops/drill/contract.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { clock, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true });
 const DRILL_MS = 200_000;

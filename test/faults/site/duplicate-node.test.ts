@@ -1,14 +1,14 @@
 /**
  * A spare machine is set up with the configuration of a running node. It must take no calls from the pair and must
  * report why. In production the other nodes' packet filter keeps it away from the store and live state
- * (test/contract/packet-filter.test.ts); the lab site has no such filter.
+ * (test/contract/site/packet-filter.test.ts); the lab site has no such filter.
  */
-import type { Machine } from '../../../ops/lab/machine/machine.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { Machine } from '#ops/lab/machine/machine.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box, warnings } = makeTestBox({ isAllDay: true });
 /** Several times as long as keepalived needs to start and take an address. */

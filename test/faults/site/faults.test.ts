@@ -4,24 +4,24 @@
  */
 import { spawn } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
-import { Box } from '../../../ops/lab/box.js';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { PingMonitor, longestSilenceMs } from '../../support/box/ping-watch.js';
-import { StoreWriter } from '../../support/box/store-writer.js';
+import { Box } from '#ops/lab/box.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { PingMonitor, longestSilenceMs } from '#test/support/box/ping-watch.js';
+import { StoreWriter } from '#test/support/box/store-writer.js';
 import {
   clock,
   findLeader,
   isEverythingInSync,
   makeTestBox,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { logArchive } from '../../support/daemon-logs.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { logArchive } from '#test/support/daemon-logs.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box, warnings } = makeTestBox();
 

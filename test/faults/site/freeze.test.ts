@@ -2,10 +2,10 @@
  * Stalls and resumes a node or its keepalived. Each address must end up with exactly one owner (continuity rules 1 and
  * 2).
  */
-import type { Box } from '../../../ops/lab/box.js';
-import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { countArpResponders } from '../../support/box/arp-responders.js';
-import { assert, spec } from '../../support/spec.js';
+import type { Box } from '#ops/lab/box.js';
+import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { countArpResponders } from '#test/support/box/arp-responders.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { box, warnings } = makeTestBox();
 const FREEZES_MS = [50, 150, 400, 2000];

@@ -1,9 +1,9 @@
 /** A switch blocks all traffic to and from one node for a while, although its port stays up (docs/adr/0045). */
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { clock, isEverythingInSync, makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { clock, isEverythingInSync, makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';

@@ -1,20 +1,20 @@
 /** A rotation of the site's keys under calls. The node that generates the keys loses power halfway. */
 import { cp } from 'node:fs/promises';
-import type { VerificationState } from '../../../cluster/audit/audit-port.js';
-import { CIPHERTEXT } from '../../../cluster/store/data-key-port.js';
-import { getHost } from '../../../firmware-config/derive/site-nodes.js';
-import { deriveSealKey } from '../../../firmware-config/secrets/seal-key.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
-import type { SiteKeysView } from '../../../web-admin/features/key-rotation/api.js';
-import type { NodeSealsView } from '../../../web-admin/features/seals/api.js';
-import { CallLab, CARRIER_HZ, type Phone } from '../../support/box/call-lab.js';
-import { failuresOf } from '../../support/box/dr-site.js';
-import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { VerificationState } from '#cluster/audit/audit-port.js';
+import { CIPHERTEXT } from '#cluster/store/data-key-port.js';
+import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { deriveSealKey } from '#firmware-config/secrets/seal-key.js';
+import type { Operation } from '#ops/runner/plan.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
+import type { SiteKeysView } from '#web-admin/features/governance/key-rotation/api.js';
+import type { NodeSealsView } from '#web-admin/features/platform/seals/api.js';
+import { CallLab, CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
+import { failuresOf } from '#test/support/box/dr-site.js';
+import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 60_000, intervalMs: 1000 };
 const CALLERS = '138001308';

@@ -2,7 +2,7 @@
  * Fails the components of address ownership one by one, with real daemons. Each address must always be answered by
  * exactly one node (continuity rules 1, 2, 4, 9).
  */
-import type { Box } from '../../../ops/lab/box.js';
+import type { Box } from '#ops/lab/box.js';
 import {
   clock,
   findHolders,
@@ -10,11 +10,11 @@ import {
   makeTestBox,
   SERVICE_ADDRESSES,
   SITE_NODES,
-} from '../../support/box/test-box.js';
-import { countArpResponders } from '../../support/box/arp-responders.js';
-import { PingMonitor } from '../../support/box/ping-watch.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { countArpResponders } from '#test/support/box/arp-responders.js';
+import { PingMonitor } from '#test/support/box/ping-watch.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box, warnings } = makeTestBox();
 

@@ -1,10 +1,10 @@
 /** A failed node returns with an empty disk, as after a repair, while its partner has connected and queued calls. */
-import type { Settings } from '../../../firmware-config/schema/settings.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { isEverythingInSync, makeTestBox, SITE_NODES, type SiteNodeId } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { isEverythingInSync, makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const BREAKS = [

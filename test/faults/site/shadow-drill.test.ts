@@ -1,12 +1,12 @@
 /** Injects faults into shadow drills on a site with calls. Each drill resumes or names the fault, and leaves nothing behind. */
-import { runCommand } from '../../../cluster/base/run-command.js';
-import type { SiteStatus } from '../../../ops/drill/contract.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
-import { clock, makeTestBox, NODE_ADDRESSES, requestStore } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import type { SiteStatus } from '#ops/drill/contract.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
+import { clock, makeTestBox, NODE_ADDRESSES, requestStore } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true });
 const DRILL_MS = 200_000;

@@ -2,29 +2,29 @@
  * The node services of the two-two-one layout with the promotion and failback plans, on one real rqlited and without a lab
  * site. dr-automatic.test.ts adds the calls.
  */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import { DrControl } from '../../../cluster/dr/dr-control.js';
-import { EpochFile } from '../../../cluster/dr/epoch-file.js';
-import { EpochKeeper } from '../../../cluster/dr/epoch-keeper.js';
-import { SiteLease } from '../../../cluster/dr/site-lease.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { createClient } from '#cluster/base/contract.js';
+import { DrControl } from '#cluster/dr/dr-control.js';
+import { EpochFile } from '#cluster/dr/epoch-file.js';
+import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
+import { SiteLease } from '#cluster/dr/site-lease.js';
 import {
   findSiteRole,
   isDrDrill,
   isDrServing,
   SiteRoleMonitor,
-} from '../../../cluster/site-role/site-role-monitor.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { RqliteClient } from '../../../cluster/store/rqlite-client.js';
-import type { DrServices } from '../../../ops/dr/dr-steps.js';
-import { failbackSteps } from '../../../ops/dr/failback-plan.js';
-import { promotionSteps } from '../../../ops/dr/promotion-plan.js';
-import type { Step } from '../../../ops/runner/plan.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+} from '#cluster/site-role/site-role-monitor.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { RqliteClient } from '#cluster/store/rqlite-client.js';
+import type { DrServices } from '#ops/dr/dr-steps.js';
+import { failbackSteps } from '#ops/dr/failback-plan.js';
+import { promotionSteps } from '#ops/dr/promotion-plan.js';
+import type { Step } from '#ops/runner/plan.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const NODES = [
   { id: 'a', address: '', location: 'site' },

@@ -1,8 +1,8 @@
 /** Tests calls of phones that signal over TCP and TLS, including across a node failure. */
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

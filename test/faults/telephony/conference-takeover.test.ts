@@ -1,16 +1,16 @@
 /** A recorded conference with a whispering supervisor, driven through the panel, while its mixer and its node fail. */
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import { CallLab, isOver, rings, type Party, type Phone } from '../../support/box/call-lab.js';
-import { untilHeardTogether } from '../../support/box/hearing.js';
-import { isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { EMERGENCY_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { CallLab, isOver, rings, type Party, type Phone } from '#test/support/box/call-lab.js';
+import { untilHeardTogether } from '#test/support/box/hearing.js';
+import { isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { EMERGENCY_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 30_000, intervalMs: 300 };
 

@@ -1,8 +1,8 @@
 /** How long the SIP engine waits for a stalled Redis, measured in real time with the production timeouts. */
-import type { ContinuityPort } from '../../../appliance/sip-engine/continuity/continuity-port.js';
-import { RedisContinuity } from '../../../cluster/live-state/redis-continuity.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ContinuityPort } from '#appliance/sip-engine/continuity/continuity-port.js';
+import { RedisContinuity } from '#cluster/live-state/redis-continuity.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import {
   clock,
   log,
@@ -11,7 +11,7 @@ import {
   openRedis,
   whenState,
   whenPartnerReads,
-} from '../../support/continuity-pair.js';
+} from '#test/support/continuity-pair.js';
 
 /** Extra time allowed for a wait on a shared machine. It is far below WAIT's own 130 ms timeout. */
 const SLACK_MS = 60;

@@ -2,11 +2,11 @@
  * Tests SRTP calls across planned moves and failovers. No audio may be lost, even after a sequence number rollover or
  * while the phone is unreachable.
  */
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { relayDatabaseOf } from '../../../firmware-config/derive/site-nodes.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { relayDatabaseOf } from '#firmware-config/derive/site-nodes.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import {
   runRedisCommand,
   clock,
@@ -14,10 +14,10 @@ import {
   makeTestBox,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const COMPLAINTS = '01065129315';
 /** 136 packets before the sequence number wraps. */

@@ -1,11 +1,11 @@
 /** The firewall, source pinning and their alarms together on a lab site (docs/adr/0053). */
-import type { ControlRejectedMedia } from '../../../cluster/contracts/call-control-status.js';
-import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
-import { CallLab, CARRIER_HZ, rings, type Party } from '../../support/box/call-lab.js';
-import { addNat, addPhoneAddress, assertSweepFails } from '../../support/box/eavesdropper.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ControlRejectedMedia } from '#cluster/contracts/call-control-status.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
+import { CallLab, CARRIER_HZ, rings, type Party } from '#test/support/box/call-lab.js';
+import { addNat, addPhoneAddress, assertSweepFails } from '#test/support/box/eavesdropper.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN_NUMBER = '01065129000';

@@ -1,12 +1,12 @@
 /** Attacks a real rtpengine from a host that the firewall would admit (docs/adr/0053). */
-import { findEndpoint } from '../../../appliance/call-control/media/sdp.js';
-import { PATIENT, queuePositionOf } from '../../support/media-lab/call-walk.js';
-import type { Line, Telephone } from '../../support/media-lab/line.js';
-import { ADDRESS } from '../../support/media-lab/local-rtpengine.js';
-import { MediaLab } from '../../support/media-lab/media-lab.js';
-import { sweep } from '../../support/port-sweep.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { findEndpoint } from '#appliance/call-control/media/sdp.js';
+import { PATIENT, queuePositionOf } from '#test/support/media-lab/call-walk.js';
+import type { Line, Telephone } from '#test/support/media-lab/line.js';
+import { ADDRESS } from '#test/support/media-lab/local-rtpengine.js';
+import { MediaLab } from '#test/support/media-lab/media-lab.js';
+import { sweep } from '#test/support/port-sweep.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const ATTACKER = '127.66.0.1';
 const PHONE = { codecs: ['PCMA'], isSecure: false, alwaysRekeys: false } as const;

@@ -2,11 +2,11 @@
  * Moves a service address with its calls to the partner and back, then fails its node. No connected or queued call may
  * be lost.
  */
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { isEverythingInSync, makeTestBox, type SiteNodeId } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { isEverythingInSync, makeTestBox, type SiteNodeId } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

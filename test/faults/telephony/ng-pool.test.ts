@@ -1,15 +1,15 @@
 /** Sends commands to a real rtpengine that is busy, stalled or killed. */
-import { DEADLINE_MS } from '../../../appliance/call-control/media/ng-connection.js';
-import { NgPool } from '../../../appliance/call-control/media/ng-pool.js';
-import { RtpengineMedia } from '../../../appliance/call-control/media/rtpengine-media.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { probeDaemon, rtpengineProbe } from '../../../cluster/health/daemon-probe.js';
-import { findFreePort } from '../../support/free-port.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { LocalRtpengine } from '../../support/media-lab/local-rtpengine.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { DEADLINE_MS } from '#appliance/call-control/media/ng-connection.js';
+import { NgPool } from '#appliance/call-control/media/ng-pool.js';
+import { RtpengineMedia } from '#appliance/call-control/media/rtpengine-media.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { openLog } from '#cluster/base/log.js';
+import { probeDaemon, rtpengineProbe } from '#cluster/health/daemon-probe.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { LocalRtpengine } from '#test/support/media-lab/local-rtpengine.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });

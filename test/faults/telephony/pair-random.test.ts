@@ -3,8 +3,8 @@
  * `WARDLINE_DAY=<seed>` replays one day; add `WARDLINE_HARD=1` if the failure report has it.
  * Fix a day that fails here, or add its seed to the known failures in test/sim/pair.test.ts.
  */
-import { describeDay, findFaultyDays, playDay } from '../../support/sim/play-days.js';
-import { assert, spec } from '../../support/spec.js';
+import { describeDay, findFaultyDays, playDay } from '#test/support/sim/play-days.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { WARDLINE_DAY, WARDLINE_DAYS = '1000', WARDLINE_HARD } = process.env;
 

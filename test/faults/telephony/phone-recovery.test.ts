@@ -1,16 +1,16 @@
 /** Checks with baresip that phones, the queue order and the call history recover from the loss of one or both nodes. */
-import { examplePin } from '../../../firmware-config/defaults/example-telephony.js';
-import { CallLab, isOver, rings } from '../../support/box/call-lab.js';
-import { LabBaresip, type BaresipOptions } from '../../support/box/lab-baresip.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';
+import { LabBaresip, type BaresipOptions } from '#test/support/box/lab-baresip.js';
 import {
   clock,
   isEverythingInSync,
   makeTestBox,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

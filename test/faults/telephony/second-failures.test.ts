@@ -1,16 +1,16 @@
 /** Injects a second failure soon after the first. Connected, held and queued calls must survive throughout. */
-import { NODE_INTERFACE } from '../../../ops/lab/box-plan.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { LastingCalls } from '../../support/box/lasting-calls.js';
+import { NODE_INTERFACE } from '#ops/lab/box-plan.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { LastingCalls } from '#test/support/box/lasting-calls.js';
 import {
   clock,
   isEverythingInSync,
   makeTestBox,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';

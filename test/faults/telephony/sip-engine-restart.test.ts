@@ -3,16 +3,16 @@
  * a ringing caller still gets a final response. drachtio-server answers all of these requests with 481.
  */
 import { tmpdir } from 'node:os';
-import { findFreePort } from '../../support/free-port.js';
-import { ApplicationProcess } from '../../support/sip/application-process.js';
-import { EngineProcess } from '../../support/sip/engine-process.js';
-import { inGroups } from '../../support/sip/in-groups.js';
-import { LineProcess } from '../../support/sip/line-process.js';
-import { RawDialog } from '../../support/sip/raw-dialog.js';
-import { RawSipPeer } from '../../support/sip/raw-sip-peer.js';
-import { sdp } from '../../support/sip/sip-text.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { ApplicationProcess } from '#test/support/sip/application-process.js';
+import { EngineProcess } from '#test/support/sip/engine-process.js';
+import { inGroups } from '#test/support/sip/in-groups.js';
+import { LineProcess } from '#test/support/sip/line-process.js';
+import { RawDialog } from '#test/support/sip/raw-dialog.js';
+import { RawSipPeer } from '#test/support/sip/raw-sip-peer.js';
+import { sdp } from '#test/support/sip/sip-text.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const CALLS = 200;
 const AT_ONCE = 10;

@@ -3,10 +3,10 @@
  * (continuity rules 10 to 13). Failure detection time is not measured: the test moves the address itself.
  */
 import { inspect } from 'node:util';
-import { SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { scaledMs } from '../../support/slowness.js';
-import { TakeoverLab } from '../../support/sip/takeover-lab.js';
-import { assert, spec } from '../../support/spec.js';
+import { SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { TakeoverLab } from '#test/support/sip/takeover-lab.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CALLS = 500;
 const WARM_UP_CALLS = 100;

@@ -3,14 +3,14 @@
  * connected, so an accepted request gets 503 (or 481 in a dialog) and can be distinguished from a rejected one, which
  * gets 400.
  */
-import { EngineProcess } from '../../support/sip/engine-process.js';
-import { RawDialog } from '../../support/sip/raw-dialog.js';
-import { RawSipPeer, type PeerProtocol } from '../../support/sip/raw-sip-peer.js';
-import type { CorpusMessage } from '../../support/sip-corpus/corpus-message.js';
-import { RFC4475 } from '../../support/sip-corpus/rfc4475.js';
-import { RFC5118 } from '../../support/sip-corpus/rfc5118.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { EngineProcess } from '#test/support/sip/engine-process.js';
+import { RawDialog } from '#test/support/sip/raw-dialog.js';
+import { RawSipPeer, type PeerProtocol } from '#test/support/sip/raw-sip-peer.js';
+import type { CorpusMessage } from '#test/support/sip-corpus/corpus-message.js';
+import { RFC4475 } from '#test/support/sip-corpus/rfc4475.js';
+import { RFC5118 } from '#test/support/sip-corpus/rfc5118.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** The default port for a response whose Via names none (RFC 3261 18.2.2). */
 const SIP_PORT = 5060;

@@ -3,16 +3,16 @@
  * crafted inputs against a CPU budget. One SIP thread serves all calls, so an input that costs a second stalls every
  * call for a second.
  */
-import { canonicalText } from '../../../appliance/sip-engine/message/canonical-text.js';
-import { checkMalformed, checkMessage } from '../../../appliance/sip-engine/message/check-message.js';
-import { HEADER } from '../../../appliance/sip-engine/message/header-names.js';
-import { MessageBuilder } from '../../../appliance/sip-engine/message/message-builder.js';
-import { parseSipMessage } from '../../../appliance/sip-engine/message/parse-sip-message.js';
-import { readAllAsApplication } from '../../support/sip-corpus/drachtio-srf-reader.js';
-import { fuzz } from '../../support/sip-corpus/fuzz.js';
-import { NASTY_TOKENS } from '../../support/fuzz/mutate.js';
-import { scaledMs } from '../../support/slowness.js';
-import { assert, spec } from '../../support/spec.js';
+import { canonicalText } from '#appliance/sip-engine/message/canonical-text.js';
+import { checkMalformed, checkMessage } from '#appliance/sip-engine/message/check-message.js';
+import { HEADER } from '#appliance/sip-engine/message/header-names.js';
+import { MessageBuilder } from '#appliance/sip-engine/message/message-builder.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import { readAllAsApplication } from '#test/support/sip-corpus/drachtio-srf-reader.js';
+import { fuzz } from '#test/support/sip-corpus/fuzz.js';
+import { NASTY_TOKENS } from '#test/support/fuzz/mutate.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const INPUTS = 100_000;
 const DATAGRAM_BYTES_MAX = 65_535;

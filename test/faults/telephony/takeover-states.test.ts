@@ -1,7 +1,7 @@
 /** Tests a takeover during consultation, transfer, wrap-up and outbound dialling. */
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

@@ -1,10 +1,10 @@
 /**
  * Kills a node that has calls in every state. Its partner must take over each call without any action by the parties.
  */
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

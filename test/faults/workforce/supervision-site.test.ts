@@ -1,17 +1,17 @@
 /** Tests the supervisor's API in a lab site. The calls arrive at node A, and the supervisor uses node B. */
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import type { TodayView } from '../../../web-admin/features/queue-metrics/api.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { CallLab, rings } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { TodayView } from '#web-admin/features/telephony/queue-metrics/api.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { CallLab, rings } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENTLY = { deadlineMs: 40_000, intervalMs: 1000 };
 

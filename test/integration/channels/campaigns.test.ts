@@ -1,11 +1,11 @@
 /** Reminders and broadcasts on a real store, with two business processes that both work on every campaign. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { DROP_UNFINISHED } from '../../../ops/backup/restore-rules.js';
-import { CampaignScene, HOUR_MS, REMINDER } from '../../support/business/campaign-scene.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { DROP_UNFINISHED } from '#ops/backup/restore-rules.js';
+import { CampaignScene, HOUR_MS, REMINDER } from '#test/support/business/campaign-scene.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const MINUTE_MS = 60_000;
 const NOTICE = { kind: 'list', smsText: '请按时复诊', callText: '请按时复诊' } as const;

@@ -1,15 +1,15 @@
 /** Web chat through real listeners and business processes, on a real store. */
 import { once } from 'node:events';
 import { connect } from 'node:tls';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { planAddMessage } from '../../../cluster/conversations/conversation-rows.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { conversationIdOf } from '../../../appliance/business/chat/patient-chats.js';
-import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
-import { openChatScene, type ChatScene } from '../../support/business/chat-scene.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { conversationIdOf } from '#appliance/business/channels/chat/patient-chats.js';
+import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const PHONE = '13800138000';
 const MINUTE_MS = 60_000;

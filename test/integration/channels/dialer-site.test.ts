@@ -1,20 +1,20 @@
 /** Automated calls and the surge plan in a lab site, with real SIP, audio and DTMF. */
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import type { UaEvent } from '../../../ops/softphone/ua-commands.js';
-import { openCarriers, staffSeat } from '../../support/box/bench-box.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { largeHospital, largeSeats } from '../../support/box/large-hospital.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { UaEvent } from '#ops/softphone/ua-commands.js';
+import { openCarriers, staffSeat } from '#test/support/box/bench-box.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   SITE_NODES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { queueCalls, startBroadcast, timeEmergency } from '../../support/box/voice-broadcast.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { queueCalls, startBroadcast, timeEmergency } from '#test/support/box/voice-broadcast.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const MAIN_NUMBER = '01065129000';
 /** Three seats take ordinary calls of 4 s, so they can serve 0.75 calls a second. A fourth is the emergency reserve. */

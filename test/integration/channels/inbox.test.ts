@@ -1,15 +1,15 @@
 /** Chats and SMS conversations from the queue to their end, on a real store with two business processes. */
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { InboxView, MessageView } from '../../../web-admin/features/inbox/api.js';
-import type { ContactView, PopView } from '../../../web-admin/features/screen-pop/api.js';
-import { openInboxScene } from '../../support/panel/inbox-scene.js';
-import { openPanel } from '../../support/panel/open-panel.js';
-import { FAMILY_NUMBER } from '../../support/panel/screen-pop-site.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { InboxView, MessageView } from '#web-admin/features/channels/inbox/api.js';
+import type { ContactView, PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import { openInboxScene } from '#test/support/panel/inbox-scene.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { FAMILY_NUMBER } from '#test/support/panel/screen-pop-site.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const BOTH = ['1001', '1002'];
 const MINUTE_MS = 60_000;

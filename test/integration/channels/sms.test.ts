@@ -2,14 +2,14 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import smpp from 'smpp';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { SmsSettings } from '../../../firmware-config/schema/sms.js';
-import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
-import { HOUR_MS, LONG_TEXT, SmsScene } from '../../support/business/sms-scene.js';
-import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
+import { HOUR_MS, LONG_TEXT, SmsScene } from '#test/support/business/sms-scene.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 const HOST = '127.0.0.1';
 const NUMBER = '13800138000';

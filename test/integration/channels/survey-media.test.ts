@@ -1,13 +1,13 @@
 /** The keypad survey's prompts and keys on a real rtpengine, after the agent has hung up and after a takeover. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import { MUSIC_HZ, writeTone } from '../../support/media-lab/media-lab.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { forAll, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { createClient } from '#cluster/base/contract.js';
+import { MUSIC_HZ, writeTone } from '#test/support/media-lab/media-lab.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { forAll, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CALLERS: Readonly<Record<string, Omit<RtpPartyOptions, 'hz'>>> = {
   'RFC 4733': { events: 101 },

@@ -6,25 +6,30 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { canonicalize } from 'json-canonicalize';
-import { createAdapter } from '../../../appliance/business/his/adapters.js';
-import { RiskLists } from '../../../appliance/call-control/risk/risk-lists.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import type { RiskRule } from '../../../firmware-config/schema/risk.js';
-import { publicKeyOf, signPack } from '../../../ops/risk/pack-file.js';
-import type { ListedNumber, PackView, RiskEvent, RiskWarning } from '../../../web-admin/features/risk/api.js';
-import { BusinessNode, resetStore } from '../../support/business/business-node.js';
-import { findSchemaMismatches } from '../../support/panel/find-schema-mismatches.js';
-import { audited, inboundCall, outboundCall, times } from '../../support/panel/risk-records.js';
-import { callOf, FAMILY_NUMBER, prepareScreenPop, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { openTicketPanel, type User } from '../../support/tickets/ticket-site.js';
+import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { RiskLists } from '#appliance/call-control/risk/risk-lists.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import type { RiskRule } from '#firmware-config/schema/risk.js';
+import { publicKeyOf, signPack } from '#ops/risk/pack-file.js';
+import type {
+  ListedNumber,
+  PackView,
+  RiskEvent,
+  RiskWarning,
+} from '#web-admin/features/governance/risk/api.js';
+import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
+import { audited, inboundCall, outboundCall, times } from '#test/support/panel/risk-records.js';
+import { callOf, FAMILY_NUMBER, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const DEADLINE_MS = 20_000;
 const DAY_MS = 86_400_000;

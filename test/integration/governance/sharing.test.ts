@@ -1,29 +1,29 @@
 /** Data sharing from end to end. The partner uses curl, OpenSSL, GnuPG and `wardline witness`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { AuditLog } from '../../../cluster/audit/audit-log.js';
-import { LocalLog } from '../../../cluster/audit/local-log.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { decodeALaw } from '../../../cluster/base/tone.js';
-import type { AuditEntry } from '../../../cluster/store/identity/identity-port.js';
-import type { AccessReportView } from '../../../web-admin/features/access-report/api.js';
-import type { AgreementView, PartnerView } from '../../../web-admin/features/sharing/api.js';
-import { FakeStore } from '../../support/fakes/fake-store.js';
-import { channelsOf } from '../../support/panel/recording-client.js';
-import { byteAt } from '../../support/panel/recording-site.js';
+import { AuditLog } from '#cluster/audit/audit-log.js';
+import { LocalLog } from '#cluster/audit/local-log.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { decodeALaw } from '#cluster/base/tone.js';
+import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { AccessReportView } from '#web-admin/features/governance/access-report/api.js';
+import type { AgreementView, PartnerView } from '#web-admin/features/governance/sharing/api.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
+import { channelsOf } from '#test/support/panel/recording-client.js';
+import { byteAt } from '#test/support/panel/recording-site.js';
 import {
   dayOf,
   FINDINGS,
   refOf,
   startSharingSite,
   type SharingSite,
-} from '../../support/sharing/sharing-site.js';
-import { TestPartner } from '../../support/sharing/test-partner.js';
-import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { sealAsUpgrade } from '../../support/store/test-seals.js';
-import { waitFor } from '../../support/wait.js';
+} from '#test/support/sharing/sharing-site.js';
+import { TestPartner } from '#test/support/sharing/test-partner.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { waitFor } from '#test/support/wait.js';
 
 const PATIENT = 'Patient?identifier=P0000001';
 

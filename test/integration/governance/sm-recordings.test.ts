@@ -1,11 +1,11 @@
 /** Recordings under the SM profile stay playable whatever happens to a vault. The vaults and their tokens are real. */
 import { readFileSync, rmSync } from 'node:fs';
-import type { KeyPacket } from '../../../cluster/contracts/recorder.js';
-import { envelopesOf, startSmRecorder } from '../../support/recording/sm-recorder.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { peerVaultOf, type TestVault } from '../../support/vault/test-vault.js';
-import { assertFails, DAY_MS, VaultScene, type TestPart } from '../../support/vault/vault-scene.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
+import { envelopesOf, startSmRecorder } from '#test/support/recording/sm-recorder.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { peerVaultOf, type TestVault } from '#test/support/vault/test-vault.js';
+import { assertFails, DAY_MS, VaultScene, type TestPart } from '#test/support/vault/vault-scene.js';
 
 async function openSite(t: TestContext) {
   const scene = new VaultScene();

@@ -1,18 +1,18 @@
 /** The panel's API for HIS interfaces on a lab site, with the bundled business process on every node. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { LoggedMessage, OutboxEntry } from '../../../cluster/contracts/business.js';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
-import type { NodeStatus, NodeTest } from '../../../web-admin/features/his/api.js';
-import { findCause } from '../../../web-admin/features/his/model/diagnose.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
-import { fhirConfig, httpConfig, soapConfig } from '../../support/business/web-adapters.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { LoggedMessage, OutboxEntry } from '#cluster/contracts/business.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { LabHis } from '#ops/lab/his/lab-his.js';
+import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import type { NodeStatus, NodeTest } from '#web-admin/features/patients/his/api.js';
+import { findCause } from '#web-admin/features/patients/his/model/diagnose.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
+import { fhirConfig, httpConfig, soapConfig } from '#test/support/business/web-adapters.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ site: RELAXED_TIMERS });
 const his = new LabHis(box, clock);

@@ -1,17 +1,17 @@
 /** A typed prompt and a voicemail on a lab site: from the panel to the caller, and from the caller to the panel. */
-import type { VoicemailView } from '../../../web-admin/features/voicemail/api.js';
-import { CallLab, CARRIER_HZ } from '../../support/box/call-lab.js';
+import type { VoicemailView } from '#web-admin/features/patients/voicemail/api.js';
+import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   NODE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { AGENT, flowOf, HANG_UP, play, prompt, voicemail } from '../../support/flow-builder.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { AGENT, flowOf, HANG_UP, play, prompt, voicemail } from '#test/support/flow-builder.js';
+import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true, site: RELAXED_TIMERS });
 const SLOW = { deadlineMs: 40_000, intervalMs: 1000 };

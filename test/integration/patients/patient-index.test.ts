@@ -1,13 +1,13 @@
 /** The patient index, the message log and the interface configuration, on a real store. */
-import type { HisEvent } from '../../../appliance/business/his/his-adapter.js';
-import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { Patient } from '../../../cluster/contracts/patient.js';
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import { DataKey } from '../../../cluster/store/data-key.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { Restorer } from '../../../ops/backup/restorer.js';
-import { BusinessNode, resetStore } from '../../support/business/business-node.js';
+import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { Restorer } from '#ops/backup/restorer.js';
+import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import {
   APPOINTMENT,
   DAY_MS,
@@ -15,13 +15,13 @@ import {
   INTERFACE,
   NUMBER,
   PATIENT,
-} from '../../support/business/his-scene.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { copyTables } from '../../support/store/copy-tables.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { createSeals } from '../../support/store/test-seals.js';
-import { waitFor } from '../../support/wait.js';
+} from '#test/support/business/his-scene.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { copyTables } from '#test/support/store/copy-tables.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { createSeals } from '#test/support/store/test-seals.js';
+import { waitFor } from '#test/support/wait.js';
 
 const patient = (fields: Patient): HisEvent => ({ kind: 'patient', patient: fields });
 const merge = (mergedId: string, patientId: string): HisEvent => ({ kind: 'merge', patientId, mergedId });

@@ -1,7 +1,7 @@
 /** Self-service and the outbox on a real store, with two nodes and a HIS that fails in every way. */
-import type { OutboxEntry } from '../../../cluster/contracts/business.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { skipCode } from '../../support/business/business-node.js';
+import type { OutboxEntry } from '#cluster/contracts/business.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { skipCode } from '#test/support/business/business-node.js';
 import {
   APPOINTMENT,
   DAY_MS,
@@ -9,10 +9,10 @@ import {
   INTERFACE,
   NUMBER,
   PATIENT,
-} from '../../support/business/his-scene.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { waitFor } from '../../support/wait.js';
+} from '#test/support/business/his-scene.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 let store: StorePort;
 

@@ -2,17 +2,17 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EchoFilter } from '../../../appliance/speech/model/clean-text.js';
-import { SpeechService } from '../../../appliance/speech/speech-service.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { Utterance } from '../../../cluster/contracts/speech.js';
-import { LabClock, MUSIC_HZ } from '../../support/media-lab/media-lab.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { forAll, MAIN_NUMBER, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { babble, withPauses } from '../../support/speech/sounds.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { EchoFilter } from '#appliance/speech/model/clean-text.js';
+import { SpeechService } from '#appliance/speech/speech-service.js';
+import { openLog } from '#cluster/base/log.js';
+import type { Utterance } from '#cluster/contracts/speech.js';
+import { LabClock, MUSIC_HZ } from '#test/support/media-lab/media-lab.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { forAll, MAIN_NUMBER, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { babble, withPauses } from '#test/support/speech/sounds.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CALLERS: Readonly<Record<string, RtpPartyOptions>> = {
   'PCMA with events': { hz: 450, events: 101 },

@@ -1,12 +1,12 @@
 /** Spoken requests and keyword alerts on a lab site, with a scripted recogniser. */
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import type { CallHistory } from '../../../cluster/store/cdr/cdr-read-port.js';
-import { SERVICE_ADDRESSES, type SiteNodeId } from '../../support/box/test-box.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { FakeFunAsr } from '../../support/speech/fake-funasr.js';
-import { SpeechSite, type Caller } from '../../support/speech/speech-site.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import type { CallHistory } from '#cluster/store/cdr/cdr-read-port.js';
+import { SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { FakeFunAsr } from '#test/support/speech/fake-funasr.js';
+import { SpeechSite, type Caller } from '#test/support/speech/speech-site.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SELF_SERVICE_LINE = '01065129100';
 const SLOW = { deadlineMs: 40_000, intervalMs: 200 };

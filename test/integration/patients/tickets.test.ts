@@ -1,19 +1,19 @@
 /** Tickets through the panel's API and the business process, on a real store. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import { clusterErrors } from '../../../cluster/errors.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { TicketSummary, TicketView } from '../../../web-admin/features/tickets/api.js';
-import { planSearch } from '../../../web-admin/features/tickets/search-tickets.js';
-import { BusinessNode, resetStore } from '../../support/business/business-node.js';
-import { FakeIdentityStore } from '../../support/panel/fake-identity-store.js';
-import { callOf, prepareScreenPop, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { seedTickets, TICKET_LIST_QUERIES } from '../../support/tickets/seed-tickets.js';
-import { openTicketPanel, type TicketPanel, type User } from '../../support/tickets/ticket-site.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import { clusterErrors } from '#cluster/errors.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { TicketSummary, TicketView } from '#web-admin/features/patients/tickets/api.js';
+import { planSearch } from '#web-admin/features/patients/tickets/search-tickets.js';
+import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
+import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { seedTickets, TICKET_LIST_QUERIES } from '#test/support/tickets/seed-tickets.js';
+import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const MINUTE_MS = 60_000;
 const DEADLINE_MS = 20_000;

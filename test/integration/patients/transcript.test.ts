@@ -4,13 +4,13 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import type { StoredTranscriptView } from '../../../web-admin/features/recordings/api.js';
-import type { KeywordQuality } from '../../../web-admin/features/speech/api.js';
-import { CallLab, rings } from '../../support/box/call-lab.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { StoredTranscriptView } from '#web-admin/features/recording/recordings/api.js';
+import type { KeywordQuality } from '#web-admin/features/patients/speech/api.js';
+import { CallLab, rings } from '#test/support/box/call-lab.js';
 import {
   clock,
   makeTestBox,
@@ -18,14 +18,14 @@ import {
   RELAXED_TIMERS,
   runRedisCommand,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { PanelBrowser } from '../../support/browser/panel-browser.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { MAIN_NUMBER, StorySite, type ConnectedCall } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { FakeFunAsr } from '../../support/speech/fake-funasr.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { MAIN_NUMBER, StorySite, type ConnectedCall } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { FakeFunAsr } from '#test/support/speech/fake-funasr.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 30_000, intervalMs: 200 };
 /** Every sentence contains this name, which occurs nowhere else. */

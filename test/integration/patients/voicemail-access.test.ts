@@ -1,22 +1,22 @@
 /** Standing grants, voicemail tickets and missed calls, on a real store with real vaults. */
-import { encryptCallNumbers, partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
-import { signManifest } from '../../../cluster/recording/manifest.js';
-import type { TicketView } from '../../../web-admin/features/tickets/api.js';
-import type { MissedCall, VoicemailView } from '../../../web-admin/features/voicemail/api.js';
-import { BusinessNode } from '../../support/business/business-node.js';
-import { channelsOf } from '../../support/panel/recording-client.js';
+import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import { signManifest } from '#cluster/recording/manifest.js';
+import type { TicketView } from '#web-admin/features/patients/tickets/api.js';
+import type { MissedCall, VoicemailView } from '#web-admin/features/patients/voicemail/api.js';
+import { BusinessNode } from '#test/support/business/business-node.js';
+import { channelsOf } from '#test/support/panel/recording-client.js';
 import {
   decide,
   requestSigned,
   startRecordingSite,
   type RecordingSite,
   type User,
-} from '../../support/panel/recording-site.js';
-import { assert, spec } from '../../support/spec.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { sealAsUpgrade } from '../../support/store/test-seals.js';
-import { createGrant } from '../../support/vault/test-approver.js';
-import { waitFor } from '../../support/wait.js';
+} from '#test/support/panel/recording-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { createGrant } from '#test/support/vault/test-approver.js';
+import { waitFor } from '#test/support/wait.js';
 
 const BASE = Date.now() - 3_600_000;
 const minute = (count: number): number => BASE + count * 60_000;

@@ -1,13 +1,13 @@
 /** Audio from memory and the media tap of a lone caller on a real rtpengine, before and after a takeover. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { toneFrame } from '../../../cluster/base/tone.js';
-import { aLawWav } from '../../../firmware-config/speech/a-law-wav.js';
-import { AGENT, flowOf, menu, voicemail } from '../../support/flow-builder.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { forAll, IVR_NUMBER, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { toneFrame } from '#cluster/base/tone.js';
+import { aLawWav } from '#firmware-config/speech/a-law-wav.js';
+import { AGENT, flowOf, menu, voicemail } from '#test/support/flow-builder.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { forAll, IVR_NUMBER, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CALLERS: Readonly<Record<string, RtpPartyOptions>> = {
   'RFC 4733': { hz: 450, events: 101 },

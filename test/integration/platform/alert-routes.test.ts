@@ -1,9 +1,9 @@
 /** Tests the routes of alerts and their channels against a real rqlited. */
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Alert } from '../../../web-admin/features/alerts/api.js';
-import { openPanel } from '../../support/panel/open-panel.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Alert } from '#web-admin/features/platform/alerts/api.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const CHANNELS = '/api/alert-channels';
 const COMMON = { name: 'Duty', language: 'zh', severity: 'warning', isEnabled: true };

@@ -2,17 +2,17 @@
  * Tries every route of the contract with credentials and IDs that must not work, so a new route is covered without a new
  * test. test/unit/web-admin/http/roles.test.ts does the same for each role.
  */
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { planAddMessage, planOpenConversation } from '../../../cluster/conversations/conversation-rows.js';
-import { hashApiKey } from '../../../web-admin/auth/api-keys.js';
-import { CONTRACT, type ContractKey } from '../../../web-admin/http/contract.js';
-import type { Endpoint } from '../../../web-admin/http/endpoint.js';
-import { requestFor, ROUTES } from '../../support/fuzz/requests.js';
-import { openWholePanel } from '../../support/fuzz/whole-panel.js';
-import { openPanel } from '../../support/panel/open-panel.js';
-import { assert, spec } from '../../support/spec.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import { hashApiKey } from '#web-admin/auth/api-keys.js';
+import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
+import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
+import { openWholePanel } from '#test/support/fuzz/whole-panel.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const SECRET = 'secret-of-reception';
 

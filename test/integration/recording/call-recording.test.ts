@@ -1,10 +1,10 @@
 /** Recording policy and consent with real phones, rtpengine and recorders, including the loss of a node. */
-import type { ControlCall, ControlStatus } from '../../../cluster/contracts/call-control-status.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, type SiteNodeId } from '../../support/box/test-box.js';
-import { MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ControlCall, ControlStatus } from '#cluster/contracts/call-control-status.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, type SiteNodeId } from '#test/support/box/test-box.js';
+import { MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SLOW = { deadlineMs: 30_000, intervalMs: 200 };
 /** Longer than call control waits for a segment before it raises an alarm. */

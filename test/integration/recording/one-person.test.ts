@@ -2,25 +2,25 @@
  * One person with any one role, a pinned key, and every account that the role can create or reset, against a real panel
  * and real vaults outside demo mode. Roles and routes come from the code. The vaults' journals show what was decrypted.
  */
-import { baseErrors } from '../../../cluster/base/base-errors.js';
-import { ROLES } from '../../../firmware-config/schema/roles.js';
-import type { PlaybackView, RequestView } from '../../../web-admin/features/recordings/api.js';
-import { REQUESTER_ROLES } from '../../../web-admin/features/recordings/model/access-request.js';
-import { isAllowed } from '../../../web-admin/http/access.js';
-import { CONTRACT } from '../../../web-admin/http/contract.js';
-import { requestFor, ROUTES } from '../../support/fuzz/requests.js';
-import { refuseOtherHosts } from '../../support/fuzz/whole-panel.js';
-import { Person } from '../../support/panel/person.js';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import type { PlaybackView, RequestView } from '#web-admin/features/recording/recordings/api.js';
+import { REQUESTER_ROLES } from '#web-admin/features/recording/recordings/model/access-request.js';
+import { isAllowed } from '#web-admin/http/access.js';
+import { CONTRACT } from '#web-admin/http/contract.js';
+import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
+import { refuseOtherHosts } from '#test/support/fuzz/whole-panel.js';
+import { Person } from '#test/support/panel/person.js';
 import {
   decide,
   requestSigned,
   startRecordingSite,
   type RecordingSite,
   type User,
-} from '../../support/panel/recording-site.js';
-import { callOf, prepareScreenPop, talkingAt } from '../../support/panel/screen-pop-site.js';
-import { assert, spec } from '../../support/spec.js';
-import { createApprover, type TestApprover } from '../../support/vault/test-approver.js';
+} from '#test/support/panel/recording-site.js';
+import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import { createApprover, type TestApprover } from '#test/support/vault/test-approver.js';
 
 const SPOKEN = 'words of the patient';
 const CALL = 'c1';

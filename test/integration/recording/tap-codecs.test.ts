@@ -4,12 +4,12 @@ import {
   endpointOf,
   withAgreedCodec,
   withSendRecv,
-} from '../../../appliance/call-control/media/sdp.js';
-import { PATIENT } from '../../support/media-lab/call-walk.js';
-import { MediaLab } from '../../support/media-lab/media-lab.js';
-import { TapReceiver } from '../../support/media-lab/tap-receiver.js';
-import { spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#appliance/call-control/media/sdp.js';
+import { PATIENT } from '#test/support/media-lab/call-walk.js';
+import { MediaLab } from '#test/support/media-lab/media-lab.js';
+import { TapReceiver } from '#test/support/media-lab/tap-receiver.js';
+import { spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CODECS = { G722: 'm=audio 9 RTP/AVP 9', Opus: 'm=audio 9 RTP/AVP 96\r\na=rtpmap:96 opus/48000/2' };
 

@@ -4,27 +4,22 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { runCommand } from '../../../cluster/base/run-command.js';
-import { decryptBackup, encryptBackup } from '../../../cluster/openpgp/backup.js';
-import { encryptCallNumbers } from '../../../cluster/store/cdr/call-numbers.js';
-import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
-import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import { removeForgeries } from '../../../cluster/store/seals/seal-upkeep.js';
-import { compareStore, isIntact } from '../../../cluster/store/seals/compare-store.js';
-import {
-  backupCheckPlan,
-  backupPlan,
-  restorePlan,
-  type BackupServices,
-} from '../../../ops/backup/backup-plans.js';
-import { writeBackupFile } from '../../../ops/backup/backup-file.js';
-import { kitKeysOf, openKit, sealKit } from '../../../ops/backup/recovery-kit.js';
-import { assertRejects } from '../../support/assert.js';
-import { openBackupNode, runPlan } from '../../support/backup/backup-node.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { createSeals, identityOver, sealAsUpgrade } from '../../support/store/test-seals.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { decryptBackup, encryptBackup } from '#cluster/openpgp/backup.js';
+import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
+import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { removeForgeries } from '#cluster/store/seals/seal-upkeep.js';
+import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
+import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
+import { writeBackupFile } from '#ops/backup/backup-file.js';
+import { kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
+import { assertRejects } from '#test/support/assert.js';
+import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { createSeals, identityOver, sealAsUpgrade } from '#test/support/store/test-seals.js';
 
 const DEADLINE_MS = 60_000;
 const PASSPHRASE = 'correct horse battery staple';

@@ -1,11 +1,11 @@
 /** The full-site drill under calls, with a trunk that registers. */
-import type { Report } from '../../../ops/report/report.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { DrSite, failuresOf, findingOf, SLOW, type DrPanel } from '../../support/box/dr-site.js';
-import { SEAT_HZ } from '../../support/box/hearing.js';
-import { clock, SERVICE_ADDRESSES, SITE_NODES } from '../../support/box/test-box.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import type { Report } from '#ops/report/report.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { DrSite, failuresOf, findingOf, SLOW, type DrPanel } from '#test/support/box/dr-site.js';
+import { SEAT_HZ } from '#test/support/box/hearing.js';
+import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const hasEnded = ({ endedWallMs }: Operation): boolean => endedWallMs !== undefined;
 const isAt = (id: string) => (operation: Operation) =>

@@ -1,17 +1,17 @@
 /** Two patient indexes diverge, and are then merged or restored. What only one of them knows must reach the card. */
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { Restorer } from '../../../ops/backup/restorer.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { serveHttp } from '../../support/business/web-adapters.js';
-import { Hl7Site } from '../../support/his/hl7-site.js';
-import { line, obr, obx, pid } from '../../support/his/hl7-text.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { copyTables } from '../../support/store/copy-tables.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { dataKey } from '../../support/store/test-data-key.js';
-import { createSeals } from '../../support/store/test-seals.js';
-import { waitFor } from '../../support/wait.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { Restorer } from '#ops/backup/restorer.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { serveHttp } from '#test/support/business/web-adapters.js';
+import { Hl7Site } from '#test/support/his/hl7-site.js';
+import { line, obr, obx, pid } from '#test/support/his/hl7-text.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { copyTables } from '#test/support/store/copy-tables.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { createSeals } from '#test/support/store/test-seals.js';
+import { waitFor } from '#test/support/wait.js';
 
 const [REGISTER, UPDATE, MERGE, RESULT] = ['ADT^A04', 'ADT^A08', 'ADT^A40', 'ORU^R01'];
 const [ZHAO, QIAN] = ['赵^东', '钱^南'];

@@ -5,14 +5,14 @@ import {
   planCountHeld,
   planEndMerge,
   planHeldDecision,
-} from '../../../cluster/dr/held-work.js';
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { CampaignScene, HOUR_MS } from '../../support/business/campaign-scene.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { copyTables } from '../../support/store/copy-tables.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
+} from '#cluster/dr/held-work.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { copyTables } from '#test/support/store/copy-tables.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const DEADLINE_MS = 10_000;
 const SPLIT_WALL_MS = Date.now();

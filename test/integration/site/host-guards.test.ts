@@ -2,21 +2,21 @@
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { openLog } from '../../../cluster/base/log.js';
-import { LAYOUT_NAMES, type Layout } from '../../../cluster/base/site-layout.js';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { hostsOf } from '../../../firmware-config/derive/site-nodes.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { renderNftables } from '../../../firmware-config/render/nftables.js';
-import { FirewallGuard } from '../../../ops/host/firewall-guard.js';
-import { FreezeGuard } from '../../../ops/host/freeze-guard.js';
-import { run } from '../../../ops/lab/shell.js';
-import { clock } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RunningProgram } from '../../support/running-program.js';
-import { withUids } from '../../support/service-uids.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
+import { openLog } from '#cluster/base/log.js';
+import { LAYOUT_NAMES, type Layout } from '#cluster/base/site-layout.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { hostsOf } from '#firmware-config/derive/site-nodes.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNftables } from '#firmware-config/render/nftables.js';
+import { FirewallGuard } from '#ops/host/firewall-guard.js';
+import { FreezeGuard } from '#ops/host/freeze-guard.js';
+import { run } from '#ops/lab/shell.js';
+import { clock } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RunningProgram } from '#test/support/running-program.js';
+import { withUids } from '#test/support/service-uids.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const log = openLog({ name: 'host', node: 'a', level: 'silent' });
 

@@ -1,20 +1,20 @@
 /** The node page's API and the host service's repairs, on a lab site with a call in progress. */
 import { appendFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
-import { examplePassword } from '../../../firmware-config/defaults/example-telephony.js';
-import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import type { MachineView } from '../../../web-admin/features/machines/api.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { CallLab } from '../../support/box/call-lab.js';
-import { findHolders, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, StorySite, type ConnectedCall } from '../../support/site/story.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
+import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { Operation } from '#ops/runner/plan.js';
+import type { MachineView } from '#web-admin/features/site/machines/api.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { CallLab } from '#test/support/box/call-lab.js';
+import { findHolders, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, StorySite, type ConnectedCall } from '#test/support/site/story.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENT = { deadlineMs: 100_000, intervalMs: 1000 };
 const CALLER = '13800130801';

@@ -1,8 +1,8 @@
 /** Merges the sealed rows of two sites that both made changes during a promotion. */
-import { salvageRecords } from '../../../cluster/dr/salvage.js';
-import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import { SEALED_TABLES } from '../../../cluster/store/seals/sealed-tables.js';
-import { assert, spec } from '../../support/spec.js';
+import { salvageRecords } from '#cluster/dr/salvage.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { SEALED_TABLES } from '#cluster/store/seals/sealed-tables.js';
+import { assert, spec } from '#test/support/spec.js';
 import {
   DEADLINE_MS,
   exampleAccount,
@@ -11,8 +11,8 @@ import {
   SealedSite,
   startSecuredStore,
   type SealedPanel,
-} from '../../support/store/sealed-site.js';
-import { identityOver } from '../../support/store/test-seals.js';
+} from '#test/support/store/sealed-site.js';
+import { identityOver } from '#test/support/store/test-seals.js';
 
 const REVOCABLE = [
   'approval_keys',

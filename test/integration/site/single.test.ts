@@ -1,13 +1,13 @@
 /** The `single` layout: one node with one address, alone behind NAT or with a DR node that does not vote. */
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import type { Box } from '../../../ops/lab/box.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { CallLab, CARRIER_HZ } from '../../support/box/call-lab.js';
-import { makeTestBox, requestStore, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import type { Box } from '#ops/lab/box.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
+import { makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENT = { deadlineMs: 40_000, intervalMs: 300 };
 const PUBLIC_ADDRESS = '203.0.113.10';

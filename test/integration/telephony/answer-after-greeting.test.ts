@@ -2,9 +2,9 @@
  * Tests a caller that is answered and hears music on hold while a seat rings. When the seat answers there must be
  * two-way audio, for every combination of RTP and SRTP.
  */
-import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { spec } from '../../support/spec.js';
+import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { spec } from '#test/support/spec.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const COMPLAINTS = '01065129315';

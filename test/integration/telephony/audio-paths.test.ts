@@ -2,12 +2,12 @@
  * Runs many concurrent random calls through a real rtpengine. After each step every party must hear the right peer,
  * with or without SRTP, with any codec, and even if rtpengine crashes. Most calls also have a media tap.
  */
-import { seededRng } from '../../../cluster/base/rng.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { MediaLab } from '../../support/media-lab/media-lab.js';
-import { PATIENT, queuePositionOf, CallWalk } from '../../support/media-lab/call-walk.js';
-import { TapReceiver } from '../../support/media-lab/tap-receiver.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { MediaLab } from '#test/support/media-lab/media-lab.js';
+import { PATIENT, queuePositionOf, CallWalk } from '#test/support/media-lab/call-walk.js';
+import { TapReceiver } from '#test/support/media-lab/tap-receiver.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const WALKS = 16;
 /** Number of 20 ms packets until the RTP sequence number wraps. */

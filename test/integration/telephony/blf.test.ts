@@ -1,9 +1,9 @@
 /** Tests BLF and MWI on desk phones: which colleagues are in a call, and whether a callback is pending. */
-import type { ReceivedNotify } from '../../../ops/softphone/ua-subscription.js';
-import { CallLab, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ReceivedNotify } from '#ops/softphone/ua-subscription.js';
+import { CallLab, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

@@ -1,12 +1,12 @@
 /** Checks redirects, diversions, pickup and connected identity on a lab site, with SIPp and baresip as peers. */
 import { readFile } from 'node:fs/promises';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../../support/box/call-lab.js';
-import { BARESIP_HZ, LabBaresip } from '../../support/box/lab-baresip.js';
-import { makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { Sipp } from '../../support/sip/sipp.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { BARESIP_HZ, LabBaresip } from '#test/support/box/lab-baresip.js';
+import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { Sipp } from '#test/support/sip/sipp.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

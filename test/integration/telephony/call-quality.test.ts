@@ -1,9 +1,9 @@
 /** Tests the call quality recorded in the CDR. Phones and carrier send RTCP reports, which rtpengine evaluates. */
-import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
-import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
+import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

@@ -2,13 +2,13 @@
  * End-to-end call scenarios for patients and agents. Each party sends its own tone, and the tests check which tone it
  * receives.
  */
-import { examplePassword } from '../../../firmware-config/defaults/example-telephony.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

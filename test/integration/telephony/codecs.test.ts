@@ -1,11 +1,11 @@
 /** Every codec that the installed rtpengine can transcode carries a call, and an emergency that cannot is followed up. */
 import { execFileSync } from 'node:child_process';
-import { gatewayOf, only, withCodec } from '../../support/media-lab/codec-gateway.js';
-import { MUSIC_HZ } from '../../support/media-lab/media-lab.js';
-import { EMERGENCY_NUMBER, forAll, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { gatewayOf, only, withCodec } from '#test/support/media-lab/codec-gateway.js';
+import { MUSIC_HZ } from '#test/support/media-lab/media-lab.js';
+import { EMERGENCY_NUMBER, forAll, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** Payload type and rtpmap, keyed by rtpengine's name. */
 const CODECS = {

@@ -3,18 +3,18 @@
  * own tone, and every check reads the RTP that the parties receive.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CallState } from '../../../appliance/call-control/calls/model/call-types.js';
-import type { MonitorMode } from '../../../cluster/contracts/call-control-conference.js';
-import type { PhoneCommand } from '../../../cluster/contracts/phone-control.js';
-import { gatewayOf, only } from '../../support/media-lab/codec-gateway.js';
-import { describeTones, levelOf, samplesOf } from '../../support/media-lab/heard-tones.js';
-import { LocalMixer } from '../../support/media-lab/local-mixer.js';
-import { MUSIC_HZ } from '../../support/media-lab/media-lab.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import type { MonitorMode } from '#cluster/contracts/call-control-conference.js';
+import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
+import { gatewayOf, only } from '#test/support/media-lab/codec-gateway.js';
+import { describeTones, levelOf, samplesOf } from '#test/support/media-lab/heard-tones.js';
+import { LocalMixer } from '#test/support/media-lab/local-mixer.js';
+import { MUSIC_HZ } from '#test/support/media-lab/media-lab.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const [CALLER, AGENT, GUEST, SUPERVISOR] = [450, 700, 1100, 1900];
 const WAIT = { deadlineMs: 20_000 };

@@ -1,33 +1,33 @@
 /** Phones, trunks and emergency numbers that are changed in the panel while calls are in progress. */
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { renderNftables } from '../../../firmware-config/render/nftables.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import type { ConfigFile } from '../../../web-admin/features/config-file/api.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNftables } from '#firmware-config/render/nftables.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { ConfigFile } from '#web-admin/features/telephony/config-file/api.js';
 import type {
   Answers,
   Applied,
   Credentials,
   DeviceRequest,
   DevicesView,
-} from '../../../web-admin/features/phones/api.js';
-import type { ErrorBody } from '../../../web-admin/http/endpoint.js';
-import { CallLab, CARRIER_HZ, rings, type Party } from '../../support/box/call-lab.js';
-import { addPhoneAddress } from '../../support/box/eavesdropper.js';
+} from '#web-admin/features/telephony/phones/api.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
+import { CallLab, CARRIER_HZ, rings, type Party } from '#test/support/box/call-lab.js';
+import { addPhoneAddress } from '#test/support/box/eavesdropper.js';
 import {
   clock,
   DR_ADDRESSES,
   makeTestBox,
   SERVICE_ADDRESSES,
   SITE_NODES,
-} from '../../support/box/test-box.js';
-import { measureConfigApply } from '../../support/devices/config-apply.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { measureConfigApply } from '#test/support/devices/config-apply.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

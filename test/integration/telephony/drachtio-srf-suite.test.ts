@@ -3,8 +3,8 @@
  * checks what the library expects of its server. drachtio-server passes all of it.
  */
 import { spawnSync } from 'node:child_process';
-import { startTestbed } from '../../support/drachtio-suite/testbed.js';
-import { assert, spec } from '../../support/spec.js';
+import { startTestbed } from '#test/support/drachtio-suite/testbed.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The suite's files in their original order, with the number of assertions in each. */
 const FILES: Readonly<Record<string, number>> = {

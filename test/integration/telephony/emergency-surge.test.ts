@@ -4,9 +4,9 @@
  * the product was built, and the ACD must reproduce them. `npm run bench -- surge` runs the same scenario in a lab
  * site.
  */
-import { seededRng } from '../../../cluster/base/rng.js';
-import { assert, spec } from '../../support/spec.js';
-import { SurgeModel, type SurgeRules } from '../../support/surge-model.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
+import { SurgeModel, type SurgeRules } from '#test/support/surge-model.js';
 
 /** The queue is never empty in a surge, so more than ten waiting callers would only make the test slower. */
 const HOSPITAL = { seats: 27, handlingMs: 180_000, emergencyShare: 0.02, waitingMax: 10 } as const;

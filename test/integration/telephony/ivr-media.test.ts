@@ -1,13 +1,13 @@
 /** The IVR's prompts and keys on a real rtpengine, for each way of sending DTMF, before and after a takeover. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AGENT, collect, flowOf, menu, prompt } from '../../support/flow-builder.js';
-import { MUSIC_HZ, writeTone } from '../../support/media-lab/media-lab.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { forAll, IVR_NUMBER, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { AGENT, collect, flowOf, menu, prompt } from '#test/support/flow-builder.js';
+import { MUSIC_HZ, writeTone } from '#test/support/media-lab/media-lab.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { forAll, IVR_NUMBER, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const CALLERS: Readonly<Record<string, Omit<RtpPartyOptions, 'hz'>>> = {
   'RFC 4733': { events: 101 },

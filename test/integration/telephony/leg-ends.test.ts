@@ -1,14 +1,14 @@
 /** Tests how a leg's end is classified: a deliberate hang-up, or a lost line, which leads to a callback. */
-import type { LegEvent, SignallingListener } from '../../../appliance/call-control/ports/signalling-port.js';
-import { DrachtioSignalling } from '../../../appliance/call-control/signalling/drachtio-signalling.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { EngineProcess } from '../../support/sip/engine-process.js';
-import { RawDialog } from '../../support/sip/raw-dialog.js';
-import { RawSipPeer } from '../../support/sip/raw-sip-peer.js';
-import { sdp } from '../../support/sip/sip-text.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { LegEvent, SignallingListener } from '#appliance/call-control/ports/signalling-port.js';
+import { DrachtioSignalling } from '#appliance/call-control/signalling/drachtio-signalling.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { EngineProcess } from '#test/support/sip/engine-process.js';
+import { RawDialog } from '#test/support/sip/raw-dialog.js';
+import { RawSipPeer } from '#test/support/sip/raw-sip-peer.js';
+import { sdp } from '#test/support/sip/sip-text.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** A stand-in for call control that only records events. */
 class Listener implements SignallingListener {

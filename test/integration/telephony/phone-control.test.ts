@@ -1,17 +1,17 @@
 /** Operates phones by command on a lab site, and checks what each party hears. */
-import type { PhoneCommand } from '../../../cluster/contracts/phone-control.js';
-import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../../support/box/call-lab.js';
-import { untilHeardTogether } from '../../support/box/hearing.js';
-import { BARESIP_HZ, LabBaresip } from '../../support/box/lab-baresip.js';
+import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
+import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { untilHeardTogether } from '#test/support/box/hearing.js';
+import { BARESIP_HZ, LabBaresip } from '#test/support/box/lab-baresip.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   type SiteNodeId,
-} from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS });
 const APPOINTMENTS = '01065129114';

@@ -2,18 +2,18 @@
  * Tests the configurable queue behaviour: skills, caller rules, business hours, ring strategy, priority and maximum
  * wait. Every prompt is replaced with a tone, so the tests can tell which prompts a caller heard.
  */
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { examplePin, exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox, SITE_NODES, type SiteNodeId } from '../../support/box/test-box.js';
-import { PanelClient } from '../../support/panel/panel-client.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { examplePin, exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { PanelClient } from '#test/support/panel/panel-client.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** The last four digits of each dialled number. */
 const LINES = {

@@ -1,9 +1,9 @@
 /** Tests changes to the routing rules on a running site. */
-import type { DryRunStatus } from '../../../appliance/call-control/config/routing-dry-run.js';
-import { CallLab, isOver, type Phone } from '../../support/box/call-lab.js';
-import { makeTestBox, SITE_NODES, type SiteNodeId } from '../../support/box/test-box.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { DryRunStatus } from '#appliance/call-control/config/routing-dry-run.js';
+import { CallLab, isOver, type Phone } from '#test/support/box/call-lab.js';
+import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

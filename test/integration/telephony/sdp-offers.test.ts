@@ -1,19 +1,19 @@
 /** Offers in early dialogs (RFC 3311, RFC 3262) and the SDP origin of a dialog (RFC 3264 8), with real SIP and RTP. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { findFreePort } from '../../support/free-port.js';
-import { ADDRESS } from '../../support/media-lab/local-rtpengine.js';
-import { MUSIC_HZ } from '../../support/media-lab/media-lab.js';
-import type { RtpPartyOptions } from '../../support/media-lab/rtp-party.js';
-import { forAll, SipLab } from '../../support/media-lab/sip-lab.js';
-import type { SipParty } from '../../support/media-lab/sip-party.js';
-import { RawDialog } from '../../support/sip/raw-dialog.js';
-import type { ReceivedSip } from '../../support/sip/raw-sip-peer.js';
-import { headerOf, tagOf } from '../../support/sip/sip-text.js';
-import { Sipp } from '../../support/sip/sipp.js';
-import { earlyUpdateCallee } from '../../support/sip/sipp-early-update.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { ADDRESS } from '#test/support/media-lab/local-rtpengine.js';
+import { MUSIC_HZ } from '#test/support/media-lab/media-lab.js';
+import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
+import { forAll, SipLab } from '#test/support/media-lab/sip-lab.js';
+import type { SipParty } from '#test/support/media-lab/sip-party.js';
+import { RawDialog } from '#test/support/sip/raw-dialog.js';
+import type { ReceivedSip } from '#test/support/sip/raw-sip-peer.js';
+import { headerOf, tagOf } from '#test/support/sip/sip-text.js';
+import { Sipp } from '#test/support/sip/sipp.js';
+import { earlyUpdateCallee } from '#test/support/sip/sipp-early-update.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const RELIABLE = [
   ['Require', '100rel'],

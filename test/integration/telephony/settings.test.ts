@@ -1,9 +1,9 @@
 /** Tests changes to the call-handling settings on a running site. */
-import type { Settings } from '../../../firmware-config/schema/settings.js';
-import { CallLab, isOver, type Phone } from '../../support/box/call-lab.js';
-import { makeTestBox, SITE_NODES } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
+import { CallLab, isOver, type Phone } from '#test/support/box/call-lab.js';
+import { makeTestBox, SITE_NODES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';

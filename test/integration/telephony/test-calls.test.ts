@@ -1,8 +1,8 @@
 /** Tests the test calls with which Wardline verifies that its emergency numbers are reachable from the PSTN. */
-import { CallLab, type Phone } from '../../support/box/call-lab.js';
-import { makeTestBox } from '../../support/box/test-box.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { CallLab, type Phone } from '#test/support/box/call-lab.js';
+import { makeTestBox } from '#test/support/box/test-box.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
 const NUMBER = '+861065129120';

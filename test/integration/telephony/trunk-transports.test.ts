@@ -3,18 +3,18 @@
  * each call to the right trunk. A carrier with an untrusted certificate must receive no calls.
  */
 import { chmod, readFile, writeFile } from 'node:fs/promises';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
-import { selfSigned } from '../../unit/appliance/sip-engine/control/self-signed.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox, SERVICE_ADDRESSES, type TestBox } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import { selfSigned } from '#test/unit/appliance/sip-engine/control/self-signed.js';
 
 const CARRIERS = '10.77.0.20';
 const PATIENT = '13800138000';

@@ -3,18 +3,18 @@
  * when lines run out, and external routing of unanswered emergency calls.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { CarrierRegistration } from '../../../ops/softphone/carrier-registrar.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
-import { makeTestBox, type TestBox } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { assert, spec } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { CarrierRegistration } from '#ops/softphone/carrier-registrar.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
+import { makeTestBox, type TestBox } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const USER = '861065129000';
 const PASSWORD = 'of the carrier';

@@ -2,18 +2,18 @@
  * Tests one department across two nodes. It must make no difference at which node calls, registrations and feature
  * codes arrive.
  */
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '../../support/box/call-lab.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import {
   largeHospital,
   largeSeats,
   PASSWORD,
   PIN,
   type LargeSeat,
-} from '../../support/box/large-hospital.js';
-import { makeTestBox, SITE_NODES, type SiteNodeId } from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/large-hospital.js';
+import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SEATS = 30;
 /** Emergency seats per node. */

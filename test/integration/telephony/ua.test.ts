@@ -6,13 +6,13 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RealClock } from '../../../cluster/base/clock.js';
-import type { HostPort } from '../../../ops/softphone/sip-wire.js';
-import type { CallProgress, CallReport } from '../../../ops/softphone/ua-call.js';
-import { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { OpenUaCommand, UaEvent } from '../../../ops/softphone/ua-commands.js';
-import { RawDialog } from '../../support/sip/raw-dialog.js';
-import { RawSipPeer, type ReceivedSip } from '../../support/sip/raw-sip-peer.js';
+import { RealClock } from '#cluster/base/clock.js';
+import type { HostPort } from '#ops/softphone/sip-wire.js';
+import type { CallProgress, CallReport } from '#ops/softphone/ua-call.js';
+import { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { OpenUaCommand, UaEvent } from '#ops/softphone/ua-commands.js';
+import { RawDialog } from '#test/support/sip/raw-dialog.js';
+import { RawSipPeer, type ReceivedSip } from '#test/support/sip/raw-sip-peer.js';
 import {
   cseqOf,
   headerOf,
@@ -20,11 +20,11 @@ import {
   sdp,
   writeSipText,
   type HeaderList,
-} from '../../support/sip/sip-text.js';
-import { Sipp } from '../../support/sip/sipp.js';
-import { calleeScenario } from '../../support/sip/sipp-scenarios.js';
-import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/sip/sip-text.js';
+import { Sipp } from '#test/support/sip/sipp.js';
+import { calleeScenario } from '#test/support/sip/sipp-scenarios.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const HOST = '127.0.0.1';
 const ALICE_HZ = 700;

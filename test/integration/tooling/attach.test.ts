@@ -1,22 +1,22 @@
 /** Tests the README's instructions for using your own phone: a third-party softphone on a LAN outside the lab site. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { encodeMuLaw, findTone, SAMPLES, STEP_HZ } from '../../../cluster/base/tone.js';
-import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
-import { run } from '../../../ops/lab/shell.js';
-import { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { WAV_RATE } from '../../../ops/prompts/wav.js';
-import { findClosedRecords, type Rows } from '../../support/box/store-query.js';
-import { openOffice } from '../../support/box/office-lan.js';
-import { projectRoot } from '../../support/project-files.js';
-import { RunningProgram } from '../../support/running-program.js';
-import { writePcmWav } from '../../support/pcm-wav.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { encodeMuLaw, findTone, SAMPLES, STEP_HZ } from '#cluster/base/tone.js';
+import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { run } from '#ops/lab/shell.js';
+import { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { WAV_RATE } from '#ops/prompts/wav.js';
+import { findClosedRecords, type Rows } from '#test/support/box/store-query.js';
+import { openOffice } from '#test/support/box/office-lan.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { RunningProgram } from '#test/support/running-program.js';
+import { writePcmWav } from '#test/support/pcm-wav.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const LAB = join(projectRoot, 'dist/ops/lab/lab-main.js');

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { BoxNetwork } from '../../../ops/lab/box-network.js';
-import { getSpace, planBox } from '../../../ops/lab/box-plan.js';
-import { claimBox, releaseBox } from '../../../ops/lab/leftovers.js';
-import { inNamespace, run } from '../../../ops/lab/shell.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { BoxNetwork } from '#ops/lab/box-network.js';
+import { getSpace, planBox } from '#ops/lab/box-plan.js';
+import { claimBox, releaseBox } from '#ops/lab/leftovers.js';
+import { inNamespace, run } from '#ops/lab/shell.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const clock = new RealClock();
 const boxId = `t${String(systemRng().integer(0, 999_999))}`;

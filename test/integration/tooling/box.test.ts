@@ -7,10 +7,10 @@ import {
   makeTestBox,
   NODE_ADDRESSES,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { BoxTraces } from '../../support/box/box-traces.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { BoxTraces } from '#test/support/box/box-traces.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box, warnings } = makeTestBox();
 const { boxId } = box.plan;

@@ -1,5 +1,5 @@
 /** Runs the simulated hospital traffic of `npm start` at a higher rate. */
-import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
+import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
 import {
   clock,
   DR_ADDRESSES,
@@ -7,9 +7,9 @@ import {
   makeTestBox,
   SERVICE_ADDRESSES,
   SITE_NODES,
-} from '../../support/box/test-box.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('simulated hospital traffic', { deadlineMs: 120_000 }, (it) => {
   it('connects callers to agents without any failed call', async (t) => {

@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { cruise, type ICruiseOptions, type ICruiseResult } from 'dependency-cruiser';
 import extractOptions from 'dependency-cruiser/config-utl/extract-depcruise-options';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CONFIGURATION = join(projectRoot, '.dependency-cruiser.cjs');
 const ROOMS = ['appliance', 'cluster', 'firmware-config', 'ops', 'web-admin', 'test'];
@@ -115,11 +115,13 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
     'cluster/base/log.ts',
   ],
   'appliance/call-control/failover/takeover.ts': ['appliance/call-control/acd/acd.ts'],
-  'web-admin/features/calls/api.ts': ['typebox'],
-  'web-admin/features/calls/model/describe-call.ts': ['type:web-admin/features/calls/api.ts'],
-  'web-admin/features/calls/ui/calls-page.ts': [
-    'type:web-admin/features/calls/api.ts',
-    'web-admin/features/calls/model/describe-call.ts',
+  'web-admin/features/telephony/calls/api.ts': ['typebox'],
+  'web-admin/features/telephony/calls/model/describe-call.ts': [
+    'type:web-admin/features/telephony/calls/api.ts',
+  ],
+  'web-admin/features/telephony/calls/ui/calls-page.ts': [
+    'type:web-admin/features/telephony/calls/api.ts',
+    'web-admin/features/telephony/calls/model/describe-call.ts',
     'web-admin/ui/api.ts',
   ],
   'web-admin/ui/api.ts': [],
@@ -200,11 +202,15 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'appliance/call-control/acd/acd.ts',
     how: 'type',
   },
-  { rule: 'pure-core-no-builtin', from: 'web-admin/features/calls/model/describe-call.ts', to: 'node:fs' },
+  {
+    rule: 'pure-core-no-builtin',
+    from: 'web-admin/features/telephony/calls/model/describe-call.ts',
+    to: 'node:fs',
+  },
   { rule: 'browser-imports', from: 'web-admin/ui/api.ts', to: 'web-admin/server.ts' },
   {
     rule: 'browser-imports',
-    from: 'web-admin/features/calls/ui/calls-page.ts',
+    from: 'web-admin/features/telephony/calls/ui/calls-page.ts',
     to: 'web-admin/recordings.ts',
     how: 'dynamic',
   },
@@ -467,7 +473,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-openid-client', from: 'web-admin/auth/identity.ts', to: 'openid-client' },
   {
     rule: 'recordings-imports',
-    from: 'web-admin/features/recordings/routes.ts',
+    from: 'web-admin/features/recording/recordings/routes.ts',
     to: 'cluster/store/rqlite-state-store.ts',
   },
   { rule: 'package-cedar', from: 'web-admin/http/access.ts', to: '@cedar-policy/cedar-wasm' },

@@ -4,15 +4,15 @@
  */
 import { get, request } from 'node:https';
 import { join } from 'node:path';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { run } from '../../../ops/lab/shell.js';
-import { BoxTraces } from '../../support/box/box-traces.js';
-import { openOffice } from '../../support/box/office-lan.js';
-import { projectRoot } from '../../support/project-files.js';
-import { type Ended, RunningProgram } from '../../support/running-program.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { run } from '#ops/lab/shell.js';
+import { BoxTraces } from '#test/support/box/box-traces.js';
+import { openOffice } from '#test/support/box/office-lan.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { type Ended, RunningProgram } from '#test/support/running-program.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const LAB = join(projectRoot, 'dist/ops/lab/lab-main.js');

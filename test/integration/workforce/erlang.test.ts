@@ -2,10 +2,10 @@
  * Compares the Erlang formulas with simulations. Erlang C is compared with the real ACD on virtual time, without reserve,
  * wrap-up, ring time or abandonment. The seeds are fixed, because a failure must not be sampling error.
  */
-import { seededRng } from '../../../cluster/base/rng.js';
-import { predict } from '../../../web-admin/features/staffing/model/erlang.js';
-import { assert, spec } from '../../support/spec.js';
-import { drawExponential, SurgeModel } from '../../support/surge-model.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { predict } from '#web-admin/features/workforce/staffing/model/erlang.js';
+import { assert, spec } from '#test/support/spec.js';
+import { drawExponential, SurgeModel } from '#test/support/surge-model.js';
 
 const HANDLE_SECONDS = 180;
 const CALLS = 60_000;

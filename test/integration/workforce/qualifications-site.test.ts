@@ -1,23 +1,23 @@
 /** An agent's licence expires on a lab site. The calls arrive at node A, and the supervisor uses node B. */
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
-import type { Notice } from '../../../web-admin/features/qualifications/api.js';
-import { sampleCertificate } from '../../../web-admin/features/qualifications/demo-qualifications.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { CallLab, isOver, rings } from '../../support/box/call-lab.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { Notice } from '#web-admin/features/workforce/qualifications/api.js';
+import { sampleCertificate } from '#web-admin/features/workforce/qualifications/demo-qualifications.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';
 import {
   clock,
   makeTestBox,
   RELAXED_TIMERS,
   requestStore,
   SERVICE_ADDRESSES,
-} from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+} from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENTLY = { deadlineMs: 40_000, intervalMs: 700 };
 const PDF = sampleCertificate(['renewed']);

@@ -2,17 +2,17 @@
  * Plays a five-minute script of real calls in a lab site and compares the report with it. The expected counts are written
  * out by hand. The expected durations are timed at the phones, and never read from Wardline.
  */
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { Contact, Report } from '../../../web-admin/features/reports/api.js';
-import { METRICS, type Metric } from '../../../web-admin/features/reports/model/metrics.js';
-import { CallLab, isOver, rings, type Phone } from '../../support/box/call-lab.js';
-import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '../../support/site/story.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { Contact, Report } from '#web-admin/features/workforce/reports/api.js';
+import { METRICS, type Metric } from '#web-admin/features/workforce/reports/model/metrics.js';
+import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const [APPOINTMENT_NUMBER, IVR_NUMBER] = ['01065129114', '01065129100'];
 const DEPARTMENT_OF: Readonly<Record<string, string>> = {

@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';
 import { parse } from 'csv-parse/sync';
-import { RqliteRecordUpkeep } from '../../../cluster/store/cdr/rqlite-cdr-upkeep.js';
-import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
-import type { Contact, Report, Schedule } from '../../../web-admin/features/reports/api.js';
-import { COUNT_NAMES } from '../../../web-admin/features/reports/model/measures.js';
-import { METRIC_NAMES, METRICS } from '../../../web-admin/features/reports/model/metrics.js';
-import { readReport } from '../../../web-admin/features/reports/read-report.js';
-import { RollUp } from '../../../web-admin/features/reports/roll-up.js';
-import { planStep } from '../../support/panel/supervision-site.js';
+import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Contact, Report, Schedule } from '#web-admin/features/workforce/reports/api.js';
+import { COUNT_NAMES } from '#web-admin/features/workforce/reports/model/measures.js';
+import { METRIC_NAMES, METRICS } from '#web-admin/features/workforce/reports/model/metrics.js';
+import { readReport } from '#web-admin/features/workforce/reports/read-report.js';
+import { RollUp } from '#web-admin/features/workforce/reports/roll-up.js';
+import { planStep } from '#test/support/panel/supervision-site.js';
 import {
   addMailServer,
   openReportPanel,
@@ -20,9 +20,9 @@ import {
   startStore,
   STORE_MS,
   type QueuedCall,
-} from '../../support/reports/report-site.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import type { TicketPanel, User } from '../../support/tickets/ticket-site.js';
+} from '#test/support/reports/report-site.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import type { TicketPanel, User } from '#test/support/tickets/ticket-site.js';
 
 const HOUR_MS = 3_600_000;
 

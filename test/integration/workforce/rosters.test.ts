@@ -1,19 +1,19 @@
 /** Tests the API of forecasts, rosters and suggestions with two in-memory panels on a real rqlited. */
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type {
   AdherenceView,
   ForecastView,
   OwnShiftsView,
   RosterView,
   SuggestionsView,
-} from '../../../web-admin/features/staffing/api.js';
-import { sum } from '../../../web-admin/features/staffing/model/week.js';
-import { resetStore } from '../../support/business/business-node.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { answerRouting, DEMO_ROUTING, prepareStaffing } from '../../support/staffing/staffing-site.js';
-import { startRqlited } from '../../support/store/rqlited-group.js';
-import { openTicketPanel, type User } from '../../support/tickets/ticket-site.js';
+} from '#web-admin/features/workforce/staffing/api.js';
+import { sum } from '#web-admin/features/workforce/staffing/model/week.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const HOUR_MS = 3_600_000;
 const WEEK = '2026-12-21';

@@ -1,17 +1,17 @@
 /** Tests today's queue metrics and quality reviews against a real rqlited and real key vaults. */
-import { lastDays, periodOf } from '../../../web-admin/features/calls/model/whole-days.js';
-import type { ReviewView } from '../../../web-admin/features/quality/api.js';
-import type { TodayView } from '../../../web-admin/features/queue-metrics/api.js';
-import type { PlaybackView } from '../../../web-admin/features/recordings/api.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
+import { lastDays, periodOf } from '#cluster/base/whole-days.js';
+import type { ReviewView } from '#web-admin/features/workforce/quality/api.js';
+import type { TodayView } from '#web-admin/features/telephony/queue-metrics/api.js';
+import type { PlaybackView } from '#web-admin/features/recording/recordings/api.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
 import {
   requestSigned,
   startRecordingSite,
   type RecordingSite,
   type User,
-} from '../../support/panel/recording-site.js';
-import { addStaff, planCdr, planStep } from '../../support/panel/supervision-site.js';
-import { assert, spec } from '../../support/spec.js';
+} from '#test/support/panel/recording-site.js';
+import { addStaff, planCdr, planStep } from '#test/support/panel/supervision-site.js';
+import { assert, spec } from '#test/support/spec.js';
 
 type Pending = ApiResponse<'GET /api/quality/pending'>;
 type Scores = ApiResponse<'GET /api/quality/scores'>;

@@ -1,11 +1,11 @@
 /** Clean Debian containers with systemd become a site of three nodes, and a dead one is replaced. */
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import { ContainerSite, type BuiltPackage } from '../../support/containers/container-site.js';
-import type { ConsoleCommand, Container } from '../../support/containers/container.js';
-import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '../../support/containers/operator.js';
-import { addAgents, callReception, startCarrier } from '../../support/containers/telephones.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { ContainerSite, type BuiltPackage } from '#test/support/containers/container-site.js';
+import type { ConsoleCommand, Container } from '#test/support/containers/container.js';
+import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/containers/operator.js';
+import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const LONG = { deadlineMs: 280_000 };
 const PKI = '/etc/wardline/pki';

@@ -1,9 +1,9 @@
 /** A rotation of the site's keys with the real `wardline apply`, on one Debian container with systemd. */
-import { ContainerSite } from '../../support/containers/container-site.js';
-import { Operator, SLOW } from '../../support/containers/operator.js';
-import { addAgents, callReception, startCarrier } from '../../support/containers/telephones.js';
-import { assert, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { ContainerSite } from '#test/support/containers/container-site.js';
+import { Operator, SLOW } from '#test/support/containers/operator.js';
+import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 spec('key rotation on a single node from the package', { deadlineMs: 900_000 }, (it) => {
   it('replaces the keys without restarting call handling or the vault', async (t) => {

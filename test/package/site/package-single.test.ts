@@ -1,15 +1,15 @@
 /** The Debian package and the setup wizard, on one clean Debian container with systemd. */
 import type { Page } from 'playwright-core';
-import { certifyKey } from '../../../firmware-config/secrets/cluster-ca.js';
-import type { FullState } from '../../../ops/membership/state-files.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import { CARRIER_ADDRESS, clock, ContainerSite } from '../../support/containers/container-site.js';
-import type { Container } from '../../support/containers/container.js';
-import { ANSWERS, Operator, SLOW, waitForOutput } from '../../support/containers/operator.js';
-import { addAgents, callReception, startCarrier } from '../../support/containers/telephones.js';
-import { openPage, SHOTS } from '../../support/containers/site-browser.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { certifyKey } from '#firmware-config/secrets/cluster-ca.js';
+import type { FullState } from '#ops/membership/state-files.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { CARRIER_ADDRESS, clock, ContainerSite } from '#test/support/containers/container-site.js';
+import type { Container } from '#test/support/containers/container.js';
+import { ANSWERS, Operator, SLOW, waitForOutput } from '#test/support/containers/operator.js';
+import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
+import { openPage, SHOTS } from '#test/support/containers/site-browser.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const LONG = { deadlineMs: 280_000 };
 const DAY_MS = 86_400_000;

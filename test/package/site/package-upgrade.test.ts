@@ -1,16 +1,16 @@
 /** Rolling upgrades of three Debian containers with systemd, during 20 recorded calls. */
 import { writeFile } from 'node:fs/promises';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { ContainerSite, type BuiltPackage } from '../../support/containers/container-site.js';
-import type { Container } from '../../support/containers/container.js';
-import { HeldCalls } from '../../support/containers/held-calls.js';
-import { LATEST_SCHEMA } from '../../support/containers/later-release.js';
-import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '../../support/containers/operator.js';
-import { openPanelPage, SHOTS } from '../../support/containers/site-browser.js';
-import { startCarrier } from '../../support/containers/telephones.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { ContainerSite, type BuiltPackage } from '#test/support/containers/container-site.js';
+import type { Container } from '#test/support/containers/container.js';
+import { HeldCalls } from '#test/support/containers/held-calls.js';
+import { LATEST_SCHEMA } from '#test/support/containers/later-release.js';
+import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/containers/operator.js';
+import { openPanelPage, SHOTS } from '#test/support/containers/site-browser.js';
+import { startCarrier } from '#test/support/containers/telephones.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const LONG = { deadlineMs: 480_000 };
 /** Each move of a call may cost its recording a moment, as it does the call. A call moves up to six times here. */

@@ -1,7 +1,7 @@
 /** An upgrade from the real release 1.0 that is aborted while the pair runs both releases. */
-import { startRelease10Site, type Release10Site } from '../../support/containers/release-1.0-site.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { startRelease10Site, type Release10Site } from '#test/support/containers/release-1.0-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('a rollback to 1.0', { deadlineMs: 480_000 }, (it, before) => {
   let site: Release10Site;

@@ -2,39 +2,35 @@
  * Runs a node's units under a real systemd. Sandbox restrictions, readiness notification and the state after a crash
  * cannot be checked from the unit files alone.
  */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type { HostContract } from '../../../cluster/contracts/host.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { liveStateFiles } from '../../../firmware-config/paths/live-state-files.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { renderNode, type RenderedFile } from '../../../firmware-config/render/render-node.js';
-import { pkiFolder } from '../../../firmware-config/paths/recording-files.js';
-import { renderPki } from '../../../firmware-config/render/render-pki.js';
-import { createClusterCa } from '../../../firmware-config/secrets/cluster-ca.js';
-import { renderSystem } from '../../../firmware-config/render/render-system.js';
-import {
-  renderRevivalUnits,
-  renderSystemdUnit,
-  unitName,
-} from '../../../firmware-config/render/systemd-unit.js';
-import { speechFiles } from '../../../firmware-config/paths/speech-files.js';
-import { planServices } from '../../../firmware-config/services/plan-services.js';
-import { REALTIME } from '../../../firmware-config/services/realtime.js';
-import { bootSystemd, type BootedSystemd } from '../../support/booted-systemd.js';
-import { parseExampleCalls } from '../../support/example-calls.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { HostContract } from '#cluster/contracts/host.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
+import { pkiFolder } from '#firmware-config/paths/recording-files.js';
+import { renderPki } from '#firmware-config/render/render-pki.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
+import { renderSystem } from '#firmware-config/render/render-system.js';
+import { renderRevivalUnits, renderSystemdUnit, unitName } from '#firmware-config/render/systemd-unit.js';
+import { speechFiles } from '#firmware-config/paths/speech-files.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import { REALTIME } from '#firmware-config/derive/realtime.js';
+import { bootSystemd, type BootedSystemd } from '#test/support/booted-systemd.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
 import {
   LIST_SERVICE_ENTRIES,
   MAKE_TARGETS,
   OBSERVE_TARGETS,
   plantLinks,
   USED_BY_RELEASE_1_0,
-} from '../../support/planted-links.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
-import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
+} from '#test/support/planted-links.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 
 const clock = new RealClock();
 const site = parseSite(exampleSite());

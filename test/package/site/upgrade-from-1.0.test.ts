@@ -1,6 +1,6 @@
 /** The real release 1.0 upgrades a pair of Debian containers to this checkout. */
-import { startRelease10Site, type Release10Site } from '../../support/containers/release-1.0-site.js';
-import { spec } from '../../support/spec.js';
+import { startRelease10Site, type Release10Site } from '#test/support/containers/release-1.0-site.js';
+import { spec } from '#test/support/spec.js';
 
 spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
   let site: Release10Site;

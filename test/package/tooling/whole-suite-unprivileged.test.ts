@@ -1,5 +1,5 @@
-import { PrivateClone } from '../../support/private-clone.js';
-import { assert, spec } from '../../support/spec.js';
+import { PrivateClone } from '#test/support/private-clone.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('npm test below a home folder of mode 700', { deadlineMs: 1_500_000 }, (it) => {
   it('passes with the capabilities of a default container', async (t) => {

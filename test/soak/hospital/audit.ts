@@ -1,10 +1,10 @@
 /** Verifies the audit logs on every node, and looks for defects in the daemons' logs. */
 import { readFile } from 'node:fs/promises';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { findLogErrors, OWN_LOGS } from '../../support/site/log-errors.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { findLogErrors, OWN_LOGS } from '#test/support/site/log-errors.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { SLOW, type Day } from './day.js';
 
 type Verification = ApiResponse<'GET /api/audit/verification'>;

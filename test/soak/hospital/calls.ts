@@ -1,9 +1,9 @@
 /** The demo's callers and agents. The carrier's report of each call is compared with the CDRs. */
-import { seededRng, systemRng } from '../../../cluster/base/rng.js';
-import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import { clock, DR_ADDRESSES, SERVICE_ADDRESSES, SITE_NODES } from '../../support/box/test-box.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { seededRng, systemRng } from '#cluster/base/rng.js';
+import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import { clock, DR_ADDRESSES, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { countBy, SLOW, type Day, type Traffic } from './day.js';
 
 interface Cdr {

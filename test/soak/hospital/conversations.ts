@@ -1,9 +1,9 @@
 /** Patients who chat or send an SMS. The demo's simulated agents answer them. */
-import { readMessage } from '../../../cluster/conversations/conversation-rows.js';
-import { DataKey } from '../../../cluster/store/data-key.js';
-import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
-import type { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { readMessage } from '#cluster/conversations/conversation-rows.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import type { LabHis } from '#ops/lab/his/lab-his.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { countBy, SLOW, type Day, type Traffic } from './day.js';
 
 const CHAT_INTERVAL_MS = 20_000;

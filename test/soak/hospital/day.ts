@@ -1,14 +1,14 @@
 /** What the parts of the hospital soak test share: the site, the progress log and the list of failures. */
 import { setMaxListeners } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import type { Box } from '../../../ops/lab/box.js';
-import type { BenchContext } from '../../bench/frame.js';
-import { queryStore, type Rows } from '../../support/box/store-query.js';
-import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '../../support/box/test-box.js';
-import { logArchive } from '../../support/daemon-logs.js';
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { waitFor } from '../../support/wait.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { Box } from '#ops/lab/box.js';
+import type { BenchContext } from '#test/bench/frame.js';
+import { queryStore, type Rows } from '#test/support/box/store-query.js';
+import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { logArchive } from '#test/support/daemon-logs.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { waitFor } from '#test/support/wait.js';
 
 /** One kind of traffic. It keeps its own account of what it has sent and received. */
 export interface Traffic {

@@ -1,11 +1,11 @@
 /** The node failure, the WAN outage and the drill. Each fails unless the site shows that it has happened. */
-import { NICENESS } from '../../../firmware-config/services/service-defaults.js';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { failuresOf } from '../../support/box/dr-site.js';
-import { clock, findHolders, isEverythingInSync } from '../../support/box/test-box.js';
-import type { RecordingClient } from '../../support/panel/recording-client.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { NICENESS } from '#firmware-config/services/service-defaults.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { failuresOf } from '#test/support/box/dr-site.js';
+import { clock, findHolders, isEverythingInSync } from '#test/support/box/test-box.js';
+import type { RecordingClient } from '#test/support/panel/recording-client.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { SLOW, type Day } from './day.js';
 
 const OUTAGE_MS = { full: 20_000, quick: 5000 };

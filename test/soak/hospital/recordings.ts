@@ -1,11 +1,11 @@
 /** Plays every recording through the panel, with an approval and a key from the vault, and compares it with the call. */
-import { SAMPLES } from '../../../cluster/base/tone.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import type { PlaybackView, RecordingView } from '../../../web-admin/features/recordings/api.js';
-import { CARRIER_HZ } from '../../support/box/hearing.js';
-import { NODE_ADDRESSES } from '../../support/box/test-box.js';
-import { channelsOf, tonesOf, type RecordingClient } from '../../support/panel/recording-client.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { SAMPLES } from '#cluster/base/tone.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import type { PlaybackView, RecordingView } from '#web-admin/features/recording/recordings/api.js';
+import { CARRIER_HZ } from '#test/support/box/hearing.js';
+import { NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { channelsOf, tonesOf, type RecordingClient } from '#test/support/panel/recording-client.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { filterAgentTones, SAMPLE_MS, type Calls } from './calls.js';
 import { SLOW, type Day } from './day.js';
 

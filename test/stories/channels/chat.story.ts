@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
-import type { InboxView, MessageView } from '../../../web-admin/features/inbox/api.js';
-import { PANEL_AGENT, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import type { InboxView, MessageView } from '#web-admin/features/channels/inbox/api.js';
+import { PANEL_AGENT, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 const QUESTION = '门诊几点上班';
 const REPLY = '您好，周日只有急诊和发热门诊。';

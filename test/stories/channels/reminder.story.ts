@@ -1,8 +1,8 @@
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { PATIENTS } from '../../support/site/hospital.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 /** It has no quiet hours, and an appointment three days ahead is due at any time of day. */
 const CAMPAIGN = {

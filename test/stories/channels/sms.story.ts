@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 const PATIENT = '13800131501';
 /** The demo SMS centre reports this number as undeliverable. */

@@ -1,8 +1,8 @@
-import type { SurveyResponse } from '../../../web-admin/features/surveys/api.js';
-import { clock } from '../../support/box/test-box.js';
-import { PANEL_AGENT, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import type { SurveyResponse } from '#web-admin/features/channels/surveys/api.js';
+import { clock } from '#test/support/box/test-box.js';
+import { PANEL_AGENT, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 /** The demo sends a survey link after every call to this department, at any hour. */
 const APPOINTMENTS_NUMBER = '01065129114';

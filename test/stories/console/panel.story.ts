@@ -1,8 +1,8 @@
-import { SERVICE_ADDRESSES } from '../../support/box/test-box.js';
-import { PanelBrowser, readFirstCode } from '../../support/browser/panel-browser.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { PanelBrowser, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 story(
   'the first administrator enrols in a browser, sees a queued call and opens every page',

@@ -1,10 +1,10 @@
-import { RecordingClient } from '../../support/panel/recording-client.js';
-import { concludeAgreement } from '../../support/sharing/lab-agreement.js';
-import { TestPartner } from '../../support/sharing/test-partner.js';
-import { PATIENTS } from '../../support/site/hospital.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import { RecordingClient } from '#test/support/panel/recording-client.js';
+import { concludeAgreement } from '#test/support/sharing/lab-agreement.js';
+import { TestPartner } from '#test/support/sharing/test-partner.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 story('a partner reads appointments under an agreement, only while the patient consents', async (site, t) => {
   const { id: identifier } = PATIENTS.partner;

@@ -1,10 +1,10 @@
-import type { LoadedSlice } from '../../../cluster/contracts/his-bulk.js';
-import { encodeText } from '../../../cluster/hl7/charset.js';
-import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
-import { adtMessages, batchOf, EXPORTED_WALL_MS } from '../../support/his/batch-file.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually } from '../../support/wait.js';
+import type { LoadedSlice } from '#cluster/contracts/his-bulk.js';
+import { encodeText } from '#cluster/hl7/charset.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually } from '#test/support/wait.js';
 
 story('an operator loads a batch file of patients, and is told which record is broken', async (site) => {
   const broken = 'MSH|^~\\&|DEMO-HIS||||20250301080000||ADT^A28|broken|P|2.5.1\r';

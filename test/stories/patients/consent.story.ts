@@ -1,10 +1,10 @@
-import type { ConsentRow } from '../../../web-admin/features/consents/api.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { ConsentPatient, SIGNING_LINK } from '../../support/business/consent-patient.js';
-import { PATIENTS } from '../../support/site/hospital.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually } from '../../support/wait.js';
+import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually } from '#test/support/wait.js';
 
 story('a patient signs a consent form, a clinician countersigns, and the HIS gets the PDF', async (site) => {
   const { hospital } = site;

@@ -1,7 +1,7 @@
-import { untilCodePrompt } from '../../support/box/code-prompt.js';
-import { PATIENTS } from '../../support/site/hospital.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
+import { untilCodePrompt } from '#test/support/box/code-prompt.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
 
 const IVR_NUMBER = '01065129100';
 

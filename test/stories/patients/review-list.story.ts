@@ -1,8 +1,8 @@
-import type { ReviewContent, ReviewEntry } from '../../../cluster/contracts/his-review.js';
-import { hl7, obr, obx, pid } from '../../support/his/hl7-text.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually } from '../../support/wait.js';
+import type { ReviewContent, ReviewEntry } from '#cluster/contracts/his-review.js';
+import { hl7, obr, obx, pid } from '#test/support/his/hl7-text.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually } from '#test/support/wait.js';
 
 story("a report under another patient's ID is held until a compliance officer assigns it", async (site) => {
   const send = async (message: string) => (await site.hospital.his.ask('send', { message })).code;

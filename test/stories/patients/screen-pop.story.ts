@@ -1,10 +1,10 @@
-import { patientSegment } from '../../../ops/lab/his/demo-messages.js';
-import type { PopView } from '../../../web-admin/features/screen-pop/api.js';
-import { clock } from '../../support/box/test-box.js';
-import { PATIENTS } from '../../support/site/hospital.js';
-import { story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import { patientSegment } from '#ops/lab/his/demo-messages.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import { clock } from '#test/support/box/test-box.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 const NOTE = '已告知患者明早空腹复查';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import type { TicketView } from '../../../web-admin/features/tickets/api.js';
-import { story } from '../../support/site/story.js';
-import { assert, assertRejects } from '../../support/spec.js';
+import type { TicketView } from '#web-admin/features/patients/tickets/api.js';
+import { story } from '#test/support/site/story.js';
+import { assert, assertRejects } from '#test/support/spec.js';
 
 story('an agent opens a ticket during a call, and the other department resolves it', async (site) => {
   const { callId } = await site.serveCall('13800131201');

@@ -1,14 +1,14 @@
-import type { RoutingResponse } from '../../../web-admin/features/routing/api.js';
-import type { TicketSummary } from '../../../web-admin/features/tickets/api.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { CARRIER_HZ } from '../../support/box/call-lab.js';
-import { clock } from '../../support/box/test-box.js';
-import { channelsOf, mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import type { PanelSession } from '../../support/site/panel-session.js';
-import { story } from '../../support/site/story.js';
-import { assert, assertRejects } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import type { RoutingResponse } from '#web-admin/features/telephony/routing/api.js';
+import type { TicketSummary } from '#web-admin/features/patients/tickets/api.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { CARRIER_HZ } from '#test/support/box/call-lab.js';
+import { clock } from '#test/support/box/test-box.js';
+import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import type { PanelSession } from '#test/support/site/panel-session.js';
+import { story } from '#test/support/site/story.js';
+import { assert, assertRejects } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 const PHARMACY_NUMBER = '+861065129777';
 const CALLER = '13800131101';

@@ -1,9 +1,9 @@
-import { assertRejects } from '../../support/assert.js';
-import { CARRIER_HZ } from '../../support/box/call-lab.js';
-import { channelsOf, mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { assertRejects } from '#test/support/assert.js';
+import { CARRIER_HZ } from '#test/support/box/call-lab.js';
+import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 interface Accesses {
   readonly accesses: readonly { readonly actor: string }[];

@@ -1,12 +1,12 @@
-import type { BackupsView } from '../../../web-admin/features/backups/api.js';
-import type { VersionView } from '../../../web-admin/features/config-versions/api.js';
-import type { RoutingResponse } from '../../../web-admin/features/routing/api.js';
-import { clock, requestStore } from '../../support/box/test-box.js';
-import { readSealFindings, requestAndApprove, untilPassed } from '../../support/site/operations.js';
-import type { PanelSession } from '../../support/site/panel-session.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import type { BackupsView } from '#web-admin/features/site/backups/api.js';
+import type { VersionView } from '#web-admin/features/platform/config-versions/api.js';
+import type { RoutingResponse } from '#web-admin/features/telephony/routing/api.js';
+import { clock, requestStore } from '#test/support/box/test-box.js';
+import { readSealFindings, requestAndApprove, untilPassed } from '#test/support/site/operations.js';
+import type { PanelSession } from '#test/support/site/panel-session.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 async function findCallIds(panel: PanelSession, number: string): Promise<readonly string[]> {
   const filter = { from: 0, to: Math.ceil(clock.wallMs()), number };

@@ -1,11 +1,11 @@
-import type { PromotionView } from '../../../web-admin/features/promotion/api.js';
-import { CARRIER_HZ, type Phone } from '../../support/box/call-lab.js';
-import { DR_ADDRESSES, isStoreReady } from '../../support/box/test-box.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { readSealFindings, requestAndApprove, untilPassed } from '../../support/site/operations.js';
-import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import { CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
+import { DR_ADDRESSES, isStoreReady } from '#test/support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { readSealFindings, requestAndApprove, untilPassed } from '#test/support/site/operations.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENCE = { deadlineMs: 40_000, intervalMs: 500 };
 

@@ -1,6 +1,6 @@
-import { isOver } from '../../support/box/call-lab.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
+import { isOver } from '#test/support/box/call-lab.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
 
 story('calls that arrived while a node was off move to it on failback', { needs: 'pair' }, async (site) => {
   const { box, lab } = site;

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
-import { wardline } from '../../support/backup/backup-commands.js';
-import { untilPassed } from '../../support/site/operations.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { waitFor } from '../../support/wait.js';
+import { wardline } from '#test/support/backup/backup-commands.js';
+import { untilPassed } from '#test/support/site/operations.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { waitFor } from '#test/support/wait.js';
 
 story(
   'a shadow drill passes during a call, and its reports verify offline',

@@ -1,8 +1,8 @@
-import { CARRIER_HZ, isOver, rings } from '../../support/box/call-lab.js';
-import { untilHeardTogether } from '../../support/box/hearing.js';
-import { PANEL_AGENT, story } from '../../support/site/story.js';
-import { assertRejects } from '../../support/spec.js';
-import { eventually, notYet } from '../../support/wait.js';
+import { CARRIER_HZ, isOver, rings } from '#test/support/box/call-lab.js';
+import { untilHeardTogether } from '#test/support/box/hearing.js';
+import { PANEL_AGENT, story } from '#test/support/site/story.js';
+import { assertRejects } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
 
 story('a supervisor listens to a call unheard, and the audit log records it', async (site) => {
   const { lab } = site;

@@ -1,7 +1,7 @@
-import { isOver } from '../../support/box/call-lab.js';
-import { requestStore } from '../../support/box/test-box.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { assert } from '../../support/spec.js';
+import { isOver } from '#test/support/box/call-lab.js';
+import { requestStore } from '#test/support/box/test-box.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
 
 story(
   'a queued call reaches an agent on the other node, is held and resumed, and leaves one CDR',

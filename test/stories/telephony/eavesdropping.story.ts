@@ -1,7 +1,7 @@
-import { rings } from '../../support/box/call-lab.js';
-import { addNat, addPhoneAddress, assertSweepFails } from '../../support/box/eavesdropper.js';
-import { MAIN_NUMBER, story } from '../../support/site/story.js';
-import { waitFor } from '../../support/wait.js';
+import { rings } from '#test/support/box/call-lab.js';
+import { addNat, addPhoneAddress, assertSweepFails } from '#test/support/box/eavesdropper.js';
+import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { waitFor } from '#test/support/wait.js';
 
 const BEHIND_NAT = '192.168.50.2';
 

@@ -1,4 +1,4 @@
-import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '../../support/site/story.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.js';
 
 story('the reserved seat takes an emergency call while an ordinary call keeps waiting', async (site) => {
   const ordinary = await site.dial(MAIN_NUMBER, '13800130101');

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Contact, Report } from '../../../web-admin/features/reports/api.js';
-import { dayOf } from '../../../web-admin/features/reports/model/local-days.js';
-import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { clock } from '../../support/box/test-box.js';
-import type { PanelSession } from '../../support/site/panel-session.js';
-import { PANEL_AGENT, story } from '../../support/site/story.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import type { Contact, Report } from '#web-admin/features/workforce/reports/api.js';
+import { dayOf } from '#cluster/base/local-days.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { clock } from '#test/support/box/test-box.js';
+import type { PanelSession } from '#test/support/site/panel-session.js';
+import { PANEL_AGENT, story } from '#test/support/site/story.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 /** The roll-up runs every 30 s. */
 const ROLL_UP = { deadlineMs: 45_000, intervalMs: 500 };

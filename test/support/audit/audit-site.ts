@@ -1,16 +1,16 @@
 /** The audit logs of several nodes in one process, with real files and a real store. */
 import { join } from 'node:path';
-import { AuditLog } from '../../../cluster/audit/audit-log.js';
-import type { LogProblem } from '../../../cluster/audit/audit-port.js';
-import { LocalLog } from '../../../cluster/audit/local-log.js';
-import type { AuditPeerContract } from '../../../cluster/audit/peer-contract.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
-import type { AuditEntry } from '../../../cluster/store/identity/identity-port.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { AuditLog } from '#cluster/audit/audit-log.js';
+import type { LogProblem } from '#cluster/audit/audit-port.js';
+import { LocalLog } from '#cluster/audit/local-log.js';
+import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { VaultStatus } from '#cluster/contracts/key-vault.js';
+import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

@@ -5,8 +5,8 @@
  * process outlives the namespace's name.
  */
 import { readdir, readFile, readlink, stat } from 'node:fs/promises';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { run } from '../../../ops/lab/shell.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { run } from '#ops/lab/shell.js';
 
 const NAMESPACES = '/run/netns';
 const clock = new RealClock();

@@ -4,16 +4,16 @@
  */
 import { mkdtemp, chmod, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { DrAction } from '../../../ops/dr/contract.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { diesWithParent, run } from '../../../ops/lab/shell.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
-import type { PromotionView } from '../../../web-admin/features/promotion/api.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { DrAction } from '#ops/dr/contract.js';
+import type { Box } from '#ops/lab/box.js';
+import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Operation } from '#ops/runner/plan.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { RecordingClient } from '../panel/recording-client.js';
 import { notYet, waitFor } from '../wait.js';

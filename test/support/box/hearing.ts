@@ -2,8 +2,8 @@
  * Checks which audio a party receives. Each party sends its own tone, and music on hold contains only lower
  * frequencies.
  */
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
 import { notYet, waitFor } from '../wait.js';
 
 export const CARRIER_HZ = 900;

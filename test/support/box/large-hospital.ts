@@ -2,14 +2,14 @@
  * A hospital configuration with many seats, for benchmarks. Half of the seats belong to each node, and there is no
  * wrap-up.
  */
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
-import { hashPin, makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import { hashPin, makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import type { SiteNodeId } from './test-box.js';
 
 export interface LargeSeat {

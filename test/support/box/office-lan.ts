@@ -2,8 +2,8 @@
  * Creates a LAN outside the lab site: a veth pair with one end on the host and the other in a namespace for phones. The
  * host interface and the namespace are both named after the LAN.
  */
-import type { Clock } from '../../../cluster/base/clock.js';
-import { run } from '../../../ops/lab/shell.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { run } from '#ops/lab/shell.js';
 import type { TestContext } from '../spec.js';
 
 /** @param addresses Phone addresses to configure in the namespace, within the site's subnet. */

@@ -1,12 +1,12 @@
 /** Stands in for node d of the lab site and responds as a promoted DR site. */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { FIRST_EPOCH } from '../../../cluster/dr/epoch-state.js';
-import { serveDrQueries } from '../../../cluster/site-role/dr-query.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { getNode } from '../../../firmware-config/derive/site-nodes.js';
-import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
+import { serveDrQueries } from '#cluster/site-role/dr-query.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { getNode } from '#firmware-config/derive/site-nodes.js';
+import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import { parseExampleCalls } from '../example-calls.js';
 
 const site = parseSite(exampleSite());

@@ -1,12 +1,12 @@
 /** Queries the CDRs in a lab site's store from a node, because no other host has a certificate. */
-import type { Box } from '../../../ops/lab/box.js';
+import type { Box } from '#ops/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { requestStore, type SiteNodeId } from './test-box.js';
-import { findFileText } from '../../../cluster/audit/durable-file.js';
-import { DataKey } from '../../../cluster/store/data-key.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import { LATEST_NUMBERS, withPlainNumbers } from '../../../ops/cli/plain-numbers.js';
+import { findFileText } from '#cluster/base/durable-file.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LATEST_NUMBERS, withPlainNumbers } from '#ops/cli/plain-numbers.js';
 
 export type Rows = readonly (readonly unknown[])[];
 

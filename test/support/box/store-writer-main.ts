@@ -2,10 +2,10 @@
  * Writes a row through one rqlited every 20 ms and prints "ack N" for each acknowledged write. Writes do not wait for
  * each other, so one that hangs on a failed leader does not hide later ones. Runs as root on a lab node.
  */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openStoreNode } from '../../../cluster/store/open-store.js';
-import { readConfigs } from '../../../firmware-config/load/read-config.js';
-import { storeLogin } from '../../../firmware-config/paths/store-files.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openStoreNode } from '#cluster/store/open-store.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { storeLogin } from '#firmware-config/paths/store-files.js';
 
 const ATTEMPT_MS_MAX = 1000;
 const INTERVAL_MS = 20;

@@ -2,11 +2,11 @@
  * Sets up calls in every state on both nodes, for benchmarks and soak tests that kill nodes. Phones of every kind log
  * in once, and patients are identified by their numbers.
  */
-import type { Box } from '../../../ops/lab/box.js';
-import type { CallReport } from '../../../ops/softphone/ua-call.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
+import type { Box } from '#ops/lab/box.js';
+import type { CallReport } from '#ops/softphone/ua-call.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, SEAT_HZ, untilHeard } from './hearing.js';
 import { largeHospital, largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';

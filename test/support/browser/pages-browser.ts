@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { scaledMs } from '../slowness.js';

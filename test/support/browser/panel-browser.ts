@@ -2,10 +2,10 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
-import type { Box } from '../../../ops/lab/box.js';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import { inNamespace } from '../../../ops/lab/shell.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
+import type { Box } from '#ops/lab/box.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import { inNamespace } from '#ops/lab/shell.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';

@@ -5,7 +5,7 @@
  *     node panel-reader-main.js '{"url":"https://10.77.0.11:8443","cookie":"...","perSecond":200,"seconds":10}'
  */
 import { Agent, get } from 'node:https';
-import { RealClock } from '../../../cluster/base/clock.js';
+import { RealClock } from '#cluster/base/clock.js';
 import type { LoadOptions, LoadReport } from './panel-reader.js';
 
 /** The requests that a page makes when it opens. */

@@ -1,8 +1,8 @@
 /** Runs the panel load generator in the users' network and returns its response times. */
 import { fileURLToPath } from 'node:url';
-import { getSpace } from '../../../ops/lab/box-plan.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { inNamespace, run } from '../../../ops/lab/shell.js';
+import { getSpace } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { inNamespace, run } from '#ops/lab/shell.js';
 import { clock } from '../box/test-box.js';
 
 export interface LoadOptions {

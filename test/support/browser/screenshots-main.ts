@@ -7,10 +7,10 @@
 import { copyFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import process from 'node:process';
-import { describeErrorChain } from '../../../cluster/base/errors.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import type { Box } from '../../../ops/lab/box.js';
-import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { systemRng } from '#cluster/base/rng.js';
+import type { Box } from '#ops/lab/box.js';
+import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
 import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../box/test-box.js';
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';

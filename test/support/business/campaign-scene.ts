@@ -1,12 +1,12 @@
 /** Two business processes with a fake HIS and an SMS centre. The test plays the part of call control. */
-import type { HisEvent } from '../../../appliance/business/his/his-adapter.js';
-import type { CampaignDetail, CampaignSettings } from '../../../cluster/contracts/campaigns.js';
-import { createClient, type Client } from '../../../cluster/contracts/contract.js';
-import type { DialerContract, OutboundCall } from '../../../cluster/contracts/dialer.js';
-import type { Appointment, Patient } from '../../../cluster/contracts/patient.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
+import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { CampaignDetail, CampaignSettings } from '#cluster/contracts/campaigns.js';
+import { createClient, type Client } from '#cluster/base/contract.js';
+import type { DialerContract, OutboundCall } from '#cluster/contracts/dialer.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { HisScene } from './his-scene.js';

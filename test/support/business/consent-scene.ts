@@ -1,10 +1,10 @@
 /** Two business processes with their public listeners, an in-memory panel at node A, and real signing peers. */
-import type { FakeClock } from '../../../cluster/base/clock.js';
-import { CONSENTS_CONTRACT } from '../../../cluster/contracts/consents.js';
-import type { RpcParams } from '../../../cluster/base/local-rpc.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
+import type { FakeClock } from '#cluster/base/clock.js';
+import { CONSENTS_CONTRACT } from '#cluster/contracts/consents.js';
+import type { RpcParams } from '#cluster/base/local-rpc.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';

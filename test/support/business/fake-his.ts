@@ -1,6 +1,6 @@
 /** A hospital system in memory, behind the adapter interface. */
-import { HisError, type HisAdapter, type InboundSink } from '../../../appliance/business/his/his-adapter.js';
-import type { Appointment, Patient, Slot } from '../../../cluster/contracts/patient.js';
+import { HisError, type HisAdapter, type InboundSink } from '#appliance/business/patients/his/his-adapter.js';
+import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 
 export class FakeHis {
   /** `hung` applies a write and never answers. `garbage` makes the adapter throw an error that quotes a patient. */

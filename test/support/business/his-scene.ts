@@ -1,8 +1,8 @@
 /** Two business processes that share a store and a fake HIS with one patient. */
-import type { HisEvent } from '../../../appliance/business/his/his-adapter.js';
-import type { IdentityResult, PatientCard } from '../../../cluster/contracts/business.js';
-import type { Appointment, Patient } from '../../../cluster/contracts/patient.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { IdentityResult, PatientCard } from '#cluster/contracts/business.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
 import { BusinessNode, resetStore, skipCode } from './business-node.js';
 import { FakeHis } from './fake-his.js';

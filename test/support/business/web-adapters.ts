@@ -8,11 +8,11 @@ import {
   HisError,
   type AdapterContext,
   type WriteExchange,
-} from '../../../appliance/business/his/his-adapter.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
-import { WST846_PRESET } from '../../../web-admin/features/his/model/wst846-preset.js';
+} from '#appliance/business/patients/his/his-adapter.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import { WST846_PRESET } from '#web-admin/features/patients/his/model/wst846-preset.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 

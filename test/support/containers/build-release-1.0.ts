@@ -1,8 +1,8 @@
 /** Release 1.0, built once from this repository's history and cached outside it. */
 import { existsSync } from 'node:fs';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { run } from '../../../ops/lab/shell.js';
-import type { buildPackage, PackageOptions } from '../../../ops/package/build-package.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { run } from '#ops/lab/shell.js';
+import type { buildPackage, PackageOptions } from '#ops/package/build-package.js';
 import { projectRoot } from '../project-files.js';
 
 const COMMIT = '3ea1f434e932a3d8f80c410a7646f5bb392b1996';

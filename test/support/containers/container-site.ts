@@ -5,10 +5,10 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { inNamespace, run } from '../../../ops/lab/shell.js';
-import { buildPackage } from '../../../ops/package/build-package.js';
-import { signPackage } from '../../../ops/package/signature.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { inNamespace, run } from '#ops/lab/shell.js';
+import { buildPackage } from '#ops/package/build-package.js';
+import { signPackage } from '#ops/package/signature.js';
 import { findControlGroups } from '../booted-systemd.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';

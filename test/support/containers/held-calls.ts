@@ -1,6 +1,6 @@
 /** Recorded calls that stay up on a pair of containers while something happens to it. */
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { RecordingView } from '../../../web-admin/features/recordings/api.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
 import { notYet, waitFor } from '../wait.js';
 import { clock } from './container-site.js';
 import { ANSWERS, PARTNER, SLOW, type Operator } from './operator.js';

@@ -1,9 +1,9 @@
 /** What an operator does to a site of containers: at the consoles, and in the panel through its API. */
 import { randomUUID } from 'node:crypto';
 import { readFile, rename } from 'node:fs/promises';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
-import type { ApiResponse, Body, ContractKey } from '../../../web-admin/http/contract.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_ADDRESS, clock, type BuiltPackage, type ContainerSite } from './container-site.js';
 import type { ConsoleCommand, Container } from './container.js';

@@ -1,5 +1,5 @@
 /** A pair that release 1.0 has installed, with accounts made through its API, and what must hold after an upgrade. */
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
 import { MAKE_TARGETS, OBSERVE_TARGETS, plantLinks } from '../planted-links.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';

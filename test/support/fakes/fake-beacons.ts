@@ -1,5 +1,5 @@
 /** Beacons between two partners, delivered at once. */
-import type { Beacon, BeaconPort } from '../../../cluster/ownership/beacon-port.js';
+import type { Beacon, BeaconPort } from '#cluster/ownership/beacon-port.js';
 
 export class FakeBeacons implements BeaconPort {
   /** Drops what this side sends. */

@@ -3,25 +3,25 @@
  * the test makes it. Two instances can be connected as partners.
  */
 import { basename } from 'node:path';
-import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
-import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
+import { composeCallControl, type CallControlParts } from '#appliance/call-control/compose.js';
+import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
 import type {
   Diversion,
   Notice,
   ReplacedDialog,
   SignallingPort,
-} from '../../../appliance/call-control/ports/signalling-port.js';
-import { mediaErrors } from '../../../appliance/call-control/media/errors.js';
-import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
-import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
-import type { FakeClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { seededRng } from '../../../cluster/base/rng.js';
-import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
-import type { CallbackUpdate } from '../../../appliance/call-control/cdr/call-observer.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
+} from '#appliance/call-control/ports/signalling-port.js';
+import { mediaErrors } from '#appliance/call-control/media/errors.js';
+import type { PartnerMessage } from '#appliance/call-control/replication/partner-messages.js';
+import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.js';
+import type { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { readings } from '../readings.js';
 import { noIvr, noopRecorder, noopMixing, noopTaps } from './fake-call-services.js';

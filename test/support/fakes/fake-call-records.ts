@@ -1,5 +1,5 @@
 /** In-memory CDR store in which writes are visible immediately. It follows the same contract as the real store. */
-import type { Clock } from '../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type {
   CallbackRecord,
   CallEnd,
@@ -8,8 +8,8 @@ import type {
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
-} from '../../../cluster/store/cdr/cdr-port.js';
-import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
+} from '#cluster/store/cdr/cdr-port.js';
+import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
 import {
   QUEUEING_STEPS,
   type CallFilter,
@@ -21,7 +21,7 @@ import {
   type RecordedStep,
   type RecordedTrigger,
   type TriggerFilter,
-} from '../../../cluster/store/cdr/cdr-read-port.js';
+} from '#cluster/store/cdr/cdr-read-port.js';
 
 const UNKNOWN = {
   department: null,

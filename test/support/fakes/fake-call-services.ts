@@ -1,12 +1,12 @@
 /** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
-import type { CallControlOptions } from '../../../appliance/call-control/wiring/parts.js';
-import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
-import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
-import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
-import type { TapPort } from '../../../appliance/call-control/ports/tap-port.js';
-import type { RecorderAccess } from '../../../appliance/call-control/recording/call-recording.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type { RecordedCall, RecorderContract } from '../../../cluster/contracts/recorder.js';
+import type { CallControlOptions } from '#appliance/call-control/wiring/parts.js';
+import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
+import type { SignallingPort } from '#appliance/call-control/ports/signalling-port.js';
+import type { CallServices } from '#appliance/call-control/calls/call-services.js';
+import type { TapPort } from '#appliance/call-control/ports/tap-port.js';
+import type { RecorderAccess } from '#appliance/call-control/recording/call-recording.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
 
 export const noopSignalling: SignallingPort = {
   ringBack: () => undefined,

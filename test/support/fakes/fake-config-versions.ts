@@ -1,10 +1,10 @@
 /** In-memory store of versioned configurations. Set `isUnavailable` to make it unavailable. */
-import { clusterErrors } from '../../../cluster/errors.js';
+import { clusterErrors } from '#cluster/errors.js';
 import type {
   ConfigVersionsPort,
   ConfigVersion,
   StoredConfig,
-} from '../../../cluster/store/config/config-versions-port.js';
+} from '#cluster/store/config/config-versions-port.js';
 
 export class FakeConfigVersions implements ConfigVersionsPort {
   isUnavailable = false;

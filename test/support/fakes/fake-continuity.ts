@@ -1,15 +1,15 @@
 /**
  * In-memory continuity store for two partners. It follows the same contract as the Redis implementation
- * (test/contract/continuity.test.ts).
+ * (test/contract/telephony/continuity.test.ts).
  */
 import type {
   ContinuityPort,
   ContinuityState,
   HeldOutcome,
   StoredRecord,
-} from '../../../appliance/sip-engine/continuity/continuity-port.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { clusterErrors } from '../../../cluster/errors.js';
+} from '#appliance/sip-engine/continuity/continuity-port.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { clusterErrors } from '#cluster/errors.js';
 
 export class FakeContinuity implements ContinuityPort {
   readonly #clock: Clock;

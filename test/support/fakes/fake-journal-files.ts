@@ -1,5 +1,5 @@
 /** An in-memory disk that can be full, fail, or lose unsynchronised data. */
-import type { AppendableFile, JournalFiles } from '../../../cluster/store/journal-files.js';
+import type { AppendableFile, JournalFiles } from '#cluster/store/journal-files.js';
 
 export class FakeJournalFiles implements JournalFiles {
   readonly contents = new Map<string, Buffer>();

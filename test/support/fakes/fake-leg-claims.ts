@@ -1,6 +1,6 @@
 /** Leg ownership without calls, for testing a feature that claims legs. */
-import type { LegClaims, LegOwner } from '../../../appliance/call-control/calls/leg-router.js';
-import type { LegEvent } from '../../../appliance/call-control/ports/signalling-port.js';
+import type { LegClaims, LegOwner } from '#appliance/call-control/calls/leg-router.js';
+import type { LegEvent } from '#appliance/call-control/ports/signalling-port.js';
 
 export class FakeLegClaims implements LegClaims {
   readonly #owners = new Map<string, LegOwner>();

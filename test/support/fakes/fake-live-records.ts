@@ -4,7 +4,7 @@ import {
   type LiveRecordKind,
   type LiveRecordsPort,
   type LiveRecordsStatus,
-} from '../../../cluster/live-state/live-records-port.js';
+} from '#cluster/live-state/live-records-port.js';
 
 export class FakeLiveRecords implements LiveRecordsPort {
   readonly #texts = new Map<string, string>();

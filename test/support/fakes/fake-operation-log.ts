@@ -1,5 +1,5 @@
 /** An operation log in memory, which several runners can share. */
-import { isFinished, type Operation, type OperationLog } from '../../../ops/runner/plan.js';
+import { isFinished, type Operation, type OperationLog } from '#ops/runner/plan.js';
 
 export class FakeOperationLog implements OperationLog {
   readonly records = new Map<string, Operation>();

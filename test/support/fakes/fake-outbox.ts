@@ -1,5 +1,5 @@
 /** An outbox that only records its entries. Pass `kept` to a new instance to simulate a restart. */
-import type { OutboxEntry, OutboxPort } from '../../../cluster/store/outbox-port.js';
+import type { OutboxEntry, OutboxPort } from '#cluster/store/outbox-port.js';
 
 export class FakeOutbox implements OutboxPort {
   readonly inherited: ReadonlyMap<string, object>;

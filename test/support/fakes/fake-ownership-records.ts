@@ -1,9 +1,9 @@
 /**
  * In-memory ownership records of two partners. They follow the same contract as live state
- * (test/contract/ownership-records.test.ts).
+ * (test/contract/site/ownership-records.test.ts).
  */
-import { clusterErrors } from '../../../cluster/errors.js';
-import type { OwnershipRecordsPort } from '../../../cluster/ownership/ownership-records-port.js';
+import { clusterErrors } from '#cluster/errors.js';
+import type { OwnershipRecordsPort } from '#cluster/ownership/ownership-records-port.js';
 
 export class FakeOwnershipRecords implements OwnershipRecordsPort {
   /** The number of reads and writes so far. */

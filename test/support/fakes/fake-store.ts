@@ -1,7 +1,7 @@
 /** A store that records statements and fails on demand. It does not interpret SQL. */
-import { clusterErrors } from '../../../cluster/errors.js';
-import { refusalOf } from '../../../cluster/store/refusal.js';
-import type { ReadLevel, Row, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import { clusterErrors } from '#cluster/errors.js';
+import { refusalOf } from '#cluster/store/refusal.js';
+import type { ReadLevel, Row, Statement, StorePort } from '#cluster/store/store-port.js';
 
 const WHERE = { host: 'fake', port: 0 };
 

@@ -1,5 +1,5 @@
 /** The mutator of all fuzz tests. It changes messages by bytes, lines and tokens, and JSON values by parts. */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 /** Each of these has made some parser slow, wrong or crash. */
 export const NASTY_TOKENS: readonly string[] = [

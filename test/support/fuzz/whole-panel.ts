@@ -1,9 +1,9 @@
 /** A panel with a real store and a real business process, so that generated requests reach the SQL. */
 import { mkdirSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { baseErrors } from '../../../cluster/base/base-errors.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { HisScene } from '../business/his-scene.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { prepareScreenPop } from '../panel/screen-pop-site.js';

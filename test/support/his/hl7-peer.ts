@@ -4,11 +4,11 @@ import type {
   InboundMessage,
   InboundSink,
   WriteExchange,
-} from '../../../appliance/business/his/his-adapter.js';
-import { createHl7Adapter } from '../../../appliance/business/his/hl7/hl7-adapter.js';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
+} from '#appliance/business/patients/his/his-adapter.js';
+import { createHl7Adapter } from '#appliance/business/patients/his/hl7/hl7-adapter.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 

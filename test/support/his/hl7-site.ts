@@ -1,12 +1,12 @@
 /** Two business processes with the real adapters and default settings. HL7 frames are handed over without a socket. */
-import { createAdapter } from '../../../appliance/business/his/adapters.js';
-import { receiveFrame, type ReceiverOptions } from '../../../appliance/business/his/hl7/receiver.js';
-import type { PatientCard } from '../../../cluster/contracts/business.js';
-import { readAcknowledgement } from '../../../cluster/hl7/acknowledgement.js';
-import { decodeMessage } from '../../../cluster/hl7/charset.js';
-import { frame, FrameReader } from '../../../cluster/hl7/mllp-frames.js';
-import { Timestamps } from '../../../cluster/hl7/timestamp.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { receiveFrame, type ReceiverOptions } from '#appliance/business/patients/his/hl7/receiver.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { readAcknowledgement } from '#cluster/hl7/acknowledgement.js';
+import { decodeMessage } from '#cluster/hl7/charset.js';
+import { frame, FrameReader } from '#cluster/hl7/mllp-frames.js';
+import { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode, resetStore } from '../business/business-node.js';
 import { assert, type TestContext } from '../spec.js';
 import { hl7 } from './hl7-text.js';

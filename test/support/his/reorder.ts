@@ -1,5 +1,5 @@
 /** Simulates a sender that delivers in any order and more than once. */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 export function reorderWithRepeats<Item>(items: readonly Item[], rng: Rng): readonly Item[] {
   const result: Item[] = [];

@@ -2,10 +2,10 @@
  * A random walk through one long call, in which the parties hold, change media, transfer and are transferred. Each step
  * has two halves, so that rtpengine can fail while a phone is ringing.
  */
-import type { Party, QueuePosition, Target } from '../../../appliance/call-control/calls/model/call-types.js';
-import type { CallSession } from '../../../appliance/call-control/calls/call-session.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { Codec } from '../../../cluster/base/tone.js';
+import type { Party, QueuePosition, Target } from '#appliance/call-control/calls/model/call-types.js';
+import type { CallSession } from '#appliance/call-control/calls/call-session.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { Codec } from '#cluster/base/tone.js';
 import { notYet, waitFor } from '../wait.js';
 import type { Line, Telephone } from './line.js';
 import { MUSIC_HZ, type MediaLab } from './media-lab.js';

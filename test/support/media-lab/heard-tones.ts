@@ -1,5 +1,5 @@
 /** Finds which test tones are in G.711 packets, also when several are mixed. */
-import { decodeALaw, decodeMuLaw, findTones, type Codec } from '../../../cluster/base/tone.js';
+import { decodeALaw, decodeMuLaw, findTones, type Codec } from '#cluster/base/tone.js';
 
 /** Returns the amplitude of a frequency (Goertzel). */
 export function levelOf(samples: readonly number[], hz: number): number {

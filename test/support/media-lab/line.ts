@@ -1,10 +1,10 @@
 /** One leg of a simulated phone. It sends and receives real RTP but is signalled directly, without SIP. */
-import type { CallSession } from '../../../appliance/call-control/calls/call-session.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { Codec } from '../../../cluster/base/tone.js';
-import type { MediaTicker } from '../../../ops/softphone/media-ticker.js';
-import { UaMedia } from '../../../ops/softphone/ua-media.js';
+import type { CallSession } from '#appliance/call-control/calls/call-session.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { Codec } from '#cluster/base/tone.js';
+import type { MediaTicker } from '#ops/softphone/media-ticker.js';
+import { UaMedia } from '#ops/softphone/ua-media.js';
 import { SWEEP_SSRC } from '../port-sweep.js';
 import { ADDRESS } from './local-rtpengine.js';
 

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { findFreePort } from '../free-port.js';
-import { RELAY_ENVIRONMENT } from '../../../firmware-config/services/plan-services.js';
+import { RELAY_ENVIRONMENT } from '#firmware-config/services/plan-services.js';
 import { RunningProgram } from '../running-program.js';
 import { readProcessUsage } from '../sip/line-process.js';
 import type { TestContext } from '../spec.js';

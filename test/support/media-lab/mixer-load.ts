@@ -2,9 +2,9 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
-import { MediaTicker } from '../../../ops/softphone/media-ticker.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { SAMPLES, toneFrame } from '#cluster/base/tone.js';
+import { MediaTicker } from '#ops/softphone/media-ticker.js';
 import { rtpDatagram } from '../recording/rtp-datagram.js';
 import type { TestContext } from '../spec.js';
 import { describeTones } from './heard-tones.js';

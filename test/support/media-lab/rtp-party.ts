@@ -5,9 +5,9 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
-import { MASTER_BYTES, SrtpReceiver, SrtpSender, SUITE } from '../../../ops/softphone/srtp.js';
-import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from '../../../ops/softphone/telephone-event.js';
+import { decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame } from '#cluster/base/tone.js';
+import { MASTER_BYTES, SrtpReceiver, SrtpSender, SUITE } from '#ops/softphone/srtp.js';
+import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from '#ops/softphone/telephone-event.js';
 import { levelOf, samplesOf } from './heard-tones.js';
 import { ADDRESS } from './local-rtpengine.js';
 

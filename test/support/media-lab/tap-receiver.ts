@@ -1,8 +1,8 @@
 /** Receives the RTP copies of media taps on one port and tells them apart by their source, as the recorder does. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import type { RtpEndpoint } from '../../../appliance/call-control/ports/tap-port.js';
-import { findTone } from '../../../cluster/base/tone.js';
+import type { RtpEndpoint } from '#appliance/call-control/ports/tap-port.js';
+import { findTone } from '#cluster/base/tone.js';
 import type { TestContext } from '../spec.js';
 import { ADDRESS } from './local-rtpengine.js';
 

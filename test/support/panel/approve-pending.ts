@@ -1,4 +1,4 @@
-import { findApprovalAction } from '../../../web-admin/auth/model/approval-actions.js';
+import { findApprovalAction } from '#web-admin/auth/model/approval-actions.js';
 import { assert } from '../assert.js';
 import type { OpenedPanel } from './open-panel.js';
 import { post } from './visit.js';

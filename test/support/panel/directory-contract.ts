@@ -1,5 +1,5 @@
 /** Contract tests shared by the real LDAP directory and the unit-test fake. Both are seeded with the same users. */
-import type { EnterpriseDirectoryPort, ExternalUser } from '../../../web-admin/auth/enterprise-port.js';
+import type { EnterpriseDirectoryPort, ExternalUser } from '#web-admin/auth/enterprise-port.js';
 import { assert } from '../spec.js';
 
 export const DIRECTORY_USERS = [

@@ -1,5 +1,5 @@
 /** The status of a speech process in normal operation. */
-import type { SpeechStatus } from '../../../cluster/contracts/speech.js';
+import type { SpeechStatus } from '#cluster/contracts/speech.js';
 
 export function exampleSpeechStatus(changes: Partial<SpeechStatus> = {}): SpeechStatus {
   const counts = (recognised: number) => ({ recognised, skipped: 0, skippedAudioMs: 0, failed: 0 });

@@ -1,6 +1,6 @@
 /** An audit log for route tests: a plain list, whose proofs no vault accepts. test/support/audit has the real one. */
-import type { AuditFilter, AuditPort, FoundEntry } from '../../../cluster/audit/audit-port.js';
-import { ACCESS_ACTIONS } from '../../../cluster/audit/verify-log.js';
+import type { AuditFilter, AuditPort, FoundEntry } from '#cluster/audit/audit-port.js';
+import { ACCESS_ACTIONS } from '#cluster/audit/verify-log.js';
 import type { FakeIdentityStore } from './fake-identity-store.js';
 
 const LOG_ID = 'a-fake';

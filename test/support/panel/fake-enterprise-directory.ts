@@ -1,6 +1,6 @@
 /** An in-memory enterprise directory. A test can make it unavailable. */
-import { panelErrors } from '../../../web-admin/errors.js';
-import type { EnterpriseDirectoryPort, ExternalUser } from '../../../web-admin/auth/enterprise-port.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { EnterpriseDirectoryPort, ExternalUser } from '#web-admin/auth/enterprise-port.js';
 import { DIRECTORY_GROUPS, DIRECTORY_USERS } from './directory-contract.js';
 
 export class FakeEnterpriseDirectory implements EnterpriseDirectoryPort {

@@ -1,5 +1,5 @@
 /** An in-memory identity store. A test can make it unavailable. */
-import { clusterErrors } from '../../../cluster/errors.js';
+import { clusterErrors } from '#cluster/errors.js';
 import type {
   AccountRecord,
   ApprovalRecord,
@@ -10,8 +10,8 @@ import type {
   IdentityPort,
   PanelNodeRecord,
   Revocation,
-} from '../../../cluster/store/identity/identity-port.js';
-import { mergeApprovals } from '../../../web-admin/auth/identity-cache.js';
+} from '#cluster/store/identity/identity-port.js';
+import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
 
 export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
   isUnavailable = false;

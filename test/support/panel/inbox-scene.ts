@@ -2,22 +2,22 @@
  * Connects an in-memory panel and two business processes to one real store. The ACD's decisions are call control's own,
  * on seats that the test sets.
  */
-import type { Seat, SeatState } from '../../../appliance/call-control/acd/model/seat.js';
-import type { AdminControl } from '../../../appliance/call-control/api/admin-control.js';
-import { conversationMethods } from '../../../appliance/call-control/api/conversation-methods.js';
-import { InboxFeature } from '../../../appliance/business/inbox/inbox-feature.js';
-import { BusinessStore } from '../../../appliance/business/base/business-store.js';
-import { Conversations } from '../../../appliance/business/conversations/conversations.js';
-import { SmsFeature } from '../../../appliance/business/sms/sms-feature.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { Conversation } from '../../../cluster/contracts/conversations.js';
-import { planAddMessage, planOpenConversation } from '../../../cluster/conversations/conversation-rows.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { labSite } from '../../../firmware-config/defaults/example-site.js';
-import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
+import type { Seat, SeatState } from '#appliance/call-control/acd/model/seat.js';
+import type { AdminControl } from '#appliance/call-control/api/admin-control.js';
+import { conversationMethods } from '#appliance/call-control/api/conversation-methods.js';
+import { InboxFeature } from '#appliance/business/channels/inbox/inbox-feature.js';
+import { BusinessStore } from '#appliance/business/base/business-store.js';
+import { Conversations } from '#appliance/business/channels/conversations/conversations.js';
+import { SmsFeature } from '#appliance/business/channels/sms/sms-feature.js';
+import { openLog } from '#cluster/base/log.js';
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { labSite } from '#firmware-config/defaults/example-site.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import { SmsScene } from '../business/sms-scene.js';
 import { parseExampleCalls } from '../example-calls.js';

@@ -1,58 +1,58 @@
 /** Builds a panel without a network: the real routes and rules, with in-memory dependencies. */
 import { generateKeyPairSync } from 'node:crypto';
-import type { AuditPort } from '../../../cluster/audit/audit-port.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { createIdSource } from '../../../cluster/base/ids.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { seededRng } from '../../../cluster/base/rng.js';
-import { commandsOver } from '../../../web-admin/site-state/local-commands.js';
-import type { CommandsPort } from '../../../web-admin/site-state/commands-port.js';
-import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
-import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { backupHostOf } from '../../../ops/backup/backup-host.js';
-import { IdentityCache } from '../../../web-admin/auth/identity-cache.js';
-import { Identity, type IdentityOptions, type IdentityProviders } from '../../../web-admin/auth/identity.js';
-import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
-import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
-import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
-import { LiveMonitor, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
-import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
-import { AlertService } from '../../../web-admin/features/alerts/alert-service.js';
-import { sendMessage } from '../../../web-admin/features/alerts/send-message.js';
-import type { PeerRequests } from '../../../web-admin/site-state/https-peers.js';
-import { Operations } from '../../../web-admin/features/operations/operations.js';
-import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
-import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
-import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
-import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
-import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
-import type { ArchiveContract } from '../../../cluster/contracts/recorder.js';
-import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { Seals } from '../../../cluster/store/seals/seals.js';
-import type { Task } from '../../../ops/schedule/schedule.js';
-import { watchedServices } from '../../../web-admin/site-state/service-alarms.js';
+import type { AuditPort } from '#cluster/audit/audit-port.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createIdSource } from '#cluster/base/ids.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { commandsOver } from '#web-admin/site-state/local-commands.js';
+import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
+import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { backupHostOf } from '#ops/backup/backup-host.js';
+import { IdentityCache } from '#web-admin/auth/identity-cache.js';
+import { Identity, type IdentityOptions, type IdentityProviders } from '#web-admin/auth/identity.js';
+import type { PasskeysPort } from '#web-admin/auth/passkeys.js';
+import type { PasswordsPort } from '#web-admin/auth/passwords.js';
+import { SessionTokens } from '#web-admin/auth/session-tokens.js';
+import { LiveMonitor, type PeersPort } from '#web-admin/site-state/live-monitor.js';
+import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
+import { AlertService } from '#web-admin/features/platform/alerts/alert-service.js';
+import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
+import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
+import { Operations } from '#web-admin/features/platform/operations/operations.js';
+import type { PromptsPort } from '#web-admin/features/telephony/prompts/prompt-port.js';
+import { PublicKeys } from '#web-admin/auth/panel-keys.js';
+import { buildServer, type PanelOptions } from '#web-admin/server.js';
+import type { NodeStatus, StatusSourcePort } from '#web-admin/site-state/status-source.js';
+import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
+import type { ArchiveContract } from '#cluster/contracts/recorder.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
+import type { Task } from '#ops/schedule/schedule.js';
+import { watchedServices } from '#web-admin/site-state/service-alarms.js';
 import {
   watchArchives,
   watchVaults,
   type Archives,
   type ServiceHost,
   type Vaults,
-} from '../../../web-admin/site-state/service-group.js';
-import type { Credentials } from '../../../cluster/pki/credentials.js';
+} from '#web-admin/site-state/service-group.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
 import { connector } from '../loopback-connector.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import { FakeStore } from '../fakes/fake-store.js';
 import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 import { dataKey } from '../store/test-data-key.js';
-import { CONFIRMED } from '../../../cluster/store/identity/account-trust.js';
+import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 import { createSeals } from '../store/test-seals.js';
-import { describeRotation } from '../../../ops/membership/rotate-keys.js';
+import { describeRotation } from '#ops/membership/rotate-keys.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {

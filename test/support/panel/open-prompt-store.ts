@@ -1,10 +1,10 @@
 /** A real prompt store with the built-in prompts of the build, a temporary folder and an in-memory configuration. */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { PromptFolder } from '../../../web-admin/features/prompts/prompt-folder.js';
-import { PromptStore } from '../../../web-admin/features/prompts/prompt-store.js';
-import { RecordingFolder } from '../../../web-admin/features/prompts/recording-folder.js';
-import { speakText } from '../../../web-admin/features/prompts/speak-text.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { PromptFolder } from '#web-admin/features/telephony/prompts/prompt-folder.js';
+import { PromptStore } from '#web-admin/features/telephony/prompts/prompt-store.js';
+import { RecordingFolder } from '#web-admin/features/telephony/prompts/recording-folder.js';
+import { speakText } from '#web-admin/features/telephony/prompts/speak-text.js';
 import { FakeConfigVersions } from '../fakes/fake-config-versions.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';

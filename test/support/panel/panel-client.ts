@@ -1,8 +1,8 @@
 /** An HTTP client for a node's panel API, which connects over the lab site's network. */
 import { writeFile } from 'node:fs/promises';
-import type { Box } from '../../../ops/lab/box.js';
-import { WAV_RATE } from '../../../ops/prompts/wav.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
+import type { Box } from '#ops/lab/box.js';
+import { WAV_RATE } from '#ops/prompts/wav.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '../box/test-box.js';
 import { PASSWORD, readFirstCode } from '../browser/panel-browser.js';
 import { writePcmWav } from '../pcm-wav.js';

@@ -1,8 +1,8 @@
 /** A person with a browser and an authenticator app, who uses only the public API of a panel outside demo mode. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Box } from '../../../ops/lab/box.js';
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
-import type { AccountView, SessionView } from '../../../web-admin/features/login/api.js';
+import type { Box } from '#ops/lab/box.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import type { AccountView, SessionView } from '#web-admin/features/platform/login/api.js';
 import type { OpenedPanel } from './open-panel.js';
 
 const TICK_MS = 100;

@@ -4,11 +4,15 @@
  */
 import { randomUUID } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
-import { encodeALaw, findTone, SAMPLES } from '../../../cluster/base/tone.js';
-import type { Box } from '../../../ops/lab/box.js';
-import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
-import type { PlaybackView, RecordingView, RequestView } from '../../../web-admin/features/recordings/api.js';
-import type { Body } from '../../../web-admin/http/contract.js';
+import { encodeALaw, findTone, SAMPLES } from '#cluster/base/tone.js';
+import type { Box } from '#ops/lab/box.js';
+import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import type {
+  PlaybackView,
+  RecordingView,
+  RequestView,
+} from '#web-admin/features/recording/recordings/api.js';
+import type { Body } from '#web-admin/http/contract.js';
 import { createApprover } from '../vault/test-approver.js';
 import { notYet, waitFor } from '../wait.js';
 

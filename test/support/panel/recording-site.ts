@@ -1,26 +1,21 @@
 /** What a panel needs to play recordings: a real store, audit log and two real vaults, and two in-memory recorders. */
-import { AuditLog } from '../../../cluster/audit/audit-log.js';
-import { LocalLog } from '../../../cluster/audit/local-log.js';
-import { FakeClock, RealClock } from '../../../cluster/base/clock.js';
-import { OperatingError } from '../../../cluster/base/errors.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type {
-  ArchiveContract,
-  PartManifest,
-  SegmentEntry,
-  StoredPart,
-} from '../../../cluster/contracts/recorder.js';
-import type { TranscriptLine } from '../../../cluster/contracts/transcript.js';
-import type { SegmentHeader } from '../../../cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '../../../cluster/openpgp/segment.js';
-import { pkiErrors } from '../../../cluster/pki/errors.js';
-import { sha256Of, signManifest } from '../../../cluster/recording/manifest.js';
-import { encodeLine } from '../../../cluster/recording/transcript-segment.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
-import type { RequestView } from '../../../web-admin/features/recordings/api.js';
+import { AuditLog } from '#cluster/audit/audit-log.js';
+import { LocalLog } from '#cluster/audit/local-log.js';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
+import { OperatingError } from '#cluster/base/errors.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { ArchiveContract, PartManifest, SegmentEntry, StoredPart } from '#cluster/contracts/recorder.js';
+import type { TranscriptLine } from '#cluster/contracts/transcript.js';
+import type { SegmentHeader } from '#cluster/openpgp/open-segment.js';
+import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { pkiErrors } from '#cluster/pki/errors.js';
+import { sha256Of, signManifest } from '#cluster/recording/manifest.js';
+import { encodeLine } from '#cluster/recording/transcript-segment.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

@@ -1,7 +1,7 @@
 /** Writes the records that the risk detectors count. */
 import { randomUUID } from 'node:crypto';
-import { partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { dataKey } from '../store/test-data-key.js';
 
 export const times = (count: number, plan: (index: number) => readonly Statement[]): readonly Statement[] =>

@@ -1,5 +1,5 @@
 /** Gives an in-memory panel two agents, a call, and a business process with three invented patients. */
-import type { PatientCard } from '../../../cluster/contracts/business.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
 import { EMPTY_CONTROL, type OpenedPanel } from './open-panel.js';
 
 export const FAMILY_NUMBER = '+8613800130901';

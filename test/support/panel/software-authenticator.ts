@@ -1,7 +1,7 @@
 /** A software passkey (WebAuthn level 2, sections 6.1 and 7) that produces the responses a browser would send. */
 import { createHash, createSign, generateKeyPairSync, randomBytes, type KeyObject } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
-import type { RelyingParty } from '../../../web-admin/auth/passkeys.js';
+import type { RelyingParty } from '#web-admin/auth/passkeys.js';
 
 const PRESENT = 0x01;
 const VERIFIED = 0x04;

@@ -1,5 +1,5 @@
 /** Staff, seats and CDRs for the tests of the supervisor console and of quality reviews. */
-import type { Statement } from '../../../cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import type { OpenedPanel } from './open-panel.js';
 

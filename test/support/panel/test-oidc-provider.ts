@@ -7,7 +7,7 @@ import { createServer, type Server } from 'node:https';
 import { request, type RequestOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { Provider } from 'oidc-provider';
-import type { OidcSettings } from '../../../firmware-config/schema/sign-in.js';
+import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { makeLoopbackCertificate } from './loopback-certificate.js';

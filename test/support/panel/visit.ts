@@ -1,5 +1,5 @@
 /** Sends requests to an in-memory panel and keeps cookies as a browser would. */
-import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
+import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
 import type { OpenedPanel } from './open-panel.js';
 
 export interface PanelResponse {

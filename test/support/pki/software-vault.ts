@@ -1,7 +1,7 @@
 /** OpenPGP certificates like a vault's, with the private keys in memory instead of a token. */
 import { decryptSessionKeys, generateKey, readMessage } from 'openpgp';
-import type { KeyPacket } from '../../../cluster/contracts/recorder.js';
-import { readRecipient, type Recipient } from '../../../cluster/openpgp/segment.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
+import { readRecipient, type Recipient } from '#cluster/openpgp/segment.js';
 
 export interface SoftwareVault {
   /** Armoured, with a P-384 primary key and one P-384 encryption subkey. */

@@ -1,6 +1,6 @@
 /** Cluster certificates for tests. */
-import type { Credentials } from '../../../cluster/pki/credentials.js';
-import { createClusterCa, issueCertificate } from '../../../firmware-config/secrets/cluster-ca.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
+import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 
 /** Creates a CA, and returns a function that issues credentials for a name such as `recorder.a`. */
 export function createTestCa(

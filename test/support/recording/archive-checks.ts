@@ -1,8 +1,8 @@
 /** Predicates and assertions that the tests of the recording archive share. */
 import { dirname, join } from 'node:path';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { StoredPart } from '../../../cluster/contracts/recorder.js';
-import { findManifestSigner } from '../../../cluster/recording/manifest.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { StoredPart } from '#cluster/contracts/recorder.js';
+import { findManifestSigner } from '#cluster/recording/manifest.js';
 import { assert } from '../spec.js';
 import type { ArchiveNode, TestPart } from './archive-site.js';
 

@@ -1,13 +1,13 @@
 /** A panel with two real vaults, three real archives and a real store. The panel and the vaults share a fake clock. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { createClient, type Client, type Contract } from '../../../cluster/contracts/contract.js';
-import type { ArchiveContract, RetentionClass } from '../../../cluster/contracts/recorder.js';
-import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
-import { pkiErrors } from '../../../cluster/pki/errors.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import type { ApiResponse, Body, ContractKey } from '../../../web-admin/http/contract.js';
-import type { ErrorBody } from '../../../web-admin/http/endpoint.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import type { ArchiveContract, RetentionClass } from '#cluster/contracts/recorder.js';
+import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
+import { pkiErrors } from '#cluster/pki/errors.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { assert, type TestContext } from '../spec.js';

@@ -6,9 +6,9 @@
  */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { socketClient } from '../../../cluster/contracts/contract.js';
-import type { RecordedCall, RecorderContract } from '../../../cluster/contracts/recorder.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { socketClient } from '#cluster/base/contract.js';
+import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
 import { rtpDatagram } from './rtp-datagram.js';
 
 const ADDRESS = '127.0.0.29';

@@ -1,8 +1,8 @@
 /** Real, recorded calls on node a, and the two failures that their recordings must survive. */
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
-import type { Box } from '../../../ops/lab/box.js';
-import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
-import type { PlaybackView } from '../../../web-admin/features/recordings/api.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import type { Box } from '#ops/lab/box.js';
+import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { PlaybackView } from '#web-admin/features/recording/recordings/api.js';
 import { staffSeat } from '../box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '../box/hearing.js';
 import { largeHospital, largeSeats } from '../box/large-hospital.js';

@@ -1,17 +1,13 @@
 /** The capture side of a recorder on virtual time, with an in-memory archive and without encryption. */
-import type {
-  ArchivePort,
-  NewPart,
-  SealedSegment,
-} from '../../../appliance/recorder/archive/archive-port.js';
-import { Capture } from '../../../appliance/recorder/capture/capture.js';
-import { PartSealer, type EndReason } from '../../../appliance/recorder/capture/part-sealer.js';
-import { MirrorReplica } from '../../../appliance/recorder/mirror/mirror-replica.js';
-import type { Clock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { PartManifest } from '../../../cluster/contracts/recorder.js';
-import { ALAW_SILENCE } from '../../../cluster/openpgp/open-segment.js';
-import { stitchParts, type Gap } from '../../../cluster/recording/timeline.js';
+import type { ArchivePort, NewPart, SealedSegment } from '#appliance/recorder/archive/archive-port.js';
+import { Capture } from '#appliance/recorder/capture/capture.js';
+import { PartSealer, type EndReason } from '#appliance/recorder/capture/part-sealer.js';
+import { MirrorReplica } from '#appliance/recorder/mirror/mirror-replica.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { PartManifest } from '#cluster/contracts/recorder.js';
+import { ALAW_SILENCE } from '#cluster/openpgp/open-segment.js';
+import { stitchParts, type Gap } from '#cluster/recording/timeline.js';
 
 export interface MemoryPart extends NewPart {
   readonly nodeId: string;

@@ -1,10 +1,10 @@
 /** The recorder's key supply and sealer with real vaults, and without an archive. */
-import { KeySupply } from '../../../appliance/recorder/capture/key-supply.js';
-import { PartSealer } from '../../../appliance/recorder/capture/part-sealer.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { KeyPacket } from '../../../cluster/contracts/recorder.js';
-import { sealSegment } from '../../../cluster/openpgp/segment.js';
+import { KeySupply } from '#appliance/recorder/capture/key-supply.js';
+import { PartSealer } from '#appliance/recorder/capture/part-sealer.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
+import { sealSegment } from '#cluster/openpgp/segment.js';
 import type { TestVault } from '../vault/test-vault.js';
 import { MARKER, START_WALL_MS, type TestPart } from '../vault/vault-scene.js';
 import { waitFor } from '../wait.js';

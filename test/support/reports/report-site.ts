@@ -1,10 +1,10 @@
 /** In-memory panels on a real store, with the demo hospital's directory, for the tests of reports. */
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { encryptCallNumbers, partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
-import type { Directory } from '../../../web-admin/site-state/directory.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Directory } from '#web-admin/site-state/directory.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { WALL_MS, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { planStep } from '../panel/supervision-site.js';

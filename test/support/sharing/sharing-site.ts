@@ -1,7 +1,7 @@
 /** A panel with its partner API on loopback, a real store, audit log and vaults, and a scripted patient index. */
 import { readFileSync } from 'node:fs';
-import { businessErrors } from '../../../appliance/business/errors.js';
-import type { PatientCard } from '../../../cluster/contracts/business.js';
+import { businessErrors } from '#appliance/business/errors.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
 import { findFreePort } from '../free-port.js';
 import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
 import type { OpenedPanel } from '../panel/open-panel.js';

@@ -2,26 +2,23 @@
  * A simulated call-control process. It uses the product's real decision logic and starts it in the same order as
  * appliance/call-control/main.ts.
  */
-import { adoptCalls } from '../../../appliance/call-control/failover/adopt-calls.js';
-import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
-import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
-import type { MediaLeg, MediaPort } from '../../../appliance/call-control/ports/media-port.js';
-import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
-import {
-  closeLeftOver,
-  restoreLiveState,
-} from '../../../appliance/call-control/failover/restart-recovery.js';
-import type { PartnerLink } from '../../../appliance/call-control/replication/partner-sync.js';
-import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
-import { Takeover, type EnginePort } from '../../../appliance/call-control/failover/takeover.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
-import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
+import { adoptCalls } from '#appliance/call-control/failover/adopt-calls.js';
+import { composeCallControl, type CallControlParts } from '#appliance/call-control/compose.js';
+import type { CallRecovery } from '#appliance/call-control/failover/call-recovery.js';
+import type { MediaLeg, MediaPort } from '#appliance/call-control/ports/media-port.js';
+import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
+import { closeLeftOver, restoreLiveState } from '#appliance/call-control/failover/restart-recovery.js';
+import type { PartnerLink } from '#appliance/call-control/replication/partner-sync.js';
+import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.js';
+import { Takeover, type EnginePort } from '#appliance/call-control/failover/takeover.js';
+import { openLog } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { ProcessClock } from './process-clock.js';
 import type { SignallingModel } from './sip-model.js';
-import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
+import type { CallObserver } from '#appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'simulation', level: 'silent' });
 const POLL_INTERVAL_MS = 50;

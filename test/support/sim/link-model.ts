@@ -2,9 +2,9 @@
  * Models the link between the two call-control processes (node-link.ts). Messages arrive in order, or the whole
  * connection is lost.
  */
-import type { FakeClock } from '../../../cluster/base/clock.js';
-import { HEARTBEAT_INTERVAL_MS, LINK_TIMEOUT_MS } from '../../../cluster/node-link/node-link.js';
-import type { PartnerMessage } from '../../../appliance/call-control/replication/partner-messages.js';
+import type { FakeClock } from '#cluster/base/clock.js';
+import { HEARTBEAT_INTERVAL_MS, LINK_TIMEOUT_MS } from '#cluster/node-link/node-link.js';
+import type { PartnerMessage } from '#appliance/call-control/replication/partner-messages.js';
 
 /** One end of the link. It delivers events on the clock of its own process. */
 export interface LinkEnd {

@@ -1,6 +1,6 @@
 /** Models the Redis of one node and its slightly lagging replica on the partner. */
-import type { FakeClock } from '../../../cluster/base/clock.js';
-import type { LiveRecordKind, LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { FakeClock } from '#cluster/base/clock.js';
+import type { LiveRecordKind, LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { ProcessClock } from './process-clock.js';
 
 /** Changes are batched, written and then replicated (redis-live-records.ts). */

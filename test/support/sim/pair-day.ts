@@ -2,12 +2,12 @@
  * Simulates a few seconds at a two-node site. Patients call, wait and talk; agents answer, reject or miss calls; faults
  * are injected. Then all faults are repaired, and the remaining callers must be served.
  */
-import { openSeat } from '../../../appliance/call-control/agents/model/agent-state.js';
-import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
+import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
+import type { CallRecovery } from '#appliance/call-control/failover/call-recovery.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { NODES, PairModel, type Cut, type NodeId } from './pair-model.js';
 import type { Line, Person } from './sip-model.js';

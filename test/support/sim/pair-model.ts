@@ -2,12 +2,12 @@
  * Simulates a two-node site on one fake clock. VRRP, live state, SIP and the call link are models; all decisions about
  * calls are made by the product's real code. The test injects the faults.
  */
-import type { CallControlParts } from '../../../appliance/call-control/compose.js';
-import type { CallRecovery } from '../../../appliance/call-control/failover/call-recovery.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { Rng } from '../../../cluster/base/rng.js';
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
-import type { Holding } from '../../../appliance/call-control/replication/address-ownership.js';
+import type { CallControlParts } from '#appliance/call-control/compose.js';
+import type { CallRecovery } from '#appliance/call-control/failover/call-recovery.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { CallConfigs } from '#firmware-config/render/render-node.js';
+import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
 import { CallProcess, type RelayModel } from './call-process.js';
 import { LinkModel } from './link-model.js';
 import { LiveStateModel } from './live-state-model.js';
@@ -21,7 +21,7 @@ import {
   type SipNetwork,
 } from './sip-model.js';
 import { SimulatedNode, stepPair } from './vrrp-model.js';
-import type { CallObserver } from '../../../appliance/call-control/cdr/call-observer.js';
+import type { CallObserver } from '#appliance/call-control/cdr/call-observer.js';
 
 export const NODES = ['a', 'b'] as const;
 export type NodeId = (typeof NODES)[number];

@@ -1,5 +1,5 @@
 /** Runs simulated days of a node pair under random faults (pair-day.ts) and reports the days that break an invariant. */
-import { seededRng, type Rng } from '../../../cluster/base/rng.js';
+import { seededRng, type Rng } from '#cluster/base/rng.js';
 import { PairDay, type PairDayOptions } from './pair-day.js';
 
 /** Every fifth day includes a freeze or a partition, during which both nodes hold the same address. */

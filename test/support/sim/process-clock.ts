@@ -2,7 +2,7 @@
  * The clock of one simulated process. Its timers are delayed while the node is stalled and never fire after the process
  * has crashed.
  */
-import type { Clock, FakeClock, Timer } from '../../../cluster/base/clock.js';
+import type { Clock, FakeClock, Timer } from '#cluster/base/clock.js';
 
 export class ProcessClock implements Clock {
   readonly #world: FakeClock;

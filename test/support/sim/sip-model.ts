@@ -3,15 +3,15 @@
  * replicate them to the partner and take over the partner's. Endpoints retransmit as in RFC 3261 section 17. The
  * details of the real engine are tested elsewhere.
  */
-import { sipErrors } from '../../../appliance/sip-engine/errors.js';
-import type { FakeClock } from '../../../cluster/base/clock.js';
+import { sipErrors } from '#appliance/sip-engine/errors.js';
+import type { FakeClock } from '#cluster/base/clock.js';
 import type {
   LegEvent,
   OutgoingCall,
   ProbeAnswer,
   SignallingListener,
   SignallingPort,
-} from '../../../appliance/call-control/ports/signalling-port.js';
+} from '#appliance/call-control/ports/signalling-port.js';
 import type { LiveStateModel } from './live-state-model.js';
 import type { ProcessClock } from './process-clock.js';
 

@@ -10,9 +10,9 @@ import {
   nextOwnershipState,
   type OwnershipState,
   type OwnershipView,
-} from '../../../cluster/ownership/ownership-state.js';
-import type { OwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
-import type { Rng } from '../../../cluster/base/rng.js';
+} from '#cluster/ownership/ownership-state.js';
+import type { OwnershipRecord } from '#cluster/ownership/ownership-record.js';
+import type { Rng } from '#cluster/base/rng.js';
 
 const DOWN_MS = 100;
 const BASE_PRIORITY = 100;

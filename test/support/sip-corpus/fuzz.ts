@@ -1,5 +1,5 @@
 /** Fuzzes the parser with mutations of all corpus messages, checking each against the contract. */
-import type { Rng } from '../../../cluster/base/rng.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { assertContract, type InputOutcome } from './message-contract.js';
 import { mutated } from '../fuzz/mutate.js';
 import { REALISTIC } from './realistic.js';

@@ -2,15 +2,15 @@
  * The parser's contract for arbitrary input: nothing throws, and a message that passes validation is read identically
  * by the engine, the application and the next hop.
  */
-import { canonicalText } from '../../../appliance/sip-engine/message/canonical-text.js';
+import { canonicalText } from '#appliance/sip-engine/message/canonical-text.js';
 import {
   checkMalformed,
   checkMessage,
   type CheckVerdict,
-} from '../../../appliance/sip-engine/message/check-message.js';
-import { MessageBuilder } from '../../../appliance/sip-engine/message/message-builder.js';
-import { parseSipMessage } from '../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../appliance/sip-engine/message/sip-message.js';
+} from '#appliance/sip-engine/message/check-message.js';
+import { MessageBuilder } from '#appliance/sip-engine/message/message-builder.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 import { assert } from '../spec.js';
 import { readAllAsApplication, type SrfMessage } from './drachtio-srf-reader.js';
 

@@ -1,8 +1,8 @@
 /** Compiles the SIP engine's configuration schema into a module that runs without typebox. */
 import { join } from 'node:path';
 import { Build } from 'typebox/schema';
-import { CONFIG_SCHEMA } from '../../../appliance/sip-engine/config/config-schema.js';
-import { FORMATS } from '../../../appliance/sip-engine/config/string-formats.js';
+import { CONFIG_SCHEMA } from '#appliance/sip-engine/config/config-schema.js';
+import { FORMATS } from '#appliance/sip-engine/config/string-formats.js';
 import { projectRoot } from '../project-files.js';
 
 export const PRECOMPILED_FILE = join(projectRoot, 'appliance/sip-engine/config/precompiled-check.ts');

@@ -1,10 +1,10 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
-import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
-import type { Box } from '../../../ops/lab/box.js';
-import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
-import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
-import { isConnectedAt } from '../../../web-admin/features/conference/model/conference-rules.js';
-import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
+import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import type { Box } from '#ops/lab/box.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
+import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import { isConnectedAt } from '#web-admin/features/telephony/conference/model/conference-rules.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import { SITE_NODES, type SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';

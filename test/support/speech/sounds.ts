@@ -1,5 +1,5 @@
 /** Test audio as 8 kHz mu-law, the format of the softphones' `say`. */
-import { encodeMuLaw } from '../../../cluster/base/tone.js';
+import { encodeMuLaw } from '#cluster/base/tone.js';
 
 /** @param wave Returns the sample at a time in seconds, from -1 to 1. */
 export function sound(ms: number, wave: (seconds: number) => number): Buffer {

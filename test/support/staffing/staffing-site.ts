@@ -1,11 +1,11 @@
 /** Gives an in-memory panel the demo hospital's routing, seats and agents. */
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import type { Directory } from '../../../web-admin/site-state/directory.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { Directory } from '#web-admin/site-state/directory.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 

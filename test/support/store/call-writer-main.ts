@@ -5,10 +5,10 @@
  *
  * Arguments: journal directory, rqlited port, number of the first call, `calls` or `drain`.
  */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { systemRng } from '../../../cluster/base/rng.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { openCdrs } from './open-call-records.js';
 
 const CALLS_PER_TURN = 3;

@@ -1,8 +1,8 @@
 /** Helpers for tests that write CDRs through a real journal. */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { OpenedCall } from '#cluster/store/cdr/cdr-port.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { makeFolder } from './make-folder.js';

@@ -1,5 +1,5 @@
 /** Contract tests for configuration stores, run against both the real store and the fake used in unit tests. */
-import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { assert, assertRejects } from '../spec.js';
 
 /**

@@ -1,5 +1,5 @@
-import { readTables } from '../../../cluster/dr/salvage.js';
-import type { SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import { readTables } from '#cluster/dr/salvage.js';
+import type { SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 
 const DEADLINE_MS = 10_000;
 

@@ -1,10 +1,10 @@
 /** Runs the rotation's plan on one store, as if every host had already applied each phase. */
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type { Operation } from '../../../ops/runner/plan.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { Operation } from '#ops/runner/plan.js';
 import {
   rotationPlan,
   type RotationServices,
-} from '../../../web-admin/features/key-rotation/rotation-plan.js';
+} from '#web-admin/features/governance/key-rotation/rotation-plan.js';
 import { runWithCrashes, SleeplessClock } from '../run-with-crashes.js';
 
 export function rotateStore(

@@ -1,8 +1,8 @@
 /** Runs one or three real rqlited processes on loopback, which tests can kill and restart. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { RQLITED } from './test-rqlited.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';

@@ -1,26 +1,26 @@
 /** Panels with their own disks on an rqlited that has the production logins. */
 import { writeFile } from 'node:fs/promises';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { openLog } from '../../../cluster/base/log.js';
-import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
-import { retryDuringElection } from '../../../cluster/store/retry-during-election.js';
-import { SealKey } from '../../../cluster/store/seals/seal-key.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { RqliteClient } from '#cluster/store/rqlite-client.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { SealKey } from '#cluster/store/seals/seal-key.js';
 import {
   accountRowOf,
   SEAL_RULES,
   SEALED_TABLES,
   type SealedTable,
-} from '../../../cluster/store/seals/sealed-tables.js';
-import type { Seals } from '../../../cluster/store/seals/seals.js';
-import type { Row, SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
-import { createClusterCa } from '../../../firmware-config/secrets/cluster-ca.js';
-import { deriveSealKey } from '../../../firmware-config/secrets/seal-key.js';
-import { renderStoreUsers } from '../../../firmware-config/secrets/store-users.js';
-import { openSeals } from '../../../web-admin/auth/open-seals.js';
-import { SealMonitor } from '../../../web-admin/features/seals/seal-monitor.js';
-import type { RouteParts } from '../../../web-admin/http/route-registry.js';
+} from '#cluster/store/seals/sealed-tables.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
+import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
+import { deriveSealKey } from '#firmware-config/secrets/seal-key.js';
+import { renderStoreUsers } from '#firmware-config/secrets/store-users.js';
+import { openSeals } from '#web-admin/auth/open-seals.js';
+import { SealMonitor } from '#web-admin/features/platform/seals/seal-monitor.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findFreePortRange } from '../free-port.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';

@@ -1,5 +1,5 @@
-import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
-import { DataKey } from '../../../cluster/store/data-key.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { DataKey } from '#cluster/store/data-key.js';
 
 /** The site data key of this test process. */
 export const dataKey = DataKey.parse(createDataKeyFile());

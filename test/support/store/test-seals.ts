@@ -1,13 +1,13 @@
 /** Sealed rows with a ledger in memory, under the seal key of this test process. */
-import { RealClock } from '../../../cluster/base/clock.js';
-import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { RqliteIdentity } from '../../../cluster/store/identity/rqlite-identity.js';
-import { Ledger } from '../../../cluster/store/seals/ledger.js';
-import { SealKey } from '../../../cluster/store/seals/seal-key.js';
-import { sealPlainRows } from '../../../cluster/store/seals/seal-upkeep.js';
-import { Seals, type SealsOptions } from '../../../cluster/store/seals/seals.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { openLog } from '#cluster/base/log.js';
+import { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
+import { Ledger } from '#cluster/store/seals/ledger.js';
+import { SealKey } from '#cluster/store/seals/seal-key.js';
+import { sealPlainRows } from '#cluster/store/seals/seal-upkeep.js';
+import { Seals, type SealsOptions } from '#cluster/store/seals/seals.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { dataKey } from './test-data-key.js';
 
 const key = new SealKey(createDataKeyFile());

@@ -1,7 +1,7 @@
 /** In-memory panels that share one real store, for the tests of tickets and voicemail. */
-import type { StorePort } from '../../../cluster/store/store-port.js';
-import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
-import type { ErrorBody } from '../../../web-admin/http/endpoint.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

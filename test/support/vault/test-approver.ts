@@ -1,7 +1,7 @@
 /** People who sign statements for the key vault, as a browser or an authenticator does. */
 import { createHash, generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { Approval, ApproverCredential, Grant } from '../../../cluster/contracts/key-vault.js';
+import type { Approval, ApproverCredential, Grant } from '#cluster/contracts/key-vault.js';
 
 export interface TestApprover {
   readonly credential: ApproverCredential;

@@ -1,17 +1,17 @@
 /** Plays the recorder and the panel for tests of the key vault, on a fake clock. */
 import { randomUUID } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { AuditProof } from '../../../cluster/audit/audit-types.js';
-import { Frontier, hashLeaf, proveConsistency, proveInclusion } from '../../../cluster/audit/merkle.js';
-import { signHead } from '../../../cluster/audit/verify-proof.js';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { Grant, KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
-import type { KeyPacket, RetentionClass } from '../../../cluster/contracts/recorder.js';
-import { openSegment } from '../../../cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '../../../cluster/openpgp/segment.js';
-import type { Credentials } from '../../../cluster/pki/credentials.js';
+import type { AuditProof } from '#cluster/audit/audit-types.js';
+import { Frontier, hashLeaf, proveConsistency, proveInclusion } from '#cluster/audit/merkle.js';
+import { signHead } from '#cluster/audit/verify-proof.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { Grant, KeyVaultContract } from '#cluster/contracts/key-vault.js';
+import type { KeyPacket, RetentionClass } from '#cluster/contracts/recorder.js';
+import { openSegment } from '#cluster/openpgp/open-segment.js';
+import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import { assert, assertRejects, type TestContext } from '../spec.js';
 import { createApprover, createGrant, type TestApprover } from './test-approver.js';

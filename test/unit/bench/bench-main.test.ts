@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { assert, spec, type TestContext } from '../../support/spec.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const COMPILED = fileURLToPath(new URL('../../bench/', import.meta.url));
 

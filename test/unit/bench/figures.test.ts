@@ -1,6 +1,6 @@
 /** Percentiles are nearest-rank, so every figure is a measured value. */
-import { figureOf, nearestRank, SampleCollector } from '../../bench/figures.js';
-import { assert, spec } from '../../support/spec.js';
+import { figureOf, nearestRank, SampleCollector } from '#test/bench/figures.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function upTo(n: number): number[] {
   return Array.from({ length: n }, (_, index) => index + 1);

@@ -1,5 +1,5 @@
 /** Tests the bench framework: the context that a benchmark receives, its deadlines, and when a run counts as failed. */
-import { BenchUsageError, parseBenchArguments } from '../../bench/bench-arguments.js';
+import { BenchUsageError, parseBenchArguments } from '#test/bench/bench-arguments.js';
 import {
   planBench,
   QUICK_MS,
@@ -7,9 +7,9 @@ import {
   type Bench,
   type BenchContext,
   type BenchPlan,
-} from '../../bench/frame.js';
-import { jsonLine, tableLines } from '../../bench/report.js';
-import { assert, spec } from '../../support/spec.js';
+} from '#test/bench/frame.js';
+import { jsonLine, tableLines } from '#test/bench/report.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function benchWith(run: (context: BenchContext) => Promise<void>, changes: Partial<Bench> = {}): Bench {
   const metrics = { startMs: { unit: 'ms', help: 'from the command to ready' } };

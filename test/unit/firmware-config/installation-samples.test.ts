@@ -1,15 +1,15 @@
 /** Validates the sample configs in docs/administrator/manual-installation.md, filled in as an installer would. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decideDispatchProblems } from '../../../firmware-config/preflight/decide-dispatch-problems.js';
-import { decideNumberProblems } from '../../../firmware-config/preflight/decide-number-problems.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../firmware-config/load/parse-telephony.js';
-import { makeHa1 } from '../../../firmware-config/secrets/telephony-secrets.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { decideDispatchProblems } from '#firmware-config/preflight/decide-dispatch-problems.js';
+import { decideNumberProblems } from '#firmware-config/preflight/decide-number-problems.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const page = readFileSync(join(projectRoot, 'docs/administrator/manual-installation.md'), 'utf8');
 const samples = [...page.matchAll(/```json\n([^]*?)```/g)].map(([, json = '']) => json);

@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { FakeClock } from '../../../cluster/base/clock.js';
-import type { OperatingError } from '../../../cluster/base/errors.js';
-import { parseStartArguments } from '../../../ops/lab/command/start-arguments.js';
-import { installModel } from '../../../ops/speech/install-recogniser.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { OperatingError } from '#cluster/base/errors.js';
+import { parseStartArguments } from '#ops/lab/command/start-arguments.js';
+import { installModel } from '#ops/speech/install-recogniser.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 /** Returns the message and the action of the refusal, after checking that the old model is untouched. */
 async function refusalOf(t: TestContext, model: string, hub?: string): Promise<string> {

@@ -2,42 +2,42 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
-import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { createClient } from '../../../cluster/contracts/contract.js';
-import type { RotationPhase } from '../../../cluster/contracts/membership.js';
-import { trustedCasOf, withoutRetiredCas } from '../../../cluster/base/ca-file.js';
-import { readCredentials, type Credentials } from '../../../cluster/pki/credentials.js';
-import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
-import { findSigner, signValue } from '../../../cluster/pki/signature.js';
-import { DataKey } from '../../../cluster/store/data-key.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
-import { getHost } from '../../../firmware-config/derive/site-nodes.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { pkiFiles, pkiFolder } from '../../../firmware-config/paths/recording-files.js';
-import { createClusterCa } from '../../../firmware-config/secrets/cluster-ca.js';
-import { deriveSealKey } from '../../../firmware-config/secrets/seal-key.js';
-import { createMembers } from '../../../ops/lab/lab-members.js';
-import { applyInLab, bootMember, type LabMember } from '../../../ops/lab/machine/lab-apply.js';
-import type { PeerContract } from '../../../ops/membership/contract.js';
-import { admitHost } from '../../../ops/membership/grow-site.js';
-import { MembershipService } from '../../../ops/membership/membership-service.js';
-import { describeRotation, enterPhase } from '../../../ops/membership/rotate-keys.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import { openLog } from '#cluster/base/log.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { RotationPhase } from '#cluster/contracts/membership.js';
+import { trustedCasOf, withoutRetiredCas } from '#cluster/base/ca-file.js';
+import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
+import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { findSigner, signValue } from '#cluster/pki/signature.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { pkiFiles, pkiFolder } from '#firmware-config/paths/recording-files.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
+import { deriveSealKey } from '#firmware-config/secrets/seal-key.js';
+import { createMembers } from '#ops/lab/lab-members.js';
+import { applyInLab, bootMember, type LabMember } from '#ops/lab/machine/lab-apply.js';
+import type { PeerContract } from '#ops/membership/contract.js';
+import { admitHost } from '#ops/membership/grow-site.js';
+import { MembershipService } from '#ops/membership/membership-service.js';
+import { describeRotation, enterPhase } from '#ops/membership/rotate-keys.js';
 import {
   createPrivatePem,
   getFullState,
   mapKeys,
   stateFile,
   toPublicPem,
-} from '../../../ops/membership/state-files.js';
-import { rotationPlan } from '../../../web-admin/features/key-rotation/rotation-plan.js';
-import { runWithCrashes, SleeplessClock } from '../../support/run-with-crashes.js';
-import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
-import { makeFolder } from '../../support/store/make-folder.js';
-import { createSeals } from '../../support/store/test-seals.js';
+} from '#ops/membership/state-files.js';
+import { rotationPlan } from '#web-admin/features/governance/key-rotation/rotation-plan.js';
+import { runWithCrashes, SleeplessClock } from '#test/support/run-with-crashes.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { createSeals } from '#test/support/store/test-seals.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const site = parseSite({

@@ -2,27 +2,27 @@
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { RealClock } from '../../../cluster/base/clock.js';
-import type { InvitationRequest } from '../../../cluster/contracts/membership.js';
-import type { Credentials } from '../../../cluster/pki/credentials.js';
-import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
-import { readLogin } from '../../../cluster/store/open-store.js';
-import { getHost } from '../../../firmware-config/derive/site-nodes.js';
-import { parseNode } from '../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import { pkiFolder } from '../../../firmware-config/paths/recording-files.js';
-import { rqlitedFiles, storeLogin } from '../../../firmware-config/paths/store-files.js';
-import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
-import { createClusterCa, issueCertificate } from '../../../firmware-config/secrets/cluster-ca.js';
-import { planServices } from '../../../firmware-config/services/plan-services.js';
-import { parseAnswers } from '../../../ops/init/answers.js';
-import { planConfigs } from '../../../ops/init/plan-configs.js';
-import { mustBorrowFile, withBusinessLogin } from '../../../ops/membership/business-login.js';
-import type { PeerContract } from '../../../ops/membership/contract.js';
-import { requestAdmission, type JoinOptions } from '../../../ops/membership/join-client.js';
-import { createJoinKey } from '../../../ops/membership/join-key.js';
-import { MembershipService } from '../../../ops/membership/membership-service.js';
-import { planRestarts } from '../../../ops/membership/plan-restarts.js';
+import { RealClock } from '#cluster/base/clock.js';
+import type { InvitationRequest } from '#cluster/contracts/membership.js';
+import type { Credentials } from '#cluster/pki/credentials.js';
+import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { readLogin } from '#cluster/store/open-store.js';
+import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { pkiFolder } from '#firmware-config/paths/recording-files.js';
+import { rqlitedFiles, storeLogin } from '#firmware-config/paths/store-files.js';
+import { writeRendered } from '#firmware-config/render/write-rendered.js';
+import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import { parseAnswers } from '#ops/init/answers.js';
+import { planConfigs } from '#ops/init/plan-configs.js';
+import { mustBorrowFile, withBusinessLogin } from '#ops/membership/business-login.js';
+import type { PeerContract } from '#ops/membership/contract.js';
+import { requestAdmission, type JoinOptions } from '#ops/membership/join-client.js';
+import { createJoinKey } from '#ops/membership/join-key.js';
+import { MembershipService } from '#ops/membership/membership-service.js';
+import { planRestarts } from '#ops/membership/plan-restarts.js';
 import {
   createPrivatePem,
   getFullState,
@@ -33,11 +33,11 @@ import {
   stateFile,
   toPublicPem,
   type SiteState,
-} from '../../../ops/membership/state-files.js';
-import { formatToken, parseToken } from '../../../ops/membership/token.js';
-import { attemptFile } from '../../../ops/upgrade/upgrade-files.js';
-import { openLog } from '../../../cluster/base/log.js';
-import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
+} from '#ops/membership/state-files.js';
+import { formatToken, parseToken } from '#ops/membership/token.js';
+import { attemptFile } from '#ops/upgrade/upgrade-files.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const VERSIONS = { wardline: '1', redis: '7.0', rtpengine: '10.5' };
 const PARTNER: InvitationRequest = {

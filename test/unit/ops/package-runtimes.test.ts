@@ -1,12 +1,12 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { RealClock } from '../../../cluster/base/clock.js';
-import { describeUntestedRtpengine } from '../../../firmware-config/preflight/rtpengine-version.js';
-import { listPackages } from '../../../ops/package/modules.js';
-import { renderSbom } from '../../../ops/package/sbom.js';
-import { projectRoot } from '../../support/project-files.js';
-import { addNode, decideLabOnlyReasons } from '../../../ops/package/runtimes.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { describeUntestedRtpengine } from '#firmware-config/preflight/rtpengine-version.js';
+import { listPackages } from '#ops/package/modules.js';
+import { renderSbom } from '#ops/package/sbom.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { addNode, decideLabOnlyReasons } from '#ops/package/runtimes.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const NODE = { version: 'v24.16.0', sha256: 'a', isPinned: true };
 const RQLITED = { version: 'rqlited v8.30.5 linux amd64 (commit 1a2b3c)', sha256: 'b', isPinned: true };

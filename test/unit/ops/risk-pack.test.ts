@@ -1,10 +1,10 @@
 /** Signed rule packs, and the sliding window in which their rules count. */
 import { generateKeyPairSync } from 'node:crypto';
-import { isOperatingError } from '../../../cluster/base/errors.js';
-import { findHits } from '../../../cluster/risk/detect.js';
-import { BUILT_IN_PACK } from '../../../firmware-config/schema/risk.js';
-import { publicKeyOf, signPack, verifyPack } from '../../../ops/risk/pack-file.js';
-import { assert, spec } from '../../support/spec.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { findHits } from '#cluster/risk/detect.js';
+import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
+import { publicKeyOf, signPack, verifyPack } from '#ops/risk/pack-file.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { privateKey } = generateKeyPairSync('ed25519');
 const PACK = { ...BUILT_IN_PACK, version: 1, expiresOn: '2030-06-30' };

@@ -2,11 +2,11 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { Command } from 'commander';
-import { serveRpc } from '../../../cluster/base/local-rpc.js';
-import type { KitFiles } from '../../../ops/backup/contract.js';
-import { openKit } from '../../../ops/backup/recovery-kit.js';
-import { addKitCommands } from '../../../ops/cli/recovery-kit.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import type { KitFiles } from '#ops/backup/contract.js';
+import { openKit } from '#ops/backup/recovery-kit.js';
+import { addKitCommands } from '#ops/cli/recovery-kit.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const ROOTS = 'written by the real root';
 

@@ -1,12 +1,12 @@
 /** Package verification, the upgrade plan and each machine's own rollback, on a simulated site. */
 import { generateKeyPairSync } from 'node:crypto';
 import { readdir, rm, writeFile } from 'node:fs/promises';
-import type { UpgradeRequest } from '../../../cluster/contracts/upgrade.js';
-import type { Operation } from '../../../ops/runner/plan.js';
-import { readActiveVersion } from '../../../ops/upgrade/upgrade-files.js';
-import { decideRefusals, readReadiness } from '../../../web-admin/features/upgrade/readiness.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { NEW, OLD, SimulatedSite } from '../../support/upgrade/simulated-site.js';
+import type { UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { readActiveVersion } from '#ops/upgrade/upgrade-files.js';
+import { decideRefusals, readReadiness } from '#web-admin/features/site/upgrade/readiness.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { NEW, OLD, SimulatedSite } from '#test/support/upgrade/simulated-site.js';
 
 const HOME = { a: 'a', b: 'b' };
 

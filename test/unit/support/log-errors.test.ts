@@ -1,7 +1,7 @@
-import { defineErrors } from '../../../cluster/base/errors.js';
-import { openLog, type Log } from '../../../cluster/base/log.js';
-import { findLogErrors } from '../../support/site/log-errors.js';
-import { assert, spec } from '../../support/spec.js';
+import { defineErrors } from '#cluster/base/errors.js';
+import { openLog, type Log } from '#cluster/base/log.js';
+import { findLogErrors } from '#test/support/site/log-errors.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const errors = defineErrors({
   PERMANENT: { message: 'permanent', action: 'Repair it.', retryable: false },

@@ -1,5 +1,5 @@
-import { longestSilenceMs, parsePing } from '../../support/box/ping-watch.js';
-import { assert, spec } from '../../support/spec.js';
+import { longestSilenceMs, parsePing } from '#test/support/box/ping-watch.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const TEXT = `PING 10.77.0.11 (10.77.0.11) 56(84) bytes of data.
 [100.000000] 64 bytes from 10.77.0.11: icmp_seq=1 ttl=64 time=0.05 ms

@@ -4,17 +4,17 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runFile } from '../../support/run-file.js';
-import { HISTORY_FILE, type RecordedResult } from '../../support/run-history.js';
-import { junitXml } from '../../support/run-junit.js';
-import { parseRunArguments, UsageError } from '../../support/run-options.js';
-import { planRun } from '../../support/run-plan.js';
-import { fileLines, runExitCode, summaryLines } from '../../support/run-summary.js';
-import { judgeFile, type FileEnd, type FileVerdict } from '../../support/run-verdict.js';
-import { scaledMs } from '../../support/slowness.js';
-import { assert, spec, type TestContext } from '../../support/spec.js';
-import type { CaseResult, CaseStatus } from '../../support/test-result.js';
-import { waitFor } from '../../support/wait.js';
+import { runFile } from '#test/support/run-file.js';
+import { HISTORY_FILE, type RecordedResult } from '#test/support/run-history.js';
+import { junitXml } from '#test/support/run-junit.js';
+import { parseRunArguments, UsageError } from '#test/support/run-options.js';
+import { planRun } from '#test/support/run-plan.js';
+import { fileLines, runExitCode, summaryLines } from '#test/support/run-summary.js';
+import { judgeFile, type FileEnd, type FileVerdict } from '#test/support/run-verdict.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import type { CaseResult, CaseStatus } from '#test/support/test-result.js';
+import { waitFor } from '#test/support/wait.js';
 
 function aCase(status: CaseStatus, name = 'a test', text = ''): CaseResult {
   return { suite: 'a spec', name, status, durationMs: 12, text };

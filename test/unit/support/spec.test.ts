@@ -7,9 +7,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { seededRng } from '../../../cluster/base/rng.js';
-import { assert, spec, type Define, type TestContext } from '../../support/spec.js';
-import { countCases, parseFileResult, type FileResult } from '../../support/test-result.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec, type Define, type TestContext } from '#test/support/spec.js';
+import { countCases, parseFileResult, type FileResult } from '#test/support/test-result.js';
 
 interface ChildEnd {
   readonly exitCode: number | null;

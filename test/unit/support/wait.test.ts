@@ -1,7 +1,7 @@
 /** Tests test/support/wait.ts, whose failure messages are what a developer debugs with. */
-import { scaledMs } from '../../support/slowness.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
-import { notYet, waitFor } from '../../support/wait.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const QUICK = { deadlineMs: 60, intervalMs: 5 };
 

@@ -1,11 +1,11 @@
 /** Tests the HTTP status of errors. API clients retry after some statuses and report others to a user. */
-import { applianceErrors } from '../../../appliance/call-control/errors.js';
-import { baseErrors } from '../../../cluster/base/base-errors.js';
-import type { ErrorFactory } from '../../../cluster/base/errors.js';
-import { clusterErrors } from '../../../cluster/errors.js';
-import { configErrors } from '../../../firmware-config/errors.js';
-import { HTTP_STATUS, panelErrors } from '../../../web-admin/errors.js';
-import { assert, spec } from '../../support/spec.js';
+import { applianceErrors } from '#appliance/call-control/errors.js';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import type { ErrorFactory } from '#cluster/base/errors.js';
+import { clusterErrors } from '#cluster/errors.js';
+import { configErrors } from '#firmware-config/errors.js';
+import { HTTP_STATUS, panelErrors } from '#web-admin/errors.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /**
  * Retryable errors that mean a dependency is unavailable or has failed, and so map to 503. Concurrent-change errors are

@@ -3,9 +3,9 @@ import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls, type SecureVersion } from 'node:tls';
-import { makeLoopbackCertificate } from '../../support/panel/loopback-certificate.js';
-import { NODE, openPanel, WALL_MS } from '../../support/panel/open-panel.js';
-import { assert, spec } from '../../support/spec.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
+import { NODE, openPanel, WALL_MS } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function nonceIn(policy: unknown, directive: string): string | undefined {
   return new RegExp(`${directive} 'self' 'nonce-([^']+)'`).exec(String(policy))?.[1];

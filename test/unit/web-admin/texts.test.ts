@@ -1,15 +1,15 @@
 /** Checks that every machine-readable code has UI text in both languages. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applianceErrors } from '../../../appliance/call-control/errors.js';
-import { baseErrors } from '../../../cluster/base/base-errors.js';
-import { clusterErrors } from '../../../cluster/errors.js';
-import { configErrors } from '../../../firmware-config/errors.js';
-import { panelErrors } from '../../../web-admin/errors.js';
-import { APPROVAL_KINDS } from '../../../web-admin/auth/model/approval-actions.js';
-import { en, zh, type TextKey } from '../../../web-admin/ui/messages.js';
-import { projectRoot } from '../../support/project-files.js';
-import { assert, spec } from '../../support/spec.js';
+import { applianceErrors } from '#appliance/call-control/errors.js';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import { clusterErrors } from '#cluster/errors.js';
+import { configErrors } from '#firmware-config/errors.js';
+import { panelErrors } from '#web-admin/errors.js';
+import { APPROVAL_KINDS } from '#web-admin/auth/model/approval-actions.js';
+import { en, zh, type TextKey } from '#web-admin/ui/messages.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
 const TEXTS = [zh, en];

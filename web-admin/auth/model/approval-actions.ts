@@ -2,14 +2,17 @@
  * The actions that need two-person approval. To add one, define it here and add its text (`approvalAction.<kind>`) to
  * the pages. Requests, notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
-import type { Role } from '../../../firmware-config/schema/roles.js';
-import type { DrAction } from '../../../ops/dr/contract.js';
-import { KIT_ROLES } from '../../features/backups/model/roles.js';
-import { BROADCAST_APPROVERS, BROADCAST_MANAGERS } from '../../features/campaigns/model/roles.js';
-import { ROTATION_ROLES } from '../../features/key-rotation/model/roles.js';
-import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
-import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
-import { SHARING_APPROVERS, SHARING_MANAGERS } from '../../features/sharing/model/roles.js';
+import type { Role } from '#firmware-config/schema/roles.js';
+import type { DrAction } from '#ops/dr/contract.js';
+import { KIT_ROLES } from '#web-admin/features/site/backups/model/roles.js';
+import {
+  BROADCAST_APPROVERS,
+  BROADCAST_MANAGERS,
+} from '#web-admin/features/channels/campaigns/model/roles.js';
+import { ROTATION_ROLES } from '#web-admin/features/governance/key-rotation/model/roles.js';
+import { APPROVER_ROLES } from '#web-admin/features/recording/recordings/model/access-request.js';
+import { RETENTION_APPROVER_ROLES } from '#web-admin/features/recording/retention/model/retention-rules.js';
+import { SHARING_APPROVERS, SHARING_MANAGERS } from '#web-admin/features/governance/sharing/model/roles.js';
 import { CONFIRMER_ROLES, OPERATOR_ROLES } from './roles.js';
 
 /** The operations available to an approved action. */

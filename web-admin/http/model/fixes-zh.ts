@@ -2,18 +2,18 @@
  * Chinese translations of the English validation hints, which are a field's `description` or a problem's `fix`. A `*`
  * matches any text, which is inserted as $1, $2 and so on. Pure.
  */
-import { CHAT_FIXES } from '../../features/chat/model/fixes-zh.js';
-import { INBOX_FIXES } from '../../features/inbox/model/fixes-zh.js';
-import { REPORT_FIXES } from '../../features/reports/model/fixes-zh.js';
-import { CAMPAIGN_FIXES } from '../../features/campaigns/model/fixes-zh.js';
-import { QUALIFICATION_FIXES } from '../../features/qualifications/model/fixes.js';
-import { SHARING_FIXES } from '../../features/sharing/model/fixes-zh.js';
-import { RISK_FIXES } from '../../features/risk/model/fixes-zh.js';
-import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
-import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
-import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
-import { CONSENT_FIXES } from '../../features/consents/model/fixes-zh.js';
-import { STAFFING_FIXES } from '../../features/staffing/model/fixes-zh.js';
+import { CHAT_FIXES } from '#web-admin/features/channels/chat/model/fixes-zh.js';
+import { INBOX_FIXES } from '#web-admin/features/channels/inbox/model/fixes-zh.js';
+import { REPORT_FIXES } from '#web-admin/features/workforce/reports/model/fixes-zh.js';
+import { CAMPAIGN_FIXES } from '#web-admin/features/channels/campaigns/model/fixes-zh.js';
+import { QUALIFICATION_FIXES } from '#web-admin/features/workforce/qualifications/model/fixes.js';
+import { SHARING_FIXES } from '#web-admin/features/governance/sharing/model/fixes-zh.js';
+import { RISK_FIXES } from '#web-admin/features/governance/risk/model/fixes-zh.js';
+import { SMS_FIXES } from '#web-admin/features/channels/sms/model/fixes-zh.js';
+import { SURGE_FIXES } from '#web-admin/features/channels/surge/model/fixes-zh.js';
+import { SURVEY_FIXES } from '#web-admin/features/channels/surveys/model/fixes-zh.js';
+import { CONSENT_FIXES } from '#web-admin/features/patients/consents/model/fixes-zh.js';
+import { STAFFING_FIXES } from '#web-admin/features/workforce/staffing/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
   ...CAMPAIGN_FIXES,

@@ -1,5 +1,5 @@
 /** Predicts what would happen if a node failed now, from the current site snapshot. Pure. */
-import { votersOf } from '../../../cluster/base/site-layout.js';
+import { votersOf } from '#cluster/base/site-layout.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-snapshot.js';
 
 export interface FailureImpact {

@@ -1,5 +1,5 @@
 /** Links panel accounts to agents and seats. Pure. */
-import type { CallHandlers } from '../../../cluster/store/cdr/cdr-read-port.js';
+import type { CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
 import { isInScope, type CallerScope } from '../../auth/model/roles.js';
 import type { Directory } from '../directory.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';

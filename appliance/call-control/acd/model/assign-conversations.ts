@@ -2,10 +2,7 @@
  * Chooses agents for chats and SMS conversations, with the queue order and the seat selection of calls. Pure. The seats
  * are only read, so an agent who is chatting stays ready for calls.
  */
-import type {
-  Assignment,
-  AssignmentRequest,
-} from '../../../../cluster/contracts/call-control-conversations.js';
+import type { Assignment, AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
 import { chooseAllSeats, chooseSeats } from './choose-seats.js';
 import type { DispatchState } from './dispatch-types.js';
 import { openEntry, type QueueEntry } from './queue-entry.js';

@@ -2,8 +2,8 @@
  * The part of a seat's state that is written to the store: the agent, and whether the agent is ready. Calls do not
  * change it. Of two versions, the one with the higher revision wins, whichever site wrote it. Pure.
  */
-import type { AgentStateRecord } from '../../../../cluster/store/cdr/cdr-port.js';
-import type { LoginRecord } from '../../../../cluster/store/cdr/site-recovery-port.js';
+import type { AgentStateRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
 import { openSeat, type AgentState } from './agent-state.js';
 
 /** Returns the login that the seat has now or, during a call, will have after it. */

@@ -2,9 +2,9 @@
  * The types of a call: its parties, the events that it handles and the effects that it requests. All are plain JSON
  * data.
  */
-import type { GuestRole } from '../../../../cluster/contracts/call-control-conference.js';
-import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
-import type { KeypadSurvey } from '../../../../cluster/contracts/surveys.js';
+import type { GuestRole } from '#cluster/contracts/call-control-conference.js';
+import type { RetentionClass } from '#cluster/contracts/recorder.js';
+import type { KeypadSurvey } from '#cluster/contracts/surveys.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 

@@ -2,7 +2,7 @@
  * Converts timestamps from the partner's clock to ours: waiting times, deadlines and registrations. Otherwise, with the
  * clocks an hour apart, every caller queued on a failed node would exceed the maximum wait on the other. Pure.
  */
-import type { LiveRecordKind, LiveRecordsPort } from '../../../../cluster/live-state/live-records-port.js';
+import type { LiveRecordKind, LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 
 type Records = Pick<LiveRecordsPort, 'all'>;
 

@@ -7,7 +7,7 @@
  *     supervisor who whispers        the monitored agent only
  *     supervisor who listens         no party
  */
-import type { MixerConference } from '../../../../cluster/contracts/mixer.js';
+import type { MixerConference } from '#cluster/contracts/mixer.js';
 import { guestsOf } from '../../calls/model/call-guests.js';
 import type { CallState } from '../../calls/model/call-types.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';

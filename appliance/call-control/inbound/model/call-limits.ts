@@ -2,7 +2,7 @@
  * Limits the concurrent calls of one party, so that a stolen phone password or a runaway dialler cannot take all of the
  * hospital's lines from its patients. Pure.
  */
-import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { guestsOf } from '../../calls/model/call-guests.js';
 import type { CallState, Party } from '../../calls/model/call-types.js';
 import { isPublicEmergencyNumber, type RoutePlan, type RouteQuery } from '../../routing/model/plan-route.js';

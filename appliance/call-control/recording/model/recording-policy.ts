@@ -1,5 +1,5 @@
 /** Decides which recording policy applies to a call (docs/administrator/call-handling.md). Pure. */
-import { DEFAULT_RECORDING_POLICY } from '../../../../cluster/base/recording-policy.js';
+import { DEFAULT_RECORDING_POLICY } from '#cluster/base/recording-policy.js';
 import { isTakingMessage } from '../../calls/model/call-media.js';
 import type { CallState } from '../../calls/model/call-types.js';
 import { isUrgent } from '../../calls/model/shown-number.js';

@@ -9,9 +9,9 @@
  *
  * An emergency or a voicemail is `recording` from any of these. The policy `never` overrides everything.
  */
-import { RETENTION_ORDER } from '../../../../cluster/base/recording-policy.js';
-import type { RecordingStatus } from '../../../../cluster/contracts/call-control-status.js';
-import type { RecordedCall, RetentionClass } from '../../../../cluster/contracts/recorder.js';
+import { RETENTION_ORDER } from '#cluster/base/recording-policy.js';
+import type { RecordingStatus } from '#cluster/contracts/call-control-status.js';
+import type { RecordedCall, RetentionClass } from '#cluster/contracts/recorder.js';
 import { isTakingMessage, isTwoWayAudio, tappedLegs } from '../../calls/model/call-media.js';
 import type { CallRecordingState, CallState, CallStep, Leg } from '../../calls/model/call-types.js';
 import { isUrgent } from '../../calls/model/shown-number.js';

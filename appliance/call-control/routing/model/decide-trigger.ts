@@ -2,8 +2,8 @@
  * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
  * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
-import { classify, type Intent } from '../../../../firmware-config/intent/model/classify.js';
-import type { Readings } from '../../../../firmware-config/intent/model/read-tokens.js';
+import { classify, type Intent } from '#firmware-config/intent/model/classify.js';
+import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
 import type { KeywordRule, Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 /** An intent that has been recognised in a caller's speech. */

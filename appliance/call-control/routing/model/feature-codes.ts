@@ -2,7 +2,7 @@
  * Feature codes that an agent dials, such as `*11*4711*1234#`. Pure. The codes are configurable because a hospital may
  * already use them for something else.
  */
-import type { PhoneCommand } from '../../../../cluster/contracts/phone-control.js';
+import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
 
 export type FeatureCommand =
   /** `isAuthenticated`: the panel has authenticated the agent, so the PIN is not checked. It cannot be dialled. */

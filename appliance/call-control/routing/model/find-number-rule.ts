@@ -1,5 +1,5 @@
 /** Matches a number against rules. Pure; both must be normalised (cluster/base/telephone-number.ts). */
-import { matchesNumber } from '../../../../cluster/base/telephone-number.js';
+import { matchesNumber } from '#cluster/base/telephone-number.js';
 
 /** Returns the most specific rule: an exact match, otherwise the longest prefix. The first of equal rules wins. */
 export function findNumberRule<T extends { readonly number: string }>(

@@ -2,10 +2,10 @@
  * A hospital's routing configuration. It is versioned, can be tried on past calls before activation, and can be rolled
  * back. Validation is in firmware-config, so every department named here exists.
  */
-import type { BusinessHours } from '../../../../cluster/base/business-hours.js';
-import type { NumberPlan } from '../../../../cluster/base/telephone-number.js';
-import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
-import type { IntentRule } from '../../../../firmware-config/intent/model/classify.js';
+import type { BusinessHours } from '#cluster/base/business-hours.js';
+import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import type { RetentionClass } from '#cluster/contracts/recorder.js';
+import type { IntentRule } from '#firmware-config/intent/model/classify.js';
 
 export interface RecordingPolicy {
   readonly mode: 'always' | 'onDemand' | 'never';

@@ -1,5 +1,5 @@
 /** Predicts how long a new caller would wait in each department. */
-import type { QueueLoad } from '../../../../cluster/contracts/surge.js';
+import type { QueueLoad } from '#cluster/contracts/surge.js';
 import type { DispatchState } from '../../acd/model/dispatch-types.js';
 import { estimateWait } from '../../acd/model/estimate-wait.js';
 import { isDue } from '../../acd/model/queue-entry.js';

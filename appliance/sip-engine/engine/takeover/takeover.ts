@@ -2,7 +2,7 @@
  * Takes over the calls of a service address that has moved to this node (continuity rules 2, 11). All records are
  * read together and restored in one step. Only the resulting messages are paced, because phones drop bursts.
  */
-import { isOperatingError } from '../../../../cluster/base/errors.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { sipErrors } from '../../errors.js';
 import type { ContinuityPort, StoredRecord } from '../../continuity/continuity-port.js';
 import { PacedSender } from '../../continuity/paced-sender.js';

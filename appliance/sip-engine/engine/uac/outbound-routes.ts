@@ -4,7 +4,7 @@
  * is needed.
  */
 import { isIP } from 'node:net';
-import type { Clock } from '../../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { Binding, BindingTable } from '../../flow/binding-table.js';
 import { withoutBrackets } from '../../message/ip-address.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';

@@ -4,7 +4,7 @@
  * address and have any Authorization header removed.
  */
 import { readFileSync } from 'node:fs';
-import type { Clock } from '../../../../cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { DigestConfig } from '../../config/engine-config.js';
 import { readKeyFile } from '../../config/read-key-file.js';
 import { DigestAuthenticator, type DigestSecrets } from '../../digest/digest-authenticator.js';

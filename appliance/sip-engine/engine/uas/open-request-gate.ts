@@ -1,8 +1,8 @@
 /**
  * Sets up the checks between a new request and the applications: digest authentication and external request handlers.
  */
-import type { Clock } from '../../../../cluster/base/clock.js';
-import type { Log } from '../../../../cluster/base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
 import type { EngineConfig } from '../../config/engine-config.js';
 import type { ControlServer } from '../../control/control-server.js';
 import { RequestHandler } from '../../control/request-handler.js';

@@ -2,8 +2,8 @@
 import {
   adoptDialogs as adopt,
   storePayload as store,
-} from '../../../../appliance/call-control/signalling/adopted-dialog.js';
-import type { SrfApi as OurApi } from '../../../../appliance/call-control/signalling/srf-types.js';
+} from '#appliance/call-control/signalling/adopted-dialog.js';
+import type { SrfApi as OurApi } from '#appliance/call-control/signalling/srf-types.js';
 import type { SrfApi, SrfDialog } from './srf-objects.js';
 
 /** Marks a dialog as adoptable, so that its in-dialog requests wait for the adoption. */

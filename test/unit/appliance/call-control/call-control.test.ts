@@ -1,13 +1,13 @@
-import { restoreLiveState } from '../../../../appliance/call-control/failover/restart-recovery.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { dispatchSettingsOf } from '../../../../firmware-config/derive/dispatch-settings.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { restoreLiveState } from '#appliance/call-control/failover/restart-recovery.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';

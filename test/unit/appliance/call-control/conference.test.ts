@@ -1,10 +1,10 @@
 /** The rules for adding guests, on virtual time. test/integration/telephony/conference.test.ts checks the audio. */
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { createClient } from '../../../../cluster/contracts/contract.js';
-import type { MixerConference, MixerContract } from '../../../../cluster/contracts/mixer.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { MixerConference, MixerContract } from '#cluster/contracts/mixer.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Connects an emergency caller (leg a1-0) to the agent at 8001 (leg a1-1). */
 async function openCall() {

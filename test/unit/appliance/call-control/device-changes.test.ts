@@ -1,9 +1,9 @@
 /** Changes to phones and to the encryption policy, on the composed call control of a pair. */
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import type { Telephony } from '../../../../firmware-config/schema/telephony.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const SEAT = 'seat-8005';

@@ -1,11 +1,11 @@
 /** Automated calls and surge measures in the composed call control, on virtual time. */
-import type { CallState } from '../../../../appliance/call-control/calls/model/call-types.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { createClient, type ParamsOf } from '../../../../cluster/contracts/contract.js';
-import type { DialerContract, OutboundCall, OutboundReport } from '../../../../cluster/contracts/dialer.js';
-import type { CallMeasures, LoadContract } from '../../../../cluster/contracts/surge.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createClient, type ParamsOf } from '#cluster/base/contract.js';
+import type { DialerContract, OutboundCall, OutboundReport } from '#cluster/contracts/dialer.js';
+import type { CallMeasures, LoadContract } from '#cluster/contracts/surge.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const POLL_MS = 5000;
 const MAIN = '01065129000';

@@ -1,11 +1,11 @@
 /** Features attach to the composed call control through call events and leg ownership, without a change to calls/. */
-import { CallEventEmitter } from '../../../../appliance/call-control/calls/call-events.js';
-import type { LegOwner } from '../../../../appliance/call-control/calls/leg-router.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { Log } from '../../../../cluster/base/log.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { CallEventEmitter } from '#appliance/call-control/calls/call-events.js';
+import type { LegOwner } from '#appliance/call-control/calls/leg-router.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const PATIENT = '13800138000';

@@ -1,8 +1,8 @@
-import { adoptCall } from '../../../../appliance/call-control/calls/model/adopt-call.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { PhoneCommand } from '../../../../cluster/contracts/phone-control.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { adoptCall } from '#appliance/call-control/calls/model/adopt-call.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const SEAT = 'seat-8005';
 const COLLEAGUE = { number: '8006' };

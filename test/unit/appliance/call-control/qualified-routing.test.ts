@@ -1,4 +1,4 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
+import { FakeClock } from '#cluster/base/clock.js';
 import {
   DAY_MS,
   decideEligibility,
@@ -6,10 +6,10 @@ import {
   type AgentFacts,
   type LicenceFacts,
   type Qualifications,
-} from '../../../../cluster/qualifications/eligibility.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/qualifications/eligibility.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NOW = 1000 * DAY_MS;
 const ENFORCED: Qualifications = {

@@ -1,14 +1,14 @@
 /** Recording policy, consent, alarms and transcripts in the composed call control, on virtual time. */
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { createClient } from '../../../../cluster/contracts/contract.js';
-import type { RecordedCall, RecorderContract } from '../../../../cluster/contracts/recorder.js';
-import type { Utterance } from '../../../../cluster/contracts/speech.js';
-import type { TranscriptLine } from '../../../../cluster/contracts/transcript.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
+import type { Utterance } from '#cluster/contracts/speech.js';
+import type { TranscriptLine } from '#cluster/contracts/transcript.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NUMBERS = { main: '01065129000', emergency: '01065129120' };
 const SOON_MS = 200;

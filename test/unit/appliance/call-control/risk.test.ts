@@ -1,12 +1,12 @@
 /** Screening by the risk lists and rules in the composed call control, on virtual time. */
-import { RiskLists } from '../../../../appliance/call-control/risk/risk-lists.js';
-import type { ScreeningState } from '../../../../appliance/call-control/risk/screening-application.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { HOSPITAL_FLOW } from '../../../../firmware-config/flows/model/hospital-flow.js';
-import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
-import { FakeRiskStore } from '../../../support/fakes/fake-risk-store.js';
-import { assert, spec } from '../../../support/spec.js';
-import { dataKey } from '../../../support/store/test-data-key.js';
+import { RiskLists } from '#appliance/call-control/risk/risk-lists.js';
+import type { ScreeningState } from '#appliance/call-control/risk/screening-application.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { FakeRiskStore } from '#test/support/fakes/fake-risk-store.js';
+import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const MAIN = '01065129000';
 const IVR = '01065129100';

@@ -1,9 +1,9 @@
 import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { findHeadSigners, signHead } from '../../../../cluster/audit/verify-proof.js';
-import { openSegment } from '../../../../cluster/openpgp/open-segment.js';
-import { assert, spec } from '../../../support/spec.js';
-import { createApprover } from '../../../support/vault/test-approver.js';
-import type { TestVault } from '../../../support/vault/test-vault.js';
+import { findHeadSigners, signHead } from '#cluster/audit/verify-proof.js';
+import { openSegment } from '#cluster/openpgp/open-segment.js';
+import { assert, spec } from '#test/support/spec.js';
+import { createApprover } from '#test/support/vault/test-approver.js';
+import type { TestVault } from '#test/support/vault/test-vault.js';
 import {
   alarmCodesOf,
   assertFails,
@@ -15,7 +15,7 @@ import {
   type AccessRequest,
   type RequestChanges,
   type TestPart,
-} from '../../../support/vault/vault-scene.js';
+} from '#test/support/vault/vault-scene.js';
 
 const scene = new VaultScene();
 const { alice, bob, clock, issue } = scene;

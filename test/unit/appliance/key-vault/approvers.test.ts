@@ -1,12 +1,12 @@
 import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
 import { canonicalize } from 'json-canonicalize';
-import { isValidApproval } from '../../../../appliance/key-vault/access/verify-approval.js';
-import type { ApproverCredential, RetentionChange } from '../../../../cluster/contracts/key-vault.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { createApprover, type TestApprover } from '../../../support/vault/test-approver.js';
-import type { TestVault } from '../../../support/vault/test-vault.js';
-import { assertRefused, START_WALL_MS, VaultScene } from '../../../support/vault/vault-scene.js';
+import { isValidApproval } from '#appliance/key-vault/access/verify-approval.js';
+import type { ApproverCredential, RetentionChange } from '#cluster/contracts/key-vault.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { createApprover, type TestApprover } from '#test/support/vault/test-approver.js';
+import type { TestVault } from '#test/support/vault/test-vault.js';
+import { assertRefused, START_WALL_MS, VaultScene } from '#test/support/vault/vault-scene.js';
 
 const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest();
 

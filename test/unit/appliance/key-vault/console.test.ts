@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { ApproverState } from '../../../../cluster/contracts/key-vault.js';
-import { projectRoot } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
-import { pinKey } from '../../../support/vault/test-vault.js';
-import { alarmCodesOf, assertFails, VaultScene } from '../../../support/vault/vault-scene.js';
+import type { ApproverState } from '#cluster/contracts/key-vault.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { pinKey } from '#test/support/vault/test-vault.js';
+import { alarmCodesOf, assertFails, VaultScene } from '#test/support/vault/vault-scene.js';
 
 const CUSTODIANS = ['--custodian', 'Li Wei', '--custodian', 'Zhang Min'];
 const PIN = 'correct horse battery';

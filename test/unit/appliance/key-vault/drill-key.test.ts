@@ -1,7 +1,7 @@
-import { createSessionKey, readRecipient } from '../../../../cluster/openpgp/segment.js';
-import { assert, spec } from '../../../support/spec.js';
-import type { TestVault } from '../../../support/vault/test-vault.js';
-import { assertFails, assertRefused, VaultScene } from '../../../support/vault/vault-scene.js';
+import { createSessionKey, readRecipient } from '#cluster/openpgp/segment.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { TestVault } from '#test/support/vault/test-vault.js';
+import { assertFails, assertRefused, VaultScene } from '#test/support/vault/vault-scene.js';
 
 spec('the drill key', { deadlineMs: 30_000 }, (it, before) => {
   const scene = new VaultScene();

@@ -4,17 +4,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { buffer } from 'node:stream/consumers';
 import * as openpgp from 'openpgp';
-import type { VaultCertificates } from '../../../../cluster/contracts/key-vault.js';
-import { checkRecipientKey, encryptExport } from '../../../../cluster/openpgp/export.js';
-import { assert, spec } from '../../../support/spec.js';
-import type { TestVault } from '../../../support/vault/test-vault.js';
-import {
-  assertFails,
-  DAY_MS,
-  MARKER,
-  START_WALL_MS,
-  VaultScene,
-} from '../../../support/vault/vault-scene.js';
+import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
+import { checkRecipientKey, encryptExport } from '#cluster/openpgp/export.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { TestVault } from '#test/support/vault/test-vault.js';
+import { assertFails, DAY_MS, MARKER, START_WALL_MS, VaultScene } from '#test/support/vault/vault-scene.js';
 
 spec('OpenPGP interoperability of the key vault', { deadlineMs: 30_000 }, (it, before) => {
   const scene = new VaultScene();

@@ -9,10 +9,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import pkcs11 from 'pkcs11js';
-import { decideAlarms } from '../../../../appliance/key-vault/alarms.js';
-import type { VaultOptions } from '../../../../appliance/key-vault/vault.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { peerVaultOf, type TestVault } from '../../../support/vault/test-vault.js';
+import { decideAlarms } from '#appliance/key-vault/alarms.js';
+import type { VaultOptions } from '#appliance/key-vault/vault.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { peerVaultOf, type TestVault } from '#test/support/vault/test-vault.js';
 import {
   alarmCodesOf,
   assertFails,
@@ -21,7 +21,7 @@ import {
   MARKER,
   VaultScene,
   type TestPart,
-} from '../../../support/vault/vault-scene.js';
+} from '#test/support/vault/vault-scene.js';
 
 const custodians = ['Li Wei', 'Zhang Min'];
 const recordings = { count: 1, sha256: '0'.repeat(64) };

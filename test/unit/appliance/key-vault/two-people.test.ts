@@ -1,12 +1,8 @@
 /** A vault outside demo mode, against one pinned person who also controls a panel. */
-import {
-  KEY_VAULT_CONTRACT,
-  type Grant,
-  type KeyVaultContract,
-} from '../../../../cluster/contracts/key-vault.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
-import { createApprover } from '../../../support/vault/test-approver.js';
-import { pinKey, type TestVault } from '../../../support/vault/test-vault.js';
+import { KEY_VAULT_CONTRACT, type Grant, type KeyVaultContract } from '#cluster/contracts/key-vault.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { createApprover } from '#test/support/vault/test-approver.js';
+import { pinKey, type TestVault } from '#test/support/vault/test-vault.js';
 import {
   alarmCodesOf,
   assertRefused,
@@ -15,7 +11,7 @@ import {
   VaultScene,
   type RequestChanges,
   type TestPart,
-} from '../../../support/vault/vault-scene.js';
+} from '#test/support/vault/vault-scene.js';
 
 const { grant: grantSchema, action: actionSchema } = KEY_VAULT_CONTRACT.openAccess.params.properties!;
 const KINDS = grantSchema!.properties!['kind']!.enum as readonly Grant['kind'][];

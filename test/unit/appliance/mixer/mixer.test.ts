@@ -1,8 +1,8 @@
-import { JitterBuffer } from '../../../../appliance/mixer/jitter-buffer.js';
-import { MixEncoder } from '../../../../appliance/mixer/mix-encoder.js';
-import { seededRng } from '../../../../cluster/base/rng.js';
-import { decodeALaw, encodeALaw, SAMPLES } from '../../../../cluster/base/tone.js';
-import { assert, spec } from '../../../support/spec.js';
+import { JitterBuffer } from '#appliance/mixer/jitter-buffer.js';
+import { MixEncoder } from '#appliance/mixer/mix-encoder.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { decodeALaw, encodeALaw, SAMPLES } from '#cluster/base/tone.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Just below the wrap-around. */
 const START = 2 ** 32 - 2 * SAMPLES;

@@ -1,6 +1,6 @@
-import { Admission, clientKeyOf } from '../../../../appliance/public/admission.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../support/spec.js';
+import { Admission, clientKeyOf } from '#appliance/public/admission.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PROXY = '10.20.0.8';
 

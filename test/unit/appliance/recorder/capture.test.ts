@@ -1,22 +1,19 @@
-import { AudioBuffer } from '../../../../appliance/recorder/capture/audio-buffer.js';
-import { findRtpAudio } from '../../../../cluster/base/rtp-packet.js';
-import {
-  MIRROR_CONTRACT,
-  type MirrorContract,
-} from '../../../../appliance/recorder/mirror/mirror-contract.js';
-import { MirrorSender } from '../../../../appliance/recorder/mirror/mirror-sender.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { encodeALaw, findTone, toneFrame } from '../../../../cluster/base/tone.js';
-import { createClient, implement } from '../../../../cluster/contracts/contract.js';
-import type { RecordedCall } from '../../../../cluster/contracts/recorder.js';
-import { rtpDatagram } from '../../../support/recording/rtp-datagram.js';
+import { AudioBuffer } from '#appliance/recorder/capture/audio-buffer.js';
+import { findRtpAudio } from '#cluster/base/rtp-packet.js';
+import { MIRROR_CONTRACT, type MirrorContract } from '#appliance/recorder/mirror/mirror-contract.js';
+import { MirrorSender } from '#appliance/recorder/mirror/mirror-sender.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { encodeALaw, findTone, toneFrame } from '#cluster/base/tone.js';
+import { createClient, implement } from '#cluster/base/contract.js';
+import type { RecordedCall } from '#cluster/contracts/recorder.js';
+import { rtpDatagram } from '#test/support/recording/rtp-datagram.js';
 import {
   listen,
   simulateRecorder,
   type MemoryPart,
   type SimulatedRecorder,
-} from '../../../support/recording/simulated-recorder.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#test/support/recording/simulated-recorder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const ADDRESS = '127.0.0.21';
 const STEP_MS = 20;

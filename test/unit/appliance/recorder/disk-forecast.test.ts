@@ -1,5 +1,5 @@
-import { DAY_MS, predictFullWallMs } from '../../../../appliance/recorder/archive/disk-space.js';
-import { assert, spec } from '../../../support/spec.js';
+import { DAY_MS, predictFullWallMs } from '#appliance/recorder/archive/disk-space.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const diskWith = (...days: readonly number[]) => ({
   usedBytes: 200,

@@ -1,10 +1,10 @@
-import { KeySupply } from '../../../../appliance/recorder/capture/key-supply.js';
+import { KeySupply } from '#appliance/recorder/capture/key-supply.js';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { createSoftwareVault, type SoftwareVault } from '../../../support/pki/software-vault.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { createSoftwareVault, type SoftwareVault } from '#test/support/pki/software-vault.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const DAY_MS = 86_400_000;
 const VALIDITY = { createdWallMs: new FakeClock().wallMs(), lifetimeMs: DAY_MS };

@@ -1,9 +1,9 @@
-import { TranscriptWriter } from '../../../../appliance/recorder/capture/transcript-writer.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
-import { decodeLine } from '../../../../cluster/recording/transcript-segment.js';
-import { simulateRecorder, type MemoryPart } from '../../../support/recording/simulated-recorder.js';
-import { assert, spec } from '../../../support/spec.js';
+import { TranscriptWriter } from '#appliance/recorder/capture/transcript-writer.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { RetentionClass } from '#cluster/contracts/recorder.js';
+import { decodeLine } from '#cluster/recording/transcript-segment.js';
+import { simulateRecorder, type MemoryPart } from '#test/support/recording/simulated-recorder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('the transcript writer', (it) => {
   it('keeps a part open for the call and its last line, and starts another for a higher retention class', async () => {

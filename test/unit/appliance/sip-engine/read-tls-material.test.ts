@@ -1,6 +1,6 @@
-import { isOperatingError } from '../../../../cluster/base/errors.js';
-import { readTlsMaterial } from '../../../../appliance/sip-engine/running-engine.js';
-import { assert, spec } from '../../../support/spec.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { readTlsMaterial } from '#appliance/sip-engine/running-engine.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('TLS files', (it) => {
   it('names an unreadable file in the SIP_BAD_CERTIFICATE error', () => {

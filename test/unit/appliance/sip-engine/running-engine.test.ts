@@ -1,11 +1,11 @@
-import { RealClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { seededRng } from '../../../../cluster/base/rng.js';
-import { parseEngineArguments } from '../../../../appliance/sip-engine/config/parse-engine-arguments.js';
-import { RunningEngine } from '../../../../appliance/sip-engine/running-engine.js';
-import { isRequest, RawSipPeer } from '../../../support/sip/raw-sip-peer.js';
-import { responseHeaders, writeSipText } from '../../../support/sip/sip-text.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { parseEngineArguments } from '#appliance/sip-engine/config/parse-engine-arguments.js';
+import { RunningEngine } from '#appliance/sip-engine/running-engine.js';
+import { isRequest, RawSipPeer } from '#test/support/sip/raw-sip-peer.js';
+import { responseHeaders, writeSipText } from '#test/support/sip/sip-text.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openClient } from './control/control-bench.js';
 
 const WORDS = ['--listen', 'udp:127.0.0.1:0', '--control', '127.0.0.1:0', '--secret', 'cymru'];

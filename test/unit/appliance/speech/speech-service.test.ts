@@ -1,15 +1,15 @@
 /** The speech process from RTP packets to events, with a recogniser that the test controls, and its FunASR adapter. */
-import { openFunAsr } from '../../../../appliance/speech/engines/funasr.js';
-import { EchoFilter, removeRepetitions } from '../../../../appliance/speech/model/clean-text.js';
-import { SpeechService } from '../../../../appliance/speech/speech-service.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { encodeMuLaw } from '../../../../cluster/base/tone.js';
-import { SPEECH_PRIORITIES, type SpeechPriority } from '../../../../cluster/contracts/speech.js';
-import { holdMusic } from '../../../../ops/prompts/melody.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { FakeFunAsr, type FunAsrRequest } from '../../../support/speech/fake-funasr.js';
-import { babble, dtmfTones, silence, sound } from '../../../support/speech/sounds.js';
+import { openFunAsr } from '#appliance/speech/engines/funasr.js';
+import { EchoFilter, removeRepetitions } from '#appliance/speech/model/clean-text.js';
+import { SpeechService } from '#appliance/speech/speech-service.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { encodeMuLaw } from '#cluster/base/tone.js';
+import { SPEECH_PRIORITIES, type SpeechPriority } from '#cluster/contracts/speech.js';
+import { holdMusic } from '#ops/prompts/melody.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { FakeFunAsr, type FunAsrRequest } from '#test/support/speech/fake-funasr.js';
+import { babble, dtmfTones, silence, sound } from '#test/support/speech/sounds.js';
 
 const HEADER = Buffer.from([0x80, ...Array<number>(11).fill(0)]);
 const UTTERANCE = Buffer.concat([silence(100), babble(500), silence(600)]);

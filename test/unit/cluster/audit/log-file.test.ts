@@ -2,8 +2,8 @@
 import { appendFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { canonicalize } from 'json-canonicalize';
-import { LocalLog } from '../../../../cluster/audit/local-log.js';
-import { LogFile } from '../../../../cluster/audit/log-file.js';
+import { LocalLog } from '#cluster/audit/local-log.js';
+import { LogFile } from '#cluster/audit/log-file.js';
 import {
   Frontier,
   hashLeaf,
@@ -11,14 +11,14 @@ import {
   isIncluded,
   proveConsistency,
   proveInclusion,
-} from '../../../../cluster/audit/merkle.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { seededRng } from '../../../../cluster/base/rng.js';
-import { isOperatingError } from '../../../../cluster/base/errors.js';
-import { exampleEntry } from '../../../support/audit/audit-site.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+} from '#cluster/audit/merkle.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { exampleEntry } from '#test/support/audit/audit-site.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const LEAVES = [
   '',

@@ -1,11 +1,11 @@
-import { localTimeOf } from '../../../../appliance/call-control/routing/local-time.js';
+import { localTimeOf } from '#appliance/call-control/routing/local-time.js';
 import {
   addBusinessMinutes,
   closedUntil,
   localTimeIn,
   type BusinessHours,
-} from '../../../../cluster/base/business-hours.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/base/business-hours.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Saturdays are mornings only; the following Monday is a holiday. */
 const HOURS: BusinessHours = {

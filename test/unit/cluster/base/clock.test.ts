@@ -1,6 +1,6 @@
 import { MessageChannel } from 'node:worker_threads';
-import { FakeClock, RealClock } from '../../../../cluster/base/clock.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const DAY_MS = 24 * 3600 * 1000;
 const SET_TIMEOUT_MAX_MS = 2 ** 31 - 1;

@@ -4,8 +4,8 @@ import {
   errorChain,
   isOperatingError,
   OperatingError,
-} from '../../../../cluster/base/errors.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/base/errors.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const testErrors = defineErrors({
   DISK_FULL: {

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { createIdSource, idTimeMs } from '../../../../cluster/base/ids.js';
-import { seededRng, systemRng } from '../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createIdSource, idTimeMs } from '#cluster/base/ids.js';
+import { seededRng, systemRng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const WALL_MS = Date.UTC(2026, 10, 23);
 

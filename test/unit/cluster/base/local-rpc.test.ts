@@ -2,10 +2,10 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { createConnection } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RealClock } from '../../../../cluster/base/clock.js';
-import { OperatingError } from '../../../../cluster/base/errors.js';
-import { callRpc, REQUEST_BYTES_MAX, serveRpc, type RpcMethods } from '../../../../cluster/base/local-rpc.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { OperatingError } from '#cluster/base/errors.js';
+import { callRpc, REQUEST_BYTES_MAX, serveRpc, type RpcMethods } from '#cluster/base/local-rpc.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const clock = new RealClock();
 

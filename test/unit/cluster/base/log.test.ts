@@ -1,6 +1,6 @@
-import { defineErrors } from '../../../../cluster/base/errors.js';
-import { childLog, openLog, REDACTED_FIELDS, type Log } from '../../../../cluster/base/log.js';
-import { assert, spec } from '../../../support/spec.js';
+import { defineErrors } from '#cluster/base/errors.js';
+import { childLog, openLog, REDACTED_FIELDS, type Log } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NAME = 'Wang Xiaoming 王小明';
 const PASSWORD = 'correct horse battery staple';

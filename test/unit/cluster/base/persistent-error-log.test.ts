@@ -1,6 +1,6 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { PersistentErrorLog } from '../../../../cluster/base/persistent-error-log.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('persistent error log', (it) => {
   it('reports an error once after it persists, and again after a recovery', async () => {

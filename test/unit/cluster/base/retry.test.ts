@@ -1,9 +1,9 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { defineErrors, isOperatingError } from '../../../../cluster/base/errors.js';
-import { retry, type Attempt, type RetryOptions } from '../../../../cluster/base/retry.js';
-import type { Rng } from '../../../../cluster/base/rng.js';
-import { seededRng } from '../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { defineErrors, isOperatingError } from '#cluster/base/errors.js';
+import { retry, type Attempt, type RetryOptions } from '#cluster/base/retry.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { UNAVAILABLE, REFUSED } = defineErrors({
   UNAVAILABLE: { message: 'unavailable', action: 'Wait.', retryable: true },

@@ -1,5 +1,5 @@
-import { seededRng, systemRng, type Rng } from '../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../support/spec.js';
+import { seededRng, systemRng, type Rng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Pearson's statistic of `draws` numbers from 0 to `span` - 1 against equal shares. */
 function chiSquared(rng: Rng, span: number, draws: number): number {

@@ -12,10 +12,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { openServiceNotify, type ServiceNotify } from '../../../../cluster/base/service-notify.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { openServiceNotify, type ServiceNotify } from '#cluster/base/service-notify.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The part of a test's context that the helpers need. */
 interface Cleaning {

@@ -1,6 +1,6 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { SteadyClock } from '../../../../cluster/base/steady-clock.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { SteadyClock } from '#cluster/base/steady-clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const HOUR_MS = 3_600_000;
 

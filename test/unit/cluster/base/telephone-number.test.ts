@@ -1,5 +1,5 @@
-import { commonDigits, type NumberPlan } from '../../../../cluster/base/telephone-number.js';
-import { assert, spec } from '../../../support/spec.js';
+import { commonDigits, type NumberPlan } from '#cluster/base/telephone-number.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const BEIJING: NumberPlan = {
   countryCode: '86',

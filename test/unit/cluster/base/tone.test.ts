@@ -6,8 +6,8 @@ import {
   findTone,
   SAMPLES,
   toneFrame,
-} from '../../../../cluster/base/tone.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/base/tone.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const BYTES = Array.from({ length: 256 }, (_, byte) => byte);
 

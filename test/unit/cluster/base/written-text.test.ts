@@ -7,8 +7,8 @@ import {
   foldWords,
   isValidResidentId,
   splitPhones,
-} from '../../../../cluster/base/written-text.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/base/written-text.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PLAN = {
   countryCode: '86',

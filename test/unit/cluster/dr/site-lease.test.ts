@@ -1,10 +1,10 @@
 /** The lease of the two-two-one layout, with one node of each site on virtual time. */
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { FIRST_EPOCH, type EpochState } from '../../../../cluster/dr/epoch-state.js';
-import { SiteLease } from '../../../../cluster/dr/site-lease.js';
-import type { Statement, StorePort } from '../../../../cluster/store/store-port.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { FIRST_EPOCH, type EpochState } from '#cluster/dr/epoch-state.js';
+import { SiteLease } from '#cluster/dr/site-lease.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 class Sites {
   readonly clock = new FakeClock();

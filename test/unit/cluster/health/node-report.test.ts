@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeClock, RealClock } from '../../../../cluster/base/clock.js';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import {
   HealthMonitor,
   keepalivedProbe,
@@ -11,11 +11,11 @@ import {
   probeDaemon,
   rtpengineProbe,
   type DaemonHealth,
-} from '../../../../cluster/health/daemon-probe.js';
-import { describeNode, writeNodeReport } from '../../../../cluster/health/node-report.js';
-import { parseRedisInfo } from '../../../../cluster/live-state/redis-probe.js';
-import { assert, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+} from '#cluster/health/daemon-probe.js';
+import { describeNode, writeNodeReport } from '#cluster/health/node-report.js';
+import { parseRedisInfo } from '#cluster/live-state/redis-probe.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const clock = new RealClock();
 const up = { name: 'rqlited', state: 'up', detail: 'leader, term 3' } as const;

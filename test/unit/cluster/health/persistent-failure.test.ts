@@ -1,6 +1,6 @@
-import type { DaemonHealth } from '../../../../cluster/health/daemon-probe.js';
-import { PersistentFailureDetector } from '../../../../cluster/health/persistent-failure.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { DaemonHealth } from '#cluster/health/daemon-probe.js';
+import { PersistentFailureDetector } from '#cluster/health/persistent-failure.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The SIP engine's health, with one letter per check: up, gone or silent. */
 const HEALTH: Readonly<Record<string, Omit<DaemonHealth, 'name'>>> = {

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { DaemonHealth } from '../../../../cluster/health/daemon-probe.js';
-import { QuorumMonitor } from '../../../../cluster/health/quorum-monitor.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { DaemonHealth } from '#cluster/health/daemon-probe.js';
+import { QuorumMonitor } from '#cluster/health/quorum-monitor.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('quorum monitor', (it) => {
   it('reports no quorum after 3 s without a store leader, until there is one again', async () => {

@@ -1,6 +1,6 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { Readiness } from '../../../../cluster/health/readiness.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { Readiness } from '#cluster/health/readiness.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('node readiness', (it) => {
   const check = async (

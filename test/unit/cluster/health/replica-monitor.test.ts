@@ -1,6 +1,6 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { ReplicaMonitor } from '../../../../cluster/health/replica-monitor.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { ReplicaMonitor } from '#cluster/health/replica-monitor.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('the replica monitor', (it) => {
   it('measures lag from the oldest missing entry, also while a replica is away, and the RPO of a loss', async () => {

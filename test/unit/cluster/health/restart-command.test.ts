@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
-import { requestRestart } from '../../../../cluster/health/restart-command.js';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+import { requestRestart } from '#cluster/health/restart-command.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const services = ['rtpengine', 'calls'];
 

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { DaemonHealth } from '../../../../cluster/health/daemon-probe.js';
-import { RelayStallDetector } from '../../../../cluster/health/stuck-relay.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { DaemonHealth } from '#cluster/health/daemon-probe.js';
+import { RelayStallDetector } from '#cluster/health/stuck-relay.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const UP: DaemonHealth = { name: 'rtpengine', state: 'up', detail: 'responding' };
 const GONE: DaemonHealth = { name: 'rtpengine', state: 'down', detail: 'refused' };

@@ -1,7 +1,7 @@
-import { decodeMessage, encodeText } from '../../../../cluster/hl7/charset.js';
-import { Hl7Error, parseMessage, segment } from '../../../../cluster/hl7/message.js';
-import { Timestamps } from '../../../../cluster/hl7/timestamp.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decodeMessage, encodeText } from '#cluster/hl7/charset.js';
+import { Hl7Error, parseMessage, segment } from '#cluster/hl7/message.js';
+import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const header = (charset: string, facility = 'F'): string =>
   `MSH|^~\\&|HIS|${facility}|||20270101||ADT^A08|1|P|2.5||||||${charset}\r`;

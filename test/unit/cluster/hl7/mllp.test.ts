@@ -1,19 +1,19 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { MllpConnection } from '../../../../cluster/hl7/mllp-client.js';
-import { frame, FRAME_BYTES_MAX, FrameReader } from '../../../../cluster/hl7/mllp-frames.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { MllpConnection } from '#cluster/hl7/mllp-client.js';
+import { frame, FRAME_BYTES_MAX, FrameReader } from '#cluster/hl7/mllp-frames.js';
 import {
   CONNECTIONS_MAX,
   listenMllp,
   STALL_TIMEOUT_MS,
   type MllpServerOptions,
-} from '../../../../cluster/hl7/mllp-server.js';
-import type { Target } from '../../../../cluster/outbound/connector.js';
-import { connector } from '../../../support/loopback-connector.js';
-import { createTestCa } from '../../../support/pki/test-credentials.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
-import { waitFor } from '../../../support/wait.js';
+} from '#cluster/hl7/mllp-server.js';
+import type { Target } from '#cluster/outbound/connector.js';
+import { connector } from '#test/support/loopback-connector.js';
+import { createTestCa } from '#test/support/pki/test-credentials.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 function readAll(...chunks: readonly string[]): string[] {
   const reader = new FrameReader();

@@ -1,6 +1,6 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { AckRounds } from '../../../../cluster/live-state/ack-rounds.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { AckRounds } from '#cluster/live-state/ack-rounds.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Rig {
   readonly clock: FakeClock;

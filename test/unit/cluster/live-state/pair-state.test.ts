@@ -1,5 +1,5 @@
-import { nextPairState, type PairEvent, type PairState } from '../../../../cluster/live-state/pair-state.js';
-import { assert, spec } from '../../../support/spec.js';
+import { nextPairState, type PairEvent, type PairState } from '#cluster/live-state/pair-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STATES: Readonly<Record<string, PairState>> = {
   unavailable: { name: 'unavailable' },

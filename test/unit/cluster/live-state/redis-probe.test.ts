@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { Client, RedisConnection } from '../../../../cluster/live-state/redis-connection.js';
-import { redisOwnProbe, redisPartnerProbe } from '../../../../cluster/live-state/redis-probe.js';
-import { projectRoot } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { Client, RedisConnection } from '#cluster/live-state/redis-connection.js';
+import { redisOwnProbe, redisPartnerProbe } from '#cluster/live-state/redis-probe.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Returns a stub Redis whose INFO reply has these lines. */
 function saying(...lines: readonly string[]): RedisConnection {
@@ -36,7 +36,10 @@ spec('Redis health probes', (it) => {
     assert.equal(await ask('down', '12'), { state: 'starting', detail, sinceWallMs: 48_000 });
     assert.equal(await ask('down', '-1'), { state: 'starting', detail }, 'the link has never been up');
     // The panel recognises the node service's messages by their prefixes.
-    const known = await readFile(join(projectRoot, 'web-admin/features/nodes/ui/daemon-texts.ts'), 'utf8');
+    const known = await readFile(
+      join(projectRoot, 'web-admin/features/site/nodes/ui/daemon-texts.ts'),
+      'utf8',
+    );
     const patterns = [...known.matchAll(/\[\/(.+)\/, '/g)].map(([, source = '']) => new RegExp(source));
     assert.ok(
       patterns.some((pattern) => pattern.test(detail)),

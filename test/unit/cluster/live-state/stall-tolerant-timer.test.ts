@@ -1,6 +1,6 @@
-import { FakeClock, type Clock } from '../../../../cluster/base/clock.js';
-import { scheduleReplyTimeout } from '../../../../cluster/live-state/stall-tolerant-timer.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock, type Clock } from '#cluster/base/clock.js';
+import { scheduleReplyTimeout } from '#cluster/live-state/stall-tolerant-timer.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** A clock whose timers fire late by `lateMs`, as after a pause of the process. */
 function stage() {

@@ -1,5 +1,5 @@
-import { UnsentRecords, type RecordChange } from '../../../../cluster/live-state/unsent-records.js';
-import { assert, spec } from '../../../support/spec.js';
+import { UnsentRecords, type RecordChange } from '#cluster/live-state/unsent-records.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function change(key: string, record?: string, addressId = 'a'): RecordChange {
   return { addressId, key, record };

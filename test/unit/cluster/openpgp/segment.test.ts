@@ -1,13 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { decrypt, readMessage } from 'openpgp';
-import {
-  deriveSegmentKey,
-  openSegment,
-  type SegmentHeader,
-} from '../../../../cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '../../../../cluster/openpgp/segment.js';
-import { createSoftwareVault } from '../../../support/pki/software-vault.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { deriveSegmentKey, openSegment, type SegmentHeader } from '#cluster/openpgp/open-segment.js';
+import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSoftwareVault } from '#test/support/pki/software-vault.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const DAY_MS = 86_400_000;
 const KEY = Buffer.alloc(32, 7);

@@ -1,8 +1,8 @@
-import { openLog } from '../../../../cluster/base/log.js';
-import { decideHandOver, HandOver, type HandOverView } from '../../../../cluster/ownership/hand-over.js';
-import type { MoveEnd, OwnershipStateName } from '../../../../cluster/ownership/ownership-state.js';
-import type { OwnershipStatus } from '../../../../cluster/ownership/ownership.js';
-import { assert, spec } from '../../../support/spec.js';
+import { openLog } from '#cluster/base/log.js';
+import { decideHandOver, HandOver, type HandOverView } from '#cluster/ownership/hand-over.js';
+import type { MoveEnd, OwnershipStateName } from '#cluster/ownership/ownership-state.js';
+import type { OwnershipStatus } from '#cluster/ownership/ownership.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const READY = { partnerSilentMs: 20 };
 const PARTNERS: Readonly<Record<string, Omit<HandOverView, 'state'>>> = {

@@ -3,8 +3,8 @@ import {
   readConnections,
   writeConnections,
   writeProbe,
-} from '../../../../cluster/ownership/open-connections.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/ownership/open-connections.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const ADDRESS = '10.77.0.11';
 const PHONE = { localPort: 5060, remoteAddress: '10.77.0.105', remotePort: 40_001 };

@@ -1,5 +1,5 @@
-import { hasTaken, parseOwnershipRecord } from '../../../../cluster/ownership/ownership-record.js';
-import { assert, spec } from '../../../support/spec.js';
+import { hasTaken, parseOwnershipRecord } from '#cluster/ownership/ownership-record.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('ownership record', (it) => {
   it('is read back as it was written', () => {

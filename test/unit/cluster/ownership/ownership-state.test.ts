@@ -1,4 +1,4 @@
-import type { OwnershipClaim } from '../../../../cluster/ownership/ownership-record.js';
+import type { OwnershipClaim } from '#cluster/ownership/ownership-record.js';
 import {
   decideClaim,
   decideRepair,
@@ -12,8 +12,8 @@ import {
   type OwnershipStateName,
   type OwnershipStep,
   type OwnershipView,
-} from '../../../../cluster/ownership/ownership-state.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#cluster/ownership/ownership-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const IDENTITY = { own: 'a', partner: 'b' };
 const NAMES: readonly OwnershipStateName[] = [

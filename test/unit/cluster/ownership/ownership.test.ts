@@ -2,19 +2,19 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeClock, type Clock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
+import { FakeClock, type Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
 import {
   parseOwnershipRecord,
   writeOwnershipRecord,
   type OwnershipRecord,
-} from '../../../../cluster/ownership/ownership-record.js';
-import { Ownership } from '../../../../cluster/ownership/ownership.js';
-import type { ServiceAddressPort } from '../../../../cluster/ownership/service-address-port.js';
-import { FakeBeacons } from '../../../support/fakes/fake-beacons.js';
-import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-records.js';
-import { ProcessClock } from '../../../support/sim/process-clock.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+} from '#cluster/ownership/ownership-record.js';
+import { Ownership } from '#cluster/ownership/ownership.js';
+import type { ServiceAddressPort } from '#cluster/ownership/service-address-port.js';
+import { FakeBeacons } from '#test/support/fakes/fake-beacons.js';
+import { FakeOwnershipRecords } from '#test/support/fakes/fake-ownership-records.js';
+import { ProcessClock } from '#test/support/sim/process-clock.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 class FakeAddresses implements ServiceAddressPort {
   readonly held = new Set<string>();

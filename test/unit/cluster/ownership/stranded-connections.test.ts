@@ -1,9 +1,9 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import type { OpenConnection } from '../../../../cluster/ownership/open-connections.js';
-import { StrandedConnections } from '../../../../cluster/ownership/stranded-connections.js';
-import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-records.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { OpenConnection } from '#cluster/ownership/open-connections.js';
+import { StrandedConnections } from '#cluster/ownership/stranded-connections.js';
+import { FakeOwnershipRecords } from '#test/support/fakes/fake-ownership-records.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const [OF_A, OF_B] = ['10.77.0.11', '10.77.0.12'];
 const PHONE_AT_A = '   1: 0B004D0A:13C4 69004D0A:9C41 01 00000000:00000000';

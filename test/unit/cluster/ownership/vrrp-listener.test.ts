@@ -1,5 +1,5 @@
-import { parseAdverts } from '../../../../cluster/ownership/vrrp-listener.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseAdverts } from '#cluster/ownership/vrrp-listener.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Builds a VRRPv3 advertisement with one IPv4 address (RFC 5798 section 5.1). */
 function advert(routerId: number, priority: number, kind = 0x31): number[] {

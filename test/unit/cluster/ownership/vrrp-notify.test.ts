@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeClock, RealClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { runCommand } from '../../../../cluster/base/run-command.js';
-import { parseVrrpLine, VrrpNotify } from '../../../../cluster/ownership/vrrp-notify.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
-import { waitFor } from '../../../support/wait.js';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { runCommand } from '#cluster/base/run-command.js';
+import { parseVrrpLine, VrrpNotify } from '#cluster/ownership/vrrp-notify.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const clock = new FakeClock();

@@ -1,6 +1,6 @@
-import type { GapReason, PartManifest } from '../../../../cluster/contracts/recorder.js';
-import { stitchParts } from '../../../../cluster/recording/timeline.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { GapReason, PartManifest } from '#cluster/contracts/recorder.js';
+import { stitchParts } from '#cluster/recording/timeline.js';
+import { assert, spec } from '#test/support/spec.js';
 
 type Range = readonly [fromMs: number, toMs: number, gapBefore?: GapReason];
 

@@ -1,5 +1,5 @@
-import { decideSiteRole, type SiteRoleView } from '../../../../cluster/site-role/decide-site-role.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decideSiteRole, type SiteRoleView } from '#cluster/site-role/decide-site-role.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const ALONE: SiteRoleView = {
   before: 'isolated',

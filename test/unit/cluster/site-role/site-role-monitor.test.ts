@@ -1,19 +1,15 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeClock, RealClock, type Clock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import type { DrRole } from '../../../../cluster/site-role/decide-site-role.js';
-import { FIRST_EPOCH } from '../../../../cluster/dr/epoch-state.js';
-import { serveDrQueries, queryNode } from '../../../../cluster/site-role/dr-query.js';
-import {
-  findSiteRole,
-  isIsolated,
-  SiteRoleMonitor,
-} from '../../../../cluster/site-role/site-role-monitor.js';
-import { findFreePort } from '../../../support/free-port.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
-import { notYet, waitFor } from '../../../support/wait.js';
+import { FakeClock, RealClock, type Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { DrRole } from '#cluster/site-role/decide-site-role.js';
+import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
+import { serveDrQueries, queryNode } from '#cluster/site-role/dr-query.js';
+import { findSiteRole, isIsolated, SiteRoleMonitor } from '#cluster/site-role/site-role-monitor.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });

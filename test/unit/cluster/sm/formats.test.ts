@@ -3,14 +3,14 @@
  * test/interop/sm-openssl.test.ts checks the other direction.
  */
 import { createECDH } from 'node:crypto';
-import { openSm2Key } from '../../../../appliance/key-vault/keys/sm2-key.js';
-import { dataKeyId } from '../../../../cluster/base/data-key-file.js';
-import { envelopeKeyOf, findInnerKeyPacket } from '../../../../cluster/sm/recording-envelope.js';
-import { isSm2Signature } from '../../../../cluster/sm/sm2.js';
-import { openSm4Object } from '../../../../cluster/sm/sm4.js';
-import { DataKey } from '../../../../cluster/store/data-key.js';
-import { encryptFile } from '../../../../web-admin/features/tickets/attachment-cipher.js';
-import { assert, spec } from '../../../support/spec.js';
+import { openSm2Key } from '#appliance/key-vault/keys/sm2-key.js';
+import { dataKeyId } from '#cluster/base/data-key-file.js';
+import { envelopeKeyOf, findInnerKeyPacket } from '#cluster/sm/recording-envelope.js';
+import { isSm2Signature } from '#cluster/sm/sm2.js';
+import { openSm4Object } from '#cluster/sm/sm4.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { encryptFile } from '#web-admin/features/patients/tickets/attachment-cipher.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const bytes = (base64: string): Buffer => Buffer.from(base64, 'base64');
 const SECRET = Buffer.alloc(32, 7);

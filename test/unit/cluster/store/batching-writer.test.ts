@@ -1,13 +1,13 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { BatchingWriter, type BatchingWriterOptions } from '../../../../cluster/store/batching-writer.js';
-import type { OutboxEntry } from '../../../../cluster/store/journal-line.js';
-import { Outbox } from '../../../../cluster/store/outbox.js';
-import { RefusedFile } from '../../../../cluster/store/refused-file.js';
-import type { Statement } from '../../../../cluster/store/store-port.js';
-import { FakeJournalFiles } from '../../../support/fakes/fake-journal-files.js';
-import { FakeStore } from '../../../support/fakes/fake-store.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { BatchingWriter, type BatchingWriterOptions } from '#cluster/store/batching-writer.js';
+import type { OutboxEntry } from '#cluster/store/journal-line.js';
+import { Outbox } from '#cluster/store/outbox.js';
+import { RefusedFile } from '#cluster/store/refused-file.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { FakeJournalFiles } from '#test/support/fakes/fake-journal-files.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { FailoverStore } from '../../../../cluster/store/failover-store.js';
-import { FakeStore } from '../../../support/fakes/fake-store.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { FailoverStore } from '#cluster/store/failover-store.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 spec('FailoverStore', (it) => {
   it('fails over from an unavailable store, and retries the first after a delay', async () => {

@@ -1,8 +1,8 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { Outbox, type OutboxOptions } from '../../../../cluster/store/outbox.js';
-import { FakeJournalFiles } from '../../../support/fakes/fake-journal-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { Outbox, type OutboxOptions } from '#cluster/store/outbox.js';
+import { FakeJournalFiles } from '#test/support/fakes/fake-journal-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 

@@ -1,7 +1,7 @@
-import { clusterErrors } from '../../../../cluster/errors.js';
-import { QueryBatcher } from '../../../../cluster/store/query-batcher.js';
-import type { ReadLevel } from '../../../../cluster/store/store-port.js';
-import { assert, spec } from '../../../support/spec.js';
+import { clusterErrors } from '#cluster/errors.js';
+import { QueryBatcher } from '#cluster/store/query-batcher.js';
+import type { ReadLevel } from '#cluster/store/store-port.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Runs queries in one turn against a store that echoes each statement, and refuses or fails on two of them. */
 async function runTogether(queries: readonly (readonly [string, ReadLevel, number])[]) {

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { retryDuringElection } from '../../../../cluster/store/retry-during-election.js';
-import { FakeStore } from '../../../support/fakes/fake-store.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 spec('a write during a leader election', (it) => {
   it('succeeds as soon as there is a leader', async () => {

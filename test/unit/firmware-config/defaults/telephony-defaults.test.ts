@@ -1,17 +1,17 @@
-import { DEFAULT_FEATURE_CODES } from '../../../../appliance/call-control/routing/model/feature-codes.js';
-import { DEFAULT_PIN_RULES } from '../../../../appliance/call-control/agents/model/pin-attempts.js';
+import { DEFAULT_FEATURE_CODES } from '#appliance/call-control/routing/model/feature-codes.js';
+import { DEFAULT_PIN_RULES } from '#appliance/call-control/agents/model/pin-attempts.js';
 import {
   DEFAULT_DISPATCH,
   type DispatchSettings,
-} from '../../../../appliance/call-control/acd/model/dispatch-settings.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../../firmware-config/defaults/example-telephony.js';
-import { TELEPHONY_DEFAULTS } from '../../../../firmware-config/defaults/telephony-defaults.js';
-import { dispatchSettingsOf } from '../../../../firmware-config/derive/dispatch-settings.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../../firmware-config/load/parse-telephony.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#appliance/call-control/acd/model/dispatch-settings.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/defaults/telephony-defaults.js';
+import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const { telephony, routing } = parseExampleCalls(site);

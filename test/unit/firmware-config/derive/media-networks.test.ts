@@ -1,10 +1,10 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { createPinningRule, mediaNetworksOf } from '../../../../firmware-config/derive/media-networks.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { decideMediaProblems } from '../../../../firmware-config/preflight/decide-media-problems.js';
-import type { Telephony } from '../../../../firmware-config/schema/telephony.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { createPinningRule, mediaNetworksOf } from '#firmware-config/derive/media-networks.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { decideMediaProblems } from '#firmware-config/preflight/decide-media-problems.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const { telephony } = parseExampleCalls(site);

@@ -1,18 +1,18 @@
 /** Tests the call-handling settings that the hospital edits in the panel. */
 import type { TSchema } from 'typebox';
-import { isOperatingError } from '../../../../cluster/base/errors.js';
-import { checkRoutingChange } from '../../../../firmware-config/validate/check-routing-change.js';
-import { checkSettingsChange } from '../../../../firmware-config/validate/check-settings-change.js';
-import type { Problem } from '../../../../firmware-config/validate/problems.js';
-import { SettingsSchema, type Settings } from '../../../../firmware-config/schema/settings.js';
-import { openSealed } from '../../../../firmware-config/load/sealed-config.js';
-import { settingsOf, withSettings } from '../../../../firmware-config/derive/settings.js';
-import { LIMITS, ORDINARY_QUEUE } from '../../../../web-admin/features/settings/model/settings-limits.js';
-import { TELEPHONY_DEFAULTS } from '../../../../firmware-config/defaults/telephony-defaults.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { checkRoutingChange } from '#firmware-config/validate/check-routing-change.js';
+import { checkSettingsChange } from '#firmware-config/validate/check-settings-change.js';
+import type { Problem } from '#firmware-config/schema/problems.js';
+import { SettingsSchema, type Settings } from '#firmware-config/schema/settings.js';
+import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { settingsOf, withSettings } from '#firmware-config/derive/settings.js';
+import { LIMITS, ORDINARY_QUEUE } from '#web-admin/features/console/settings/model/settings-limits.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/defaults/telephony-defaults.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const { telephony, routing } = parseExampleCalls(site);

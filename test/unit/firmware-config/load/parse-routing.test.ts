@@ -1,8 +1,8 @@
-import { OperatingError } from '../../../../cluster/base/errors.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
-import { describeProblem, type Problem } from '../../../../firmware-config/validate/problems.js';
-import { assert, spec } from '../../../support/spec.js';
+import { OperatingError } from '#cluster/base/errors.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { describeProblem, type Problem } from '#firmware-config/schema/problems.js';
+import { assert, spec } from '#test/support/spec.js';
 
 type Json = Record<string, unknown>;
 type Lists = Json & Record<'departments' | 'numbers' | 'callers' | 'dtmf' | 'keywords' | 'outbound', Json[]>;

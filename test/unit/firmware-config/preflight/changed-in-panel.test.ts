@@ -1,11 +1,11 @@
-import { SignedFile } from '../../../../cluster/store/config/signed-file.js';
-import { checkPanelChangesSurvive } from '../../../../firmware-config/preflight/changed-in-panel.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { sealConfig } from '../../../../firmware-config/load/sealed-config.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const site = parseSite(exampleSite());
 const { routing, telephony } = parseExampleCalls(site);

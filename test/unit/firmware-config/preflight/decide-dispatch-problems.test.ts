@@ -1,9 +1,9 @@
-import { decideDispatchProblems } from '../../../../firmware-config/preflight/decide-dispatch-problems.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { dispatchNodeOfSeat } from '../../../../firmware-config/derive/dispatch-settings.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decideDispatchProblems } from '#firmware-config/preflight/decide-dispatch-problems.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const { telephony, routing } = parseExampleCalls(site);

@@ -1,13 +1,13 @@
-import { decideHostProblems } from '../../../../firmware-config/preflight/decide-host-problems.js';
-import { namedFiles } from '../../../../firmware-config/preflight/named-files.js';
-import type { HeldPort, HostFacts } from '../../../../firmware-config/preflight/host-facts.js';
-import { neededFiles } from '../../../../firmware-config/preflight/decide-program-problems.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { describeProblem } from '../../../../firmware-config/validate/problems.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decideHostProblems } from '#firmware-config/preflight/decide-host-problems.js';
+import { namedFiles } from '#firmware-config/preflight/named-files.js';
+import type { HeldPort, HostFacts } from '#firmware-config/preflight/host-facts.js';
+import { neededFiles } from '#firmware-config/preflight/decide-program-problems.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { describeProblem } from '#firmware-config/schema/problems.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const calls = parseExampleCalls(site);

@@ -1,7 +1,7 @@
-import { decideNumberProblems } from '../../../../firmware-config/preflight/decide-number-problems.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decideNumberProblems } from '#firmware-config/preflight/decide-number-problems.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const routing = parseRouting(exampleRouting);
 const withOutbound = (...numbers: readonly string[]) => ({

@@ -1,9 +1,9 @@
-import { decidePasswordProblems } from '../../../../firmware-config/preflight/decide-password-problems.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { makeHa1 } from '../../../../firmware-config/secrets/telephony-secrets.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { decidePasswordProblems } from '#firmware-config/preflight/decide-password-problems.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 

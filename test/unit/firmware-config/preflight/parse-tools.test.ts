@@ -1,9 +1,5 @@
-import {
-  parseArpAnswers,
-  parseSockets,
-  parseUnit,
-} from '../../../../firmware-config/preflight/parse-tools.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseArpAnswers, parseSockets, parseUnit } from '#firmware-config/preflight/parse-tools.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const SOCKETS = `udp UNCONN 0      0      127.0.0.53%lo:53   0.0.0.0:* users:(("systemd-resolve",pid=9,fd=13))
 udp UNCONN 0      0            [::1]:323  [::]:*

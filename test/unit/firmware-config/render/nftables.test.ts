@@ -1,9 +1,9 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { renderNftables } from '../../../../firmware-config/render/nftables.js';
-import { assert, spec } from '../../../support/spec.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNftables } from '#firmware-config/render/nftables.js';
+import { assert, spec } from '#test/support/spec.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
 
 const site = parseSite(exampleSite());
 const wide = parseSite(exampleSite('two-two-one'));

@@ -1,15 +1,15 @@
-import { parseEngineArguments } from '../../../../appliance/sip-engine/config/parse-engine-arguments.js';
-import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { dialledForms } from '../../../../firmware-config/derive/dialled-forms.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { renderNode } from '../../../../firmware-config/render/render-node.js';
-import { renderSipEngineJson, renderSipUsers } from '../../../../firmware-config/render/sip-engine-json.js';
-import { sipEngineFiles } from '../../../../firmware-config/paths/sip-engine-files.js';
-import { makeLiveStatePassword } from '../../../../firmware-config/secrets/telephony-secrets.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseEngineArguments } from '#appliance/sip-engine/config/parse-engine-arguments.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { dialledForms } from '#firmware-config/derive/dialled-forms.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNode } from '#firmware-config/render/render-node.js';
+import { renderSipEngineJson, renderSipUsers } from '#firmware-config/render/sip-engine-json.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
+import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const calls = parseExampleCalls(site);

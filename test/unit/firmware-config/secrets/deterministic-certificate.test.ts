@@ -1,14 +1,14 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { deriveCertificate } from '../../../../firmware-config/secrets/deterministic-certificate.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { deriveCertificate } from '#firmware-config/secrets/deterministic-certificate.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
 import {
   makeLiveStateCertificate,
   makeLiveStatePassword,
   makeNonceKey,
-} from '../../../../firmware-config/secrets/telephony-secrets.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 

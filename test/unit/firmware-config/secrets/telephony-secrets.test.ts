@@ -1,16 +1,16 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { examplePassword, examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import type { Telephony } from '../../../../firmware-config/schema/telephony.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { Telephony } from '#firmware-config/schema/telephony.js';
 import {
   findPinHashProblem,
   hashPin,
   verifyPin,
   makeHa1,
   makeNonceKey,
-} from '../../../../firmware-config/secrets/telephony-secrets.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#firmware-config/secrets/telephony-secrets.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CHEAP = { N: 1024, r: 8, p: 1 };
 const SALT = Buffer.alloc(16, 7);

@@ -1,11 +1,11 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { liveStateFiles } from '../../../../firmware-config/paths/live-state-files.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { planServices } from '../../../../firmware-config/services/plan-services.js';
-import { planCalls, planSipEngine } from '../../../../firmware-config/services/plan-telephony.js';
-import { sipEngineFiles } from '../../../../firmware-config/paths/sip-engine-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import { planCalls, planSipEngine } from '#firmware-config/services/plan-telephony.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const node = (nodeId: string): ReturnType<typeof parseNode> => parseNode({ version: 1, nodeId });

@@ -1,13 +1,13 @@
 /** Tests the duplicate node check at boot, with a stub arping. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { rejectDuplicateNode } from '../../../../firmware-config/services/reject-duplicate-node.js';
-import { vrrpFiles } from '../../../../firmware-config/paths/vrrp-files.js';
-import { assert, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { rejectDuplicateNode } from '#firmware-config/services/reject-duplicate-node.js';
+import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 const site = parseSite(exampleSite());
 const [OWN, PARTNER, SERVICE] = ['10.77.0.1', '10.77.0.2', '10.77.0.11'] as const;

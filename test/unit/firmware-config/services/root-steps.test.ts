@@ -4,15 +4,15 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { renderNode } from '../../../../firmware-config/render/render-node.js';
-import { renderSystem } from '../../../../firmware-config/render/render-system.js';
-import { planServices } from '../../../../firmware-config/services/plan-services.js';
-import { parseExampleCalls } from '../../../support/example-calls.js';
-import { projectRoot } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { renderNode } from '#firmware-config/render/render-node.js';
+import { renderSystem } from '#firmware-config/render/render-system.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const calls = parseExampleCalls(site);

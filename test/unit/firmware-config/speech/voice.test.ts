@@ -1,11 +1,11 @@
-import { HEAD_BYTES } from '../../../../firmware-config/speech/a-law-wav.js';
-import type { ValueSegment } from '../../../../firmware-config/speech/model/speech-segment.js';
-import { chineseNumber } from '../../../../firmware-config/speech/model/spoken-numbers.js';
-import { valueWords } from '../../../../firmware-config/speech/model/value-words.js';
-import { Voice } from '../../../../firmware-config/speech/voice.js';
-import { readChinese } from '../../../../ops/prompts/dictionary.js';
-import { pinyinOf } from '../../../../ops/prompts/zhuyin.js';
-import { assert, spec } from '../../../support/spec.js';
+import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import type { ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
+import { chineseNumber } from '#firmware-config/speech/model/spoken-numbers.js';
+import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import { Voice } from '#firmware-config/speech/voice.js';
+import { readChinese } from '#ops/prompts/dictionary.js';
+import { pinyinOf } from '#ops/prompts/zhuyin.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CLIP_BYTES = 1000;
 const CLIPS = 'wu2 wu3 wu3. jiu2 jiu3 dian3. dan1 shan4 shan4. zhong4 ke1. zu2 cu4 sui1. en:9 en:a.m.'.split(

@@ -1,6 +1,6 @@
-import type { BackupInfo } from '../../../../ops/backup/contract.js';
-import { decideKept } from '../../../../ops/backup/decide-kept.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { BackupInfo } from '#ops/backup/contract.js';
+import { decideKept } from '#ops/backup/decide-kept.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function backupAt(time: string, more: Partial<BackupInfo> = {}): BackupInfo {
   const wallMs = Date.parse(`${time}:00Z`);

@@ -1,13 +1,13 @@
 /** The full-site drill against fake processes, on virtual time. */
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { createClient } from '../../../../cluster/contracts/contract.js';
-import { FIRST_EPOCH, isPrimarySiteActive, type EpochState } from '../../../../cluster/dr/epoch-state.js';
-import { fullSitePlan } from '../../../../ops/dr/full-site-plan.js';
-import type { Operation } from '../../../../ops/runner/plan.js';
-import { Runner } from '../../../../ops/runner/runner.js';
-import { FakeOperationLog } from '../../../support/fakes/fake-operation-log.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { createClient } from '#cluster/base/contract.js';
+import { FIRST_EPOCH, isPrimarySiteActive, type EpochState } from '#cluster/dr/epoch-state.js';
+import { fullSitePlan } from '#ops/dr/full-site-plan.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { Runner } from '#ops/runner/runner.js';
+import { FakeOperationLog } from '#test/support/fakes/fake-operation-log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const REQUEST_MS = 1000;
 const ROUND_TRIP = ['promoting', 'serving', 'returning', 'handingBack', 'waiting'];

@@ -1,8 +1,8 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { DrServices } from '../../../../ops/dr/dr-steps.js';
-import { promotionPlan } from '../../../../ops/dr/promotion-plan.js';
-import type { Findings, StepContext } from '../../../../ops/runner/plan.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { DrServices } from '#ops/dr/dr-steps.js';
+import { promotionPlan } from '#ops/dr/promotion-plan.js';
+import type { Findings, StepContext } from '#ops/runner/plan.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 /** Runs one step against a store that becomes ready after a minute. */
 async function runStep(id: string, findings: StepContext['findings']): Promise<readonly [Findings, number]> {

@@ -1,5 +1,5 @@
-import { scrub } from '../../../../ops/host/scrub.js';
-import { assert, spec } from '../../../support/spec.js';
+import { scrub } from '#ops/host/scrub.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Each line, and the parts of it that must not survive. */
 const LEAKS: readonly (readonly [string, ...string[]])[] = [

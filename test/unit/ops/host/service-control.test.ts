@@ -1,6 +1,6 @@
-import { openLog } from '../../../../cluster/base/log.js';
-import { serviceControl } from '../../../../ops/host/service-control.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { openLog } from '#cluster/base/log.js';
+import { serviceControl } from '#ops/host/service-control.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 spec('service control of the host service', (it) => {
   it("acts only on this machine's Wardline services, and never stops itself", async () => {

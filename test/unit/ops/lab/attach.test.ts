@@ -1,8 +1,8 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { planAttach } from '../../../../ops/lab/attach.js';
-import { planBox } from '../../../../ops/lab/box-plan.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { planAttach } from '#ops/lab/attach.js';
+import { planBox } from '#ops/lab/box-plan.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const box = planBox('t1', site);

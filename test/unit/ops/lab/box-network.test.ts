@@ -1,8 +1,8 @@
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { getSpace, namespacesOf, planBox } from '../../../../ops/lab/box-plan.js';
-import { connectWan, createLan, plugIn, renderCuts, setPort } from '../../../../ops/lab/network-commands.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { getSpace, namespacesOf, planBox } from '#ops/lab/box-plan.js';
+import { connectWan, createLan, plugIn, renderCuts, setPort } from '#ops/lab/network-commands.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const plan = planBox('t1', parseSite(exampleSite()));
 

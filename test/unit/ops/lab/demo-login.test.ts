@@ -1,18 +1,18 @@
 /** Proves that the lab can enable demo accounts and that a production configuration cannot. */
-import { DEMO_AGENT, DEMO_LOGIN_FLAG } from '../../../../cluster/contracts/demo-login.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../../firmware-config/defaults/example-telephony.js';
-import { parseNode } from '../../../../firmware-config/load/parse-node.js';
-import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../../firmware-config/load/parse-telephony.js';
-import { renderNode } from '../../../../firmware-config/render/render-node.js';
-import { renderSystem } from '../../../../firmware-config/render/render-system.js';
-import { planServices } from '../../../../firmware-config/services/plan-services.js';
-import { enableDemoLogin, linkDemoAgent } from '../../../../ops/lab/demo-login.js';
-import { readProjectFiles } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { DEMO_AGENT, DEMO_LOGIN_FLAG } from '#cluster/contracts/demo-login.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import { renderNode } from '#firmware-config/render/render-node.js';
+import { renderSystem } from '#firmware-config/render/render-system.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
+import { enableDemoLogin, linkDemoAgent } from '#ops/lab/demo-login.js';
+import { readProjectFiles } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const site = parseSite(exampleSite());
 const NODE = { version: 1, nodeId: 'a' };

@@ -1,6 +1,6 @@
-import { seededRng } from '../../../../cluster/base/rng.js';
-import { decideDeparture, DEFAULT_IMPAIRMENT, mergeImpairment } from '../../../../ops/lab/wan/impairment.js';
-import { assert, spec } from '../../../support/spec.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { decideDeparture, DEFAULT_IMPAIRMENT, mergeImpairment } from '#ops/lab/wan/impairment.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('WAN impairment', (it) => {
   it('sends a packet after the delay and within the jitter', (t) => {

@@ -1,6 +1,6 @@
-import { chooseBox } from '../../../../ops/lab/command/lab-client.js';
-import { checkClaim, decideLeftover, groupNamespaces, type BoxTrace } from '../../../../ops/lab/leftovers.js';
-import { assert, spec } from '../../../support/spec.js';
+import { chooseBox } from '#ops/lab/command/lab-client.js';
+import { checkClaim, decideLeftover, groupNamespaces, type BoxTrace } from '#ops/lab/leftovers.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const trace: BoxTrace = { id: 'x1', owner: 'unknown', namespaces: ['wl-x1-hub'], processCount: 0 };
 

@@ -3,15 +3,15 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RealClock } from '../../../../cluster/base/clock.js';
+import { RealClock } from '#cluster/base/clock.js';
 import {
   BlockReader,
   openNotifyReceiver,
   parseNotifyMessage,
   type NotifyMessage,
-} from '../../../../ops/lab/machine/notify-receiver.js';
-import { assert, spec } from '../../../support/spec.js';
-import { waitFor } from '../../../support/wait.js';
+} from '#ops/lab/machine/notify-receiver.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const OUTPUT = ['STATUS=就绪', 'x'.repeat(4096), 'BARRIER=1'];
 const BLOCKS = Buffer.concat(OUTPUT.map((text) => Buffer.concat([Buffer.from(text)], 4096)));

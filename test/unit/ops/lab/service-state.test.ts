@@ -4,8 +4,8 @@ import {
   type ServiceEvent,
   type ServiceState,
   type ServiceStateName,
-} from '../../../../ops/lab/machine/service-state.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#ops/lab/machine/service-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const LIMITS = { restartDelayMs: 100, restartsMax: 2, restartsWindowSeconds: 10 };
 const NAMES: readonly ServiceStateName[] = ['Stopped', 'Starting', 'Up', 'Waiting', 'Failed', 'Stopping'];

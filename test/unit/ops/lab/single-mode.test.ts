@@ -1,6 +1,6 @@
-import { parseStartArguments } from '../../../../ops/lab/command/start-arguments.js';
-import { singleSite, TEST_SLOT } from '../../../../ops/lab/single-mode.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseStartArguments } from '#ops/lab/command/start-arguments.js';
+import { singleSite, TEST_SLOT } from '#ops/lab/single-mode.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('single mode', (it) => {
   it('is chosen by --single or by the host', () => {

@@ -1,7 +1,7 @@
-import { formatStatusJson, type BoxStatus, type NodeStatus } from '../../../../ops/lab/box-status.js';
-import type { MachineInspection } from '../../../../ops/lab/machine/inspection.js';
-import { renderStatus, WIDTH_MAX } from '../../../../ops/lab/status-table.js';
-import { assert, spec } from '../../../support/spec.js';
+import { formatStatusJson, type BoxStatus, type NodeStatus } from '#ops/lab/box-status.js';
+import type { MachineInspection } from '#ops/lab/machine/inspection.js';
+import { renderStatus, WIDTH_MAX } from '#ops/lab/status-table.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const up = (name: string) => ({ name, state: 'Up' as const, restarts: 0, isFrozen: false });
 const address = (homeNodeId: string, vrrp: string, state: 'Settled' | 'Other') => ({

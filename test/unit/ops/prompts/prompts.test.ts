@@ -1,13 +1,13 @@
-import { holdMusic, RATE } from '../../../../ops/prompts/melody.js';
+import { holdMusic, RATE } from '#ops/prompts/melody.js';
 import {
   chineseNumber,
   SPOKEN_MINUTES,
   SPOKEN_POSITIONS,
-} from '../../../../firmware-config/speech/model/spoken-numbers.js';
-import { allPrompts } from '../../../../firmware-config/speech/model/prompt-catalogue.js';
-import { readWav, WAV_RATE, wavLengthMs, writeWav } from '../../../../ops/prompts/wav.js';
-import { writePcmWav } from '../../../support/pcm-wav.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#firmware-config/speech/model/spoken-numbers.js';
+import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { readWav, WAV_RATE, wavLengthMs, writeWav } from '#ops/prompts/wav.js';
+import { writePcmWav } from '#test/support/pcm-wav.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('prompts', (it) => {
   it('exist in both languages for every queue position and waiting time', () => {

@@ -1,12 +1,12 @@
 import { canonicalize } from 'json-canonicalize';
-import { hashLeaf } from '../../../../cluster/audit/merkle.js';
-import { signHead } from '../../../../cluster/audit/verify-proof.js';
-import { buildReport, findAuditCosigners, renderJson, type Report } from '../../../../ops/report/report.js';
-import { findFileSigner, signFile } from '../../../../ops/report/signed-file.js';
-import { digestOperation } from '../../../../ops/runner/digest.js';
-import type { Operation } from '../../../../ops/runner/plan.js';
-import { createTestCa } from '../../../support/pki/test-credentials.js';
-import { assert, spec } from '../../../support/spec.js';
+import { hashLeaf } from '#cluster/audit/merkle.js';
+import { signHead } from '#cluster/audit/verify-proof.js';
+import { buildReport, findAuditCosigners, renderJson, type Report } from '#ops/report/report.js';
+import { findFileSigner, signFile } from '#ops/report/signed-file.js';
+import { digestOperation } from '#ops/runner/digest.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { createTestCa } from '#test/support/pki/test-credentials.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const panel = createTestCa()('admin.a');
 

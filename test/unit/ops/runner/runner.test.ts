@@ -1,9 +1,9 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import type { Operation, Plan, Step } from '../../../../ops/runner/plan.js';
-import { Runner } from '../../../../ops/runner/runner.js';
-import { FakeOperationLog } from '../../../support/fakes/fake-operation-log.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { Operation, Plan, Step } from '#ops/runner/plan.js';
+import { Runner } from '#ops/runner/runner.js';
+import { FakeOperationLog } from '#test/support/fakes/fake-operation-log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STEP_MS = 1000;
 const STEP_IDS = ['one', 'two', 'three'];

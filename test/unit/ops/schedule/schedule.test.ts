@@ -1,13 +1,13 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import type { CallControlContract, ScheduledTest } from '../../../../cluster/contracts/call-control.js';
-import { createClient } from '../../../../cluster/contracts/contract.js';
-import { callRecordsTask } from '../../../../ops/schedule/cdr-task.js';
-import { startSchedule, type Task } from '../../../../ops/schedule/schedule.js';
-import { testCallsTask } from '../../../../ops/schedule/test-calls-task.js';
-import { findTaskRunner } from '../../../../ops/schedule/choose-runner.js';
-import { assert, spec } from '../../../support/spec.js';
-import { waitFor } from '../../../support/wait.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { CallControlContract, ScheduledTest } from '#cluster/contracts/call-control.js';
+import { createClient } from '#cluster/base/contract.js';
+import { callRecordsTask } from '#ops/schedule/cdr-task.js';
+import { startSchedule, type Task } from '#ops/schedule/schedule.js';
+import { testCallsTask } from '#ops/schedule/test-calls-task.js';
+import { findTaskRunner } from '#ops/schedule/choose-runner.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 

@@ -2,15 +2,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
-import {
-  fingerprint,
-  orphans,
-  outputOf,
-  planBuild,
-  runBuild,
-  tidyOutput,
-} from '../../../../ops/setup/build.mjs';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { fingerprint, orphans, outputOf, planBuild, runBuild, tidyOutput } from '#ops/setup/build.mjs';
 import { createFakeRun, type FakeRun } from './fake-run.js';
 
 async function write(folder: string, path: string, text = ''): Promise<void> {

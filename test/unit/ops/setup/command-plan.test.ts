@@ -1,5 +1,5 @@
-import { assert, spec } from '../../../support/spec.js';
-import { planCommand } from '../../../../ops/setup/command-plan.mjs';
+import { assert, spec } from '#test/support/spec.js';
+import { planCommand } from '#ops/setup/command-plan.mjs';
 
 spec('command plan', (it) => {
   it('passes the arguments of "test" to the runner', () => {

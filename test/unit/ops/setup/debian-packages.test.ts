@@ -1,11 +1,11 @@
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 import {
   explainAptFailure,
   findMissingPackages,
   installDebianPackages,
   missingPackages,
   wantedPackages,
-} from '../../../../ops/setup/debian-packages.mjs';
+} from '#ops/setup/debian-packages.mjs';
 import { createFakeRun } from './fake-run.js';
 
 const LOG = 'artefacts/setup/debian.log';

@@ -1,5 +1,5 @@
 /** A fake runner that records commands and returns scripted results. */
-import type { Run } from '../../../../ops/setup/runner.mjs';
+import type { Run } from '#ops/setup/runner.mjs';
 
 export interface FakeRun {
   readonly run: Run;

@@ -1,4 +1,4 @@
-import { assert, spec } from '../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import {
   completePath,
   findHostProblem,
@@ -8,7 +8,7 @@ import {
   parseAvailableMemory,
   readResources,
   WARM_START_BYTES,
-} from '../../../../ops/setup/host.mjs';
+} from '#ops/setup/host.mjs';
 
 const GOOD = {
   platform: 'linux',

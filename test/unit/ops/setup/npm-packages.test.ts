@@ -1,13 +1,13 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import {
   explainNpmFailure,
   findMissingNpmPackages,
   installNpmPackages,
   isInstalled,
-} from '../../../../ops/setup/npm-packages.mjs';
+} from '#ops/setup/npm-packages.mjs';
 import { createFakeRun } from './fake-run.js';
 
 const LOCK = {

@@ -1,5 +1,5 @@
-import { assert, spec } from '../../../support/spec.js';
-import { findNpm } from '../../../../ops/setup/npm-parent.mjs';
+import { assert, spec } from '#test/support/spec.js';
+import { findNpm } from '#ops/setup/npm-parent.mjs';
 
 /** pid -> [parent, title] */
 function processes(table: Readonly<Record<number, readonly [parent: number, title: string]>>) {

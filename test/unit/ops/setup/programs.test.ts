@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { makePrograms } from '../../../../ops/setup/programs.mjs';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+import { makePrograms } from '#ops/setup/programs.mjs';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { createFakeRun } from './fake-run.js';
 
 async function makeRepository(t: Pick<TestContext, 'defer'>): Promise<string> {

@@ -1,4 +1,4 @@
-import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 import {
   finishKilledInstall,
   packagesOfPolicy,
@@ -7,7 +7,7 @@ import {
   classifyPolicy,
   withoutServiceStarts,
   type ServiceHost,
-} from '../../../../ops/setup/quiet-services.mjs';
+} from '#ops/setup/quiet-services.mjs';
 import { createFakeRun } from './fake-run.js';
 
 const FOREIGN = '#!/bin/sh\nexit 0\n';

@@ -1,10 +1,10 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
-import { createRun, type Run } from '../../../../ops/setup/runner.mjs';
-import { SetupLock } from '../../../../ops/setup/setup-lock.mjs';
-import { Signals, Stopped } from '../../../../ops/setup/signals.mjs';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { createRun, type Run } from '#ops/setup/runner.mjs';
+import { SetupLock } from '#ops/setup/setup-lock.mjs';
+import { Signals, Stopped } from '#ops/setup/signals.mjs';
 
 interface Setup {
   readonly run: Run;

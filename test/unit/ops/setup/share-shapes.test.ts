@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { parseAst } from 'rolldown/parseAst';
-import { shareShapes } from '../../../../ops/setup/share-shapes.mjs';
-import { projectRoot } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { shareShapes } from '#ops/setup/share-shapes.mjs';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const shared = (code: string): string => shareShapes(code, parseAst(code));
 

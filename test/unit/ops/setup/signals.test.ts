@@ -1,5 +1,5 @@
-import { assert, spec } from '../../../support/spec.js';
-import { exitCodeOf, Signals, Stopped } from '../../../../ops/setup/signals.mjs';
+import { assert, spec } from '#test/support/spec.js';
+import { exitCodeOf, Signals, Stopped } from '#ops/setup/signals.mjs';
 
 function listen(): { signals: Signals; heard: string[]; at: (ms: number, signal: NodeJS.Signals) => void } {
   let nowMs = 0;

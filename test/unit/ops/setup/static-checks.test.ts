@@ -1,5 +1,5 @@
-import { runChecks } from '../../../../ops/setup/static-checks.mjs';
-import { assert, spec } from '../../../support/spec.js';
+import { runChecks } from '#ops/setup/static-checks.mjs';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Runs checks that each take 1.5 s and exit with the given code. */
 async function run(codes: Readonly<Record<string, number>>): Promise<{ code: number; lines: string[] }> {

@@ -1,12 +1,12 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { planDrillCalls } from '../../../../ops/shadow/plan-calls.js';
-import { ShadowService } from '../../../../ops/shadow/shadow-service.js';
-import { findDifferences } from '../../../../ops/shadow/store-summary.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { planDrillCalls } from '#ops/shadow/plan-calls.js';
+import { ShadowService } from '#ops/shadow/shadow-service.js';
+import { findDifferences } from '#ops/shadow/store-summary.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function openService() {
   const clock = new FakeClock();

@@ -1,5 +1,5 @@
-import { answerChallenge, chooseChallenge, type Challenge } from '../../../../ops/softphone/digest.js';
-import { assert, spec } from '../../../support/spec.js';
+import { answerChallenge, chooseChallenge, type Challenge } from '#ops/softphone/digest.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** RFC 7616 3.9.1. */
 const REALM = 'realm="http-auth@example.org", qop="auth, auth-int"';

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { MediaTicker } from '../../../../ops/softphone/media-ticker.js';
-import { RecentMap } from '../../../../ops/softphone/recent-map.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { MediaTicker } from '#ops/softphone/media-ticker.js';
+import { RecentMap } from '#ops/softphone/recent-map.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** A clock that can simulate a stall, which makes its timers late as in a busy process. */
 class StoppedClock extends FakeClock {

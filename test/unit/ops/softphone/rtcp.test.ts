@@ -1,12 +1,6 @@
-import {
-  readRtcp,
-  Reception,
-  shortTime,
-  writeRtcp,
-  type ReportBlock,
-} from '../../../../ops/softphone/rtcp.js';
-import { SrtcpContext } from '../../../../ops/softphone/srtcp.js';
-import { assert, spec } from '../../../support/spec.js';
+import { readRtcp, Reception, shortTime, writeRtcp, type ReportBlock } from '#ops/softphone/rtcp.js';
+import { SrtcpContext } from '#ops/softphone/srtcp.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const FRAME = 160;
 const FRAME_MS = 20;

@@ -1,5 +1,5 @@
-import { SequenceLedger } from '../../../../ops/softphone/sequence-ledger.js';
-import { assert, spec } from '../../../support/spec.js';
+import { SequenceLedger } from '#ops/softphone/sequence-ledger.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function ledgerOf(...sequences: readonly number[]): SequenceLedger {
   const ledger = new SequenceLedger();

@@ -8,11 +8,11 @@ import {
   tagOf,
   uriIn,
   userIn,
-} from '../../../../ops/softphone/sip-text.js';
-import { parseReferTo, parseReplaces } from '../../../../ops/softphone/ua-dialog.js';
-import { readSdp } from '../../../../ops/softphone/ua-sdp.js';
-import { chooseChallenge } from '../../../../ops/softphone/digest.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#ops/softphone/sip-text.js';
+import { parseReferTo, parseReplaces } from '#ops/softphone/ua-dialog.js';
+import { readSdp } from '#ops/softphone/ua-sdp.js';
+import { chooseChallenge } from '#ops/softphone/digest.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const INVITE = [
   'INVITE sip:8001@10.0.0.1 SIP/2.0',

@@ -1,5 +1,5 @@
-import { CounterMode, deriveSessionKeys, SrtpReceiver, SrtpSender } from '../../../../ops/softphone/srtp.js';
-import { assert, spec } from '../../../support/spec.js';
+import { CounterMode, deriveSessionKeys, SrtpReceiver, SrtpSender } from '#ops/softphone/srtp.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function hex(text: string): Buffer {
   return Buffer.from(text.replaceAll(/\s/g, ''), 'hex');

@@ -1,9 +1,5 @@
-import {
-  DtmfDetector,
-  dtmfEventPackets,
-  dtmfTonePackets,
-} from '../../../../ops/softphone/telephone-event.js';
-import { assert, spec } from '../../../support/spec.js';
+import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from '#ops/softphone/telephone-event.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('DTMF in RTP', (it) => {
   it('detects every digit once, although its end is sent three times', () => {

@@ -1,8 +1,8 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import type { ClientRequest } from '../../../../ops/softphone/ua-transactions.js';
-import { Registration } from '../../../../ops/softphone/ua-registration.js';
-import type { UserAgent } from '../../../../ops/softphone/user-agent.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { ClientRequest } from '#ops/softphone/ua-transactions.js';
+import { Registration } from '#ops/softphone/ua-registration.js';
+import type { UserAgent } from '#ops/softphone/user-agent.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const SERVER = { address: '10.77.0.11', port: 5060 };
 const CONTACT = 'sip:8001@10.77.0.101:5060';

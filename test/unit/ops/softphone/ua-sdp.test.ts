@@ -1,5 +1,5 @@
-import { mirrored, readSdp, writeSdp, type OwnMedia } from '../../../../ops/softphone/ua-sdp.js';
-import { assert, spec } from '../../../support/spec.js';
+import { mirrored, readSdp, writeSdp, type OwnMedia } from '#ops/softphone/ua-sdp.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const OWN: OwnMedia = {
   address: '10.0.0.1',

@@ -1,4 +1,4 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
+import { FakeClock } from '#cluster/base/clock.js';
 import {
   branchOf,
   buildResponse,
@@ -7,9 +7,9 @@ import {
   parseSip,
   tagOf,
   type SipMessage,
-} from '../../../../ops/softphone/sip-text.js';
-import { Transactions } from '../../../../ops/softphone/ua-transactions.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#ops/softphone/sip-text.js';
+import { Transactions } from '#ops/softphone/ua-transactions.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PEER = { address: '10.0.0.2', port: 5060 };
 

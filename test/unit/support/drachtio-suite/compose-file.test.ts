@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseComposeFile } from '../../../support/drachtio-suite/compose-file.js';
-import { projectRoot } from '../../../support/project-files.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseComposeFile } from '#test/support/drachtio-suite/compose-file.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const service = (name: string, command: string, address = '    ipv4_address: 10.0.0.1'): string =>
   `version: '2'\nservices:\n\n  ${name}:\n    command: ${command}\n    networks:\n  ${address}\n`;

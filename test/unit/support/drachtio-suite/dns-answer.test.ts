@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram';
 import { promises as dns } from 'node:dns';
 import { once } from 'node:events';
-import { answerDnsQuery } from '../../../support/drachtio-suite/dns-answer.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
+import { answerDnsQuery } from '#test/support/drachtio-suite/dns-answer.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const addresses = new Map([['sipp-uas', '172.29.0.13']]);
 

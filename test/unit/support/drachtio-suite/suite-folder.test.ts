@@ -1,5 +1,5 @@
-import { pointAtHosts, escapeScenario } from '../../../support/drachtio-suite/suite-folder.js';
-import { assert, spec } from '../../../support/spec.js';
+import { pointAtHosts, escapeScenario } from '#test/support/drachtio-suite/suite-folder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('suite folder', (it) => {
   it('escapes angle brackets in regexp attributes only', () => {

@@ -1,5 +1,5 @@
-import { parseTap } from '../../../support/drachtio-suite/tap-report.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseTap } from '#test/support/drachtio-suite/tap-report.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('TAP report', (it) => {
   it('counts passed assertions and ignores other output', () => {

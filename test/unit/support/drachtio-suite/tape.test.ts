@@ -1,7 +1,7 @@
 /** Checks that the tape stand-in fails whatever tape fails. Each case runs in its own process. */
 import { spawnSync } from 'node:child_process';
-import { parseTap, type TapReport } from '../../../support/drachtio-suite/tap-report.js';
-import { assert, spec } from '../../../support/spec.js';
+import { parseTap, type TapReport } from '#test/support/drachtio-suite/tap-report.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STAND_IN = new URL('../../../support/drachtio-suite/tape.js', import.meta.url).href;
 

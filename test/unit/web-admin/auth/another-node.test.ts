@@ -2,13 +2,13 @@
  * One host name resolves to all nodes (continuity rule 26), so a flow that starts on one node must be able to finish on
  * another.
  */
-import { FirstCode } from '../../../../web-admin/auth/first-code.js';
-import { webAuthnPasskeys } from '../../../../web-admin/auth/passkeys.js';
-import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { SoftwareAuthenticator } from '../../../support/panel/software-authenticator.js';
-import { totpCodeOf, HOST, post, type PanelResponse } from '../../../support/panel/visit.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FirstCode } from '#web-admin/auth/first-code.js';
+import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
+import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
+import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { SoftwareAuthenticator } from '#test/support/panel/software-authenticator.js';
+import { totpCodeOf, HOST, post, type PanelResponse } from '#test/support/panel/visit.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'li.na', displayName: '李娜', password: PASSWORD };

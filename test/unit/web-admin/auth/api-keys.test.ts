@@ -1,6 +1,6 @@
 /** Tests API keys and passkey removal. */
-import { openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
+import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const API_CLIENT = { name: 'his', displayName: 'HIS', roles: ['integration'], departments: ['reception'] };
 

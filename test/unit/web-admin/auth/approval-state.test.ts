@@ -1,11 +1,11 @@
-import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import {
   approvalStateOf,
   nextApprovalState,
   type ApprovalEvent,
   type ApprovalStateName,
-} from '../../../../web-admin/auth/approval-state.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#web-admin/auth/approval-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PENDING: ApprovalRecord = {
   approvalId: 'x',

@@ -1,26 +1,17 @@
-import { findRestorable } from '../../../../ops/backup/restore-rules.js';
-import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
-import type { AccountsContract } from '../../../../cluster/contracts/accounts.js';
-import { createClient } from '../../../../cluster/contracts/contract.js';
-import {
-  CONFIRMED,
-  decideRestored,
-  findSoleFounder,
-} from '../../../../cluster/store/identity/account-trust.js';
-import type { SignIn } from '../../../../firmware-config/schema/sign-in.js';
-import { isUsable, planRequest, withApproval } from '../../../../web-admin/auth/approvals.js';
-import type { ApiResponse } from '../../../../web-admin/http/contract.js';
-import { DIRECTORY_GROUPS } from '../../../support/panel/directory-contract.js';
-import { FakeEnterpriseDirectory } from '../../../support/panel/fake-enterprise-directory.js';
-import {
-  FIRST_CODE,
-  openPanel,
-  type OpenedPanel,
-  type PanelSetup,
-} from '../../../support/panel/open-panel.js';
-import { Person } from '../../../support/panel/person.js';
-import { assert, assertRejects, spec } from '../../../support/spec.js';
-import type { Operation } from '../../../../ops/runner/plan.js';
+import { findRestorable } from '#ops/backup/restore-rules.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import type { AccountsContract } from '#cluster/contracts/accounts.js';
+import { createClient } from '#cluster/base/contract.js';
+import { CONFIRMED, decideRestored, findSoleFounder } from '#cluster/store/identity/account-trust.js';
+import type { SignIn } from '#firmware-config/schema/sign-in.js';
+import { isUsable, planRequest, withApproval } from '#web-admin/auth/approvals.js';
+import type { ApiResponse } from '#web-admin/http/contract.js';
+import { DIRECTORY_GROUPS } from '#test/support/panel/directory-contract.js';
+import { FakeEnterpriseDirectory } from '#test/support/panel/fake-enterprise-directory.js';
+import { FIRST_CODE, openPanel, type OpenedPanel, type PanelSetup } from '#test/support/panel/open-panel.js';
+import { Person } from '#test/support/panel/person.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import type { Operation } from '#ops/runner/plan.js';
 
 const HOUR_MS = 3_600_000;
 const RESET = { resetSecondFactor: true };

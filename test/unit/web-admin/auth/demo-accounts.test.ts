@@ -1,13 +1,13 @@
 /** Tests the one-click login to the lab's demo accounts. */
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
-import { ROLES } from '../../../../firmware-config/schema/roles.js';
-import { DEMO_ROLES } from '../../../../web-admin/auth/model/roles.js';
-import type { SessionView } from '../../../../web-admin/features/login/api.js';
-import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { post, type PanelResponse } from '../../../support/panel/visit.js';
-import { assert, spec } from '../../../support/spec.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
+import type { SessionView } from '#web-admin/features/platform/login/api.js';
+import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
+import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { post, type PanelResponse } from '#test/support/panel/visit.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const LOOPBACK = { host: '127.0.0.1:8443', origin: 'https://127.0.0.1:8443', 'x-wardline': '1' };
 

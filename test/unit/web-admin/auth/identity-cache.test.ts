@@ -1,14 +1,10 @@
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { openLog } from '../../../../cluster/base/log.js';
-import { refusalOf } from '../../../../cluster/store/refusal.js';
-import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
-import {
-  IdentityCache,
-  mergeApprovals,
-  mergeRevocations,
-} from '../../../../web-admin/auth/identity-cache.js';
-import { FakeIdentityStore } from '../../../support/panel/fake-identity-store.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { refusalOf } from '#cluster/store/refusal.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import { IdentityCache, mergeApprovals, mergeRevocations } from '#web-admin/auth/identity-cache.js';
+import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const approval = (approvalId: string, revision: number): ApprovalRecord => ({
   approvalId,

@@ -1,7 +1,7 @@
-import { ABSOLUTE_MS, IDLE_MS } from '../../../../web-admin/auth/session-tokens.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { totpCodeOf, post, type PanelResponse } from '../../../support/panel/visit.js';
-import { assert, spec } from '../../../support/spec.js';
+import { ABSOLUTE_MS, IDLE_MS } from '#web-admin/auth/session-tokens.js';
+import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { totpCodeOf, post, type PanelResponse } from '#test/support/panel/visit.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'Li.Na', displayName: '李娜', password: PASSWORD };

@@ -5,8 +5,8 @@ import {
   recordFailure,
   subjectOfName,
   type LoginAttempts,
-} from '../../../../web-admin/auth/login-attempts.js';
-import { assert, spec } from '../../../support/spec.js';
+} from '#web-admin/auth/login-attempts.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const RULES = { free: 2, lockMs: 1000, lockMsMax: 3000, forgetMs: 60_000 };
 

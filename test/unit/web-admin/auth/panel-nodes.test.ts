@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
-import { fingerprintOf, type Credentials } from '../../../../cluster/pki/credentials.js';
-import type { PanelNodeRecord } from '../../../../cluster/store/identity/identity-port.js';
-import { PanelNodes } from '../../../../web-admin/auth/panel-nodes.js';
-import { createTestCa } from '../../../support/pki/test-credentials.js';
-import { assert, spec } from '../../../support/spec.js';
+import { fingerprintOf, type Credentials } from '#cluster/pki/credentials.js';
+import type { PanelNodeRecord } from '#cluster/store/identity/identity-port.js';
+import { PanelNodes } from '#web-admin/auth/panel-nodes.js';
+import { createTestCa } from '#test/support/pki/test-credentials.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const issue = createTestCa();
 const admitted = issue('admin.b');

@@ -1,7 +1,7 @@
-import type { AccountRecord } from '../../../../cluster/store/identity/identity-port.js';
-import { webAuthnPasskeys } from '../../../../web-admin/auth/passkeys.js';
-import { SoftwareAuthenticator } from '../../../support/panel/software-authenticator.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
+import { SoftwareAuthenticator } from '#test/support/panel/software-authenticator.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const RELYING_PARTY = { host: 'wardline.hospital.example', origin: 'https://wardline.hospital.example:8443' };
 const ELSEWHERE = { host: 'evil.example', origin: 'https://evil.example' };

@@ -1,5 +1,5 @@
-import { argon2Passwords } from '../../../../web-admin/auth/passwords.js';
-import { assert, spec } from '../../../support/spec.js';
+import { argon2Passwords } from '#web-admin/auth/passwords.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('passwords', { deadlineMs: 30_000 }, (it) => {
   it('are hashed with argon2id at 64 MiB, salted, and verified', async () => {

@@ -1,8 +1,8 @@
 /** Nodes are upgraded one at a time, so tokens from the previous release must be accepted until their sessions end. */
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { SessionTokens } from '../../../../web-admin/auth/session-tokens.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { SessionTokens } from '#web-admin/auth/session-tokens.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const WALL_MS = 1_800_000_000_000;
 

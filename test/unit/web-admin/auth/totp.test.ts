@@ -1,12 +1,6 @@
-import { encodeBase32 } from '../../../../cluster/base/base32.js';
-import {
-  decodeBase32,
-  findTotpStep,
-  totpCode,
-  totpStepOf,
-  totpUri,
-} from '../../../../web-admin/auth/totp.js';
-import { assert, spec } from '../../../support/spec.js';
+import { encodeBase32 } from '#cluster/base/base32.js';
+import { decodeBase32, findTotpStep, totpCode, totpStepOf, totpUri } from '#web-admin/auth/totp.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const KEY = Buffer.from('12345678901234567890');
 

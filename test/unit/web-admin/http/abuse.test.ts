@@ -1,9 +1,9 @@
 /** Requests that try to deny service to other users. */
-import { configErrors } from '../../../../firmware-config/errors.js';
-import { FakeStore } from '../../../support/fakes/fake-store.js';
-import { FIRST_CODE, openPanel } from '../../../support/panel/open-panel.js';
-import { post, totpCodeOf } from '../../../support/panel/visit.js';
-import { assert, spec } from '../../../support/spec.js';
+import { configErrors } from '#firmware-config/errors.js';
+import { FakeStore } from '#test/support/fakes/fake-store.js';
+import { FIRST_CODE, openPanel } from '#test/support/panel/open-panel.js';
+import { post, totpCodeOf } from '#test/support/panel/visit.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MANAGER = { name: 'li.na', password: 'correct horse battery' };
 

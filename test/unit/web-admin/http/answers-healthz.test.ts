@@ -1,9 +1,9 @@
 import type { AddressInfo } from 'node:net';
-import { answersHealthz } from '../../../../web-admin/http/answers-healthz.js';
-import { makeHospitalCertificate } from '../../../support/panel/loopback-certificate.js';
-import { openPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+import { answersHealthz } from '#web-admin/http/answers-healthz.js';
+import { makeHospitalCertificate } from '#test/support/panel/loopback-certificate.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 spec('panel health self-check', (it) => {
   for (const [what, days] of [

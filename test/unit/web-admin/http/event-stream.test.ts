@@ -3,10 +3,10 @@
  */
 import { get, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { streamsMaxOf } from '../../../../web-admin/http/event-stream.js';
-import { openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
-import { notYet, waitFor } from '../../../support/wait.js';
+import { streamsMaxOf } from '#web-admin/http/event-stream.js';
+import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const MORE_THAN_KERNELS_KEEP = 20_000_000;
 

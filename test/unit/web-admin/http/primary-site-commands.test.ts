@@ -1,7 +1,7 @@
 /** The panel's host name may resolve to any node, including the DR site (continuity rule 26). */
-import type { NodeSnapshot } from '../../../../web-admin/site-state/node-snapshot.js';
-import { EMPTY_CONTROL, FRESH, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
+import { EMPTY_CONTROL, FRESH, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const snapshot = async (nodeId: string): Promise<NodeSnapshot> => ({
   nodeId,

@@ -1,10 +1,10 @@
-import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.js';
-import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
-import { configErrors } from '../../../../firmware-config/errors.js';
-import type { AuditEntryView } from '../../../../web-admin/features/audit/api.js';
-import type { SiteSnapshot } from '../../../../web-admin/site-state/site-snapshot.js';
-import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { configErrors } from '#firmware-config/errors.js';
+import type { AuditEntryView } from '#web-admin/features/platform/audit/api.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Answered {
   readonly status: number;

@@ -1,9 +1,9 @@
 /** What the interface says of its answers is true; real ones are compared with it in the browser tests. */
-import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
-import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
-import { findEndpoint, findSchemaMismatches } from '../../../support/panel/find-schema-mismatches.js';
-import { EMPTY_CONTROL, openPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
+import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
+import { findEndpoint, findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
+import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
 /**

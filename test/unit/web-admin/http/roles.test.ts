@@ -1,10 +1,10 @@
-import { isAllowed } from '../../../../web-admin/http/access.js';
-import { CONTRACT, type ContractKey } from '../../../../web-admin/http/contract.js';
-import type { Endpoint } from '../../../../web-admin/http/endpoint.js';
-import { callerScopeOf, isInScope } from '../../../../web-admin/auth/model/roles.js';
-import { ROLES } from '../../../../firmware-config/schema/roles.js';
-import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '../../../support/panel/open-panel.js';
-import { assert, spec } from '../../../support/spec.js';
+import { isAllowed } from '#web-admin/http/access.js';
+import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
+import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Routes that need no authentication. Review any addition to this list carefully. */
 const PUBLIC = [

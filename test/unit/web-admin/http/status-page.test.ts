@@ -1,6 +1,6 @@
-import { embedJson, escapeHtml, renderPage } from '../../../../web-admin/http/status-page.js';
-import type { PanelStatus } from '../../../../web-admin/site-state/panel-status.js';
-import { assert, spec } from '../../../support/spec.js';
+import { embedJson, escapeHtml, renderPage } from '#web-admin/http/status-page.js';
+import type { PanelStatus } from '#web-admin/site-state/panel-status.js';
+import { assert, spec } from '#test/support/spec.js';
 import { openPage } from '../fake-browser.js';
 
 const HOSTILE = '</script><script>alert(1)</script><img src=x onerror=alert(2)>\u2028"\'&';

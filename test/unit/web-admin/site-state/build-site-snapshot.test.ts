@@ -1,30 +1,19 @@
-import type {
-  ControlEntry,
-  ControlSnapshot,
-  ControlTrunk,
-} from '../../../../cluster/contracts/call-control-status.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { callerScopeOf } from '../../../../web-admin/auth/model/roles.js';
-import { decideReadOnly } from '../../../../web-admin/site-state/model/decide-read-only.js';
-import { EventStream } from '../../../../web-admin/http/event-stream.js';
-import {
-  describeSite,
-  snapshotFor,
-  type SeenNode,
-} from '../../../../web-admin/site-state/build-site-snapshot.js';
-import type { NodeSnapshot } from '../../../../web-admin/site-state/node-snapshot.js';
-import type { SiteSnapshot, SnapshotSeat } from '../../../../web-admin/site-state/site-snapshot.js';
-import {
-  mayTestEmergencyNumbers,
-  taskAddressesOf,
-} from '../../../../web-admin/site-state/model/serving-site.js';
-import { decideExecutingNode } from '../../../../web-admin/http/primary-site-commands.js';
-import { parseNodeReport } from '../../../../web-admin/site-state/status-source.js';
-import { decideLight } from '../../../../web-admin/site-state/model/decide-light.js';
-import { decideFailureImpact } from '../../../../web-admin/site-state/model/decide-failure-impact.js';
-import { EXAMPLE_DIRECTORY } from '../../../support/browser/example-snapshot.js';
-import { assert, spec } from '../../../support/spec.js';
+import type { ControlEntry, ControlSnapshot, ControlTrunk } from '#cluster/contracts/call-control-status.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { decideReadOnly } from '#web-admin/site-state/model/decide-read-only.js';
+import { EventStream } from '#web-admin/http/event-stream.js';
+import { describeSite, snapshotFor, type SeenNode } from '#web-admin/site-state/build-site-snapshot.js';
+import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
+import type { SiteSnapshot, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
+import { mayTestEmergencyNumbers, taskAddressesOf } from '#web-admin/site-state/model/serving-site.js';
+import { decideExecutingNode } from '#web-admin/http/primary-site-commands.js';
+import { parseNodeReport } from '#web-admin/site-state/status-source.js';
+import { decideLight } from '#web-admin/site-state/model/decide-light.js';
+import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-impact.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NOW = 1_800_000_000_000;
 const SITE = parseSite(exampleSite());

@@ -1,14 +1,10 @@
 import { mkdtemp, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { FileStatusSource } from '../../../../web-admin/site-state/file-status-source.js';
-import {
-  parseNodeReport,
-  REPORT_AGE_MS_MAX,
-  type NodeStatus,
-} from '../../../../web-admin/site-state/status-source.js';
-import { assert, spec, type TestContext } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { FileStatusSource } from '#web-admin/site-state/file-status-source.js';
+import { parseNodeReport, REPORT_AGE_MS_MAX, type NodeStatus } from '#web-admin/site-state/status-source.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const WRITTEN_AT_MS = 1_700_000_000_000;
 

@@ -4,9 +4,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
-import { FakeClock } from '../../../../cluster/base/clock.js';
-import { MachineMonitor } from '../../../../web-admin/site-state/host-facts.js';
-import { assert, spec } from '../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { MachineMonitor } from '#web-admin/site-state/host-facts.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('host monitor', (it) => {
   it('reports disk usage and the certificates that clients are served, skipping ports that do not respond', async (t) => {

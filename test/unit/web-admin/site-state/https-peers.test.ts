@@ -1,13 +1,13 @@
 import type { RequestListener } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { isOperatingError } from '../../../../cluster/base/errors.js';
-import { exampleSite } from '../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../firmware-config/load/parse-site.js';
-import { HttpsPeers } from '../../../../web-admin/site-state/https-peers.js';
-import { makeHospitalCertificate } from '../../../support/panel/loopback-certificate.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
-import { makeFolder } from '../../../support/store/make-folder.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { HttpsPeers } from '#web-admin/site-state/https-peers.js';
+import { makeHospitalCertificate } from '#test/support/panel/loopback-certificate.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 interface Pair {
   readonly key: string;

@@ -1,6 +1,6 @@
-import { EMPTY_CONTROL, openPanel } from '../../../support/panel/open-panel.js';
-import { spec } from '../../../support/spec.js';
-import { notYet, waitFor } from '../../../support/wait.js';
+import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
+import { spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('site monitor', (it) => {
   it('reads the emergency departments from the directory and raises an alarm when one is unstaffed', async () => {

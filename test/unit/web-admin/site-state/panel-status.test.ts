@@ -1,5 +1,5 @@
-import { assert, spec } from '../../../support/spec.js';
-import { describePanel, type PanelSituation } from '../../../../web-admin/site-state/panel-status.js';
+import { assert, spec } from '#test/support/spec.js';
+import { describePanel, type PanelSituation } from '#web-admin/site-state/panel-status.js';
 
 const HOME_NODE_IDS = new Map([
   ['10.77.0.11', 'a'],

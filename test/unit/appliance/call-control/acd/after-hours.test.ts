@@ -1,11 +1,11 @@
-import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { AfterHours } from '../../../../../appliance/call-control/acd/after-hours.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
-import { QueueBench } from '../acd/model/queue-bench.js';
+import type { CallEvent, CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { AfterHours } from '#appliance/call-control/acd/after-hours.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import { QueueBench } from './model/queue-bench.js';
 
 /** The appointments department closes at 18:00, and reception then covers for it. */
 const { routing } = parseExampleCalls(parseSite(exampleSite()));

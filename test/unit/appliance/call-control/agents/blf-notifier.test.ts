@@ -1,8 +1,8 @@
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { BlfNotifier } from '../../../../../appliance/call-control/agents/blf-notifier.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { BlfNotifier } from '#appliance/call-control/agents/blf-notifier.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const seat = (seatId: string) => ({ kind: 'seat', seatId }) as const;
 

@@ -1,6 +1,6 @@
-import { executeCommand } from '../../../../../appliance/call-control/agents/forward-command.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { executeCommand } from '#appliance/call-control/agents/forward-command.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Scripts each node's successive outcomes; the last one repeats. */
 function ask(here: readonly string[], partner: readonly (string | undefined)[]) {

@@ -1,8 +1,8 @@
-import { PhoneMonitor } from '../../../../../appliance/call-control/agents/phone-monitor.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { PhoneMonitor } from '#appliance/call-control/agents/phone-monitor.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const URI = 'sip:8005@10.77.0.105:5061;transport=tls';
 

@@ -1,18 +1,15 @@
-import { openSeat } from '../../../../../appliance/call-control/agents/model/agent-state.js';
-import type { PartnerMessage } from '../../../../../appliance/call-control/replication/partner-messages.js';
-import { readSeat } from '../../../../../appliance/call-control/replication/model/decode-live-records.js';
-import {
-  SeatRegistry,
-  type SeatRegistryOptions,
-} from '../../../../../appliance/call-control/agents/seat-registry.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
-import type { PersistedSeat } from '../../../../../appliance/call-control/agents/model/stored-seat.js';
+import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
+import type { PartnerMessage } from '#appliance/call-control/replication/partner-messages.js';
+import { readSeat } from '#appliance/call-control/replication/model/decode-live-records.js';
+import { SeatRegistry, type SeatRegistryOptions } from '#appliance/call-control/agents/seat-registry.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { PersistedSeat } from '#appliance/call-control/agents/model/stored-seat.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 /** A seat of node b. */

@@ -1,10 +1,10 @@
-import { adminMethods, type AdminParts } from '../../../../../appliance/call-control/api/admin-methods.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import type { TelephonySeat } from '../../../../../firmware-config/schema/telephony.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { adminMethods, type AdminParts } from '#appliance/call-control/api/admin-methods.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Directory {
   readonly departments: readonly { readonly id: string; readonly isEmergency: boolean }[];

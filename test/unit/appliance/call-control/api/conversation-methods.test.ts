@@ -1,8 +1,8 @@
-import { conversationMethods } from '../../../../../appliance/call-control/api/conversation-methods.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { conversationMethods } from '#appliance/call-control/api/conversation-methods.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PATIENT = '+8613900000003';
 

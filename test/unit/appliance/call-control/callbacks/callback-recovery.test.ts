@@ -1,9 +1,9 @@
-import { StoredCallbacks } from '../../../../../appliance/call-control/callbacks/callback-recovery.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import type { CallbackRecord } from '../../../../../cluster/store/cdr/cdr-port.js';
-import { assert, spec } from '../../../../support/spec.js';
-import { FakeCdrs } from '../../../../support/fakes/fake-call-records.js';
+import { StoredCallbacks } from '#appliance/call-control/callbacks/callback-recovery.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
+import { assert, spec } from '#test/support/spec.js';
+import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const ASK_MS = 2000;

@@ -1,17 +1,13 @@
-import { CallbackService } from '../../../../../appliance/call-control/callbacks/callback-service.js';
-import type {
-  CallState,
-  Party,
-  QueuePosition,
-} from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { Acd } from '../../../../../appliance/call-control/acd/acd.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { FakeLegClaims } from '../../../../support/fakes/fake-leg-claims.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { CallbackService } from '#appliance/call-control/callbacks/callback-service.js';
+import type { CallState, Party, QueuePosition } from '#appliance/call-control/calls/model/call-types.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { Acd } from '#appliance/call-control/acd/acd.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { FakeLegClaims } from '#test/support/fakes/fake-leg-claims.js';
+import { assert, spec } from '#test/support/spec.js';
 import { settings } from '../acd/model/queue-bench.js';
-import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/call-observer.js';
+import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;

@@ -1,22 +1,22 @@
-import { adoptCall } from '../../../../../appliance/call-control/calls/model/adopt-call.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import type { MediaPort } from '../../../../../appliance/call-control/ports/media-port.js';
-import type { SignallingPort } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import type { CallServices } from '../../../../../appliance/call-control/calls/call-services.js';
-import { CallSession } from '../../../../../appliance/call-control/calls/call-session.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
-import { mediaErrors } from '../../../../../appliance/call-control/media/errors.js';
+import { adoptCall } from '#appliance/call-control/calls/model/adopt-call.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import type { CallEvent, CallState } from '#appliance/call-control/calls/model/call-types.js';
+import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
+import type { SignallingPort } from '#appliance/call-control/ports/signalling-port.js';
+import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.js';
+import type { CallServices } from '#appliance/call-control/calls/call-services.js';
+import { CallSession } from '#appliance/call-control/calls/call-session.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { signallingErrors } from '#appliance/call-control/signalling/errors.js';
+import { mediaErrors } from '#appliance/call-control/media/errors.js';
 import {
   noopServices,
   noopSignalling,
   noopMixing,
   noopTaps,
-} from '../../../../support/fakes/fake-call-services.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#test/support/fakes/fake-call-services.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** A call session with scripted media and SIP fakes that record their commands. */
 class Bench {

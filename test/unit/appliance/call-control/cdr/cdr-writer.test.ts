@@ -1,14 +1,11 @@
-import type { CallEvent, CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import {
-  nextCallState,
-  openCall,
-} from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { CdrWriter } from '../../../../../appliance/call-control/cdr/cdr-writer.js';
-import { shiftTimestamps } from '../../../../../appliance/call-control/calls/model/clock-offset.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { FakeCdrs } from '../../../../support/fakes/fake-call-records.js';
-import { assert, spec } from '../../../../support/spec.js';
-import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/call-observer.js';
+import type { CallEvent, CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { nextCallState, openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { CdrWriter } from '#appliance/call-control/cdr/cdr-writer.js';
+import { shiftTimestamps } from '#appliance/call-control/calls/model/clock-offset.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
 
 const URGENT = {
   departmentId: 'emergency',

@@ -1,22 +1,22 @@
-import type { Cdr, PastTrigger } from '../../../../../cluster/store/cdr/cdr-read-port.js';
-import { VersionedRouting } from '../../../../../appliance/call-control/config/routing-config.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { checkRoutingChange } from '../../../../../firmware-config/validate/check-routing-change.js';
-import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
-import type { Routing } from '../../../../../firmware-config/schema/routing.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeConfigVersions } from '../../../../support/fakes/fake-config-versions.js';
-import { assert, assertRejects, spec } from '../../../../support/spec.js';
+import type { Cdr, PastTrigger } from '#cluster/store/cdr/cdr-read-port.js';
+import { VersionedRouting } from '#appliance/call-control/config/routing-config.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { checkRoutingChange } from '#firmware-config/validate/check-routing-change.js';
+import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { invalidConfig } from '#firmware-config/schema/problems.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { FakeConfigVersions } from '#test/support/fakes/fake-config-versions.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 import {
   activatesInsteadOf,
   changesPieceByPiece,
   keepsTheFirst,
   keepsVersions,
-} from '../../../../support/store/config-versions-contract.js';
+} from '#test/support/store/config-versions-contract.js';
 
 const site = parseSite(exampleSite());
 const { telephony, routing: given } = parseExampleCalls(site, true);

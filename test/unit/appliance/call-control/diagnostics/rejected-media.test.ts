@@ -1,8 +1,8 @@
-import { RejectedMediaMonitor } from '../../../../../appliance/call-control/diagnostics/rejected-media.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import type { MediaFlow } from '../../../../../cluster/contracts/call-control.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { RejectedMediaMonitor } from '#appliance/call-control/diagnostics/rejected-media.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { MediaFlow } from '#cluster/contracts/call-control.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const sdpAt = (address: string, port: number): string =>
   `v=0\r\nc=IN IP4 ${address}\r\nm=audio ${String(port)} RTP/AVP 8\r\n`;

@@ -1,8 +1,8 @@
-import { SelfTest } from '../../../../../appliance/call-control/diagnostics/self-test.js';
-import type { TonePartyPort } from '../../../../../appliance/call-control/diagnostics/test-calls.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { SelfTest } from '#appliance/call-control/diagnostics/self-test.js';
+import type { TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STARTED = 'call control has just started';
 

@@ -1,16 +1,13 @@
-import type { IncomingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import {
-  TestCalls,
-  type TonePartyPort,
-} from '../../../../../appliance/call-control/diagnostics/test-calls.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeLegClaims } from '../../../../support/fakes/fake-leg-claims.js';
-import { assert, spec } from '../../../../support/spec.js';
-import type { Peer } from '../../../../../appliance/call-control/routing/model/peer.js';
+import type { IncomingCall } from '#appliance/call-control/ports/signalling-port.js';
+import { TestCalls, type TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { FakeLegClaims } from '#test/support/fakes/fake-leg-claims.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { Peer } from '#appliance/call-control/routing/model/peer.js';
 
 const NUMBER = '+861065129120';
 const { telephony: calm, routing } = parseExampleCalls(parseSite(exampleSite()));

@@ -1,9 +1,9 @@
-import { Takeover } from '../../../../../appliance/call-control/failover/takeover.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { Takeover } from '#appliance/call-control/failover/takeover.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';

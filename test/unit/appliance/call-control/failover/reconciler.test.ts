@@ -1,9 +1,9 @@
-import type { RelaySessions } from '../../../../../appliance/call-control/media/model/relay-sessions.js';
-import type { PartnerMessage } from '../../../../../appliance/call-control/replication/partner-messages.js';
-import { Reconciler } from '../../../../../appliance/call-control/failover/reconciler.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { RelaySessions } from '#appliance/call-control/media/model/relay-sessions.js';
+import type { PartnerMessage } from '#appliance/call-control/replication/partner-messages.js';
+import { Reconciler } from '#appliance/call-control/failover/reconciler.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const POLL_INTERVAL_MS = 10_000;
 

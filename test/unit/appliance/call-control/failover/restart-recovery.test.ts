@@ -1,20 +1,20 @@
-import type { PastCalls } from '../../../../../appliance/call-control/failover/adopt-calls.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import type { Holding } from '../../../../../appliance/call-control/replication/address-ownership.js';
+import type { PastCalls } from '#appliance/call-control/failover/adopt-calls.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
 import {
   closeLeftOver,
   restoreLiveState,
   type RestoreOptions,
   type RestartRecoveryParts,
-} from '../../../../../appliance/call-control/failover/restart-recovery.js';
-import { openEntry } from '../../../../../appliance/call-control/acd/model/queue-entry.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
-import { FakeLiveRecords } from '../../../../support/fakes/fake-live-records.js';
-import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
-import { assert, spec } from '../../../../support/spec.js';
-import { dataKey } from '../../../../support/store/test-data-key.js';
+} from '#appliance/call-control/failover/restart-recovery.js';
+import { openEntry } from '#appliance/call-control/acd/model/queue-entry.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import { FakeLiveRecords } from '#test/support/fakes/fake-live-records.js';
+import { FakeOutbox } from '#test/support/fakes/fake-outbox.js';
+import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const CALL = {
   sipCallId: 's',

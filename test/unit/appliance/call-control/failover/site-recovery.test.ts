@@ -1,11 +1,11 @@
-import { decideSiteOff, SiteRecovery } from '../../../../../appliance/call-control/failover/site-recovery.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import type { CallbackRecord } from '../../../../../cluster/store/cdr/cdr-port.js';
-import type { CutOffCall, LoginRecord } from '../../../../../cluster/store/cdr/site-recovery-port.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { decideSiteOff, SiteRecovery } from '#appliance/call-control/failover/site-recovery.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { CutOffCall, LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const PATIENT = '13800138000';

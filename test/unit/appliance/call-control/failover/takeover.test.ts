@@ -1,13 +1,13 @@
-import { Takeover, type TakeoverOptions } from '../../../../../appliance/call-control/failover/takeover.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import type { Holding } from '../../../../../appliance/call-control/replication/address-ownership.js';
-import { openEntry } from '../../../../../appliance/call-control/acd/model/queue-entry.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { FakeLiveRecords } from '../../../../support/fakes/fake-live-records.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { Takeover, type TakeoverOptions } from '#appliance/call-control/failover/takeover.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import type { Holding } from '#appliance/call-control/replication/address-ownership.js';
+import { openEntry } from '#appliance/call-control/acd/model/queue-entry.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { FakeLiveRecords } from '#test/support/fakes/fake-live-records.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const START_WALL_MS = Date.UTC(2026, 11, 17);
 const CALL = {

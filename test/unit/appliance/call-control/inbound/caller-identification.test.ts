@@ -1,10 +1,10 @@
-import type { IncomingCall } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import { Peers } from '../../../../../appliance/call-control/inbound/caller-identification.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import type { TelephonyTrunk } from '../../../../../firmware-config/schema/telephony.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { IncomingCall } from '#appliance/call-control/ports/signalling-port.js';
+import { Peers } from '#appliance/call-control/inbound/caller-identification.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { telephony } = parseExampleCalls(parseSite(exampleSite()));
 const [main, backup] = telephony.trunks as [TelephonyTrunk, TelephonyTrunk];

@@ -1,6 +1,6 @@
-import { OverloadControl } from '../../../../../appliance/call-control/inbound/overload-control.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { OverloadControl } from '#appliance/call-control/inbound/overload-control.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const POLL_INTERVAL_MS = 50;
 

@@ -1,16 +1,16 @@
 /** IVR flows in the composed call control, on virtual time. */
-import { localTimeOf } from '../../../../../appliance/call-control/routing/local-time.js';
-import { describeForRecorder } from '../../../../../appliance/call-control/recording/model/recording-state.js';
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import type { SelfServiceContract } from '../../../../../cluster/contracts/business.js';
-import { createClient } from '../../../../../cluster/contracts/contract.js';
-import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import type { Flow } from '../../../../../firmware-config/flows/model/flow-types.js';
-import { HOSPITAL_FLOW } from '../../../../../firmware-config/flows/model/hospital-flow.js';
-import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
+import { localTimeOf } from '#appliance/call-control/routing/local-time.js';
+import { describeForRecorder } from '#appliance/call-control/recording/model/recording-state.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { SelfServiceContract } from '#cluster/contracts/business.js';
+import { createClient } from '#cluster/base/contract.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import type { Flow } from '#firmware-config/flows/model/flow-types.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import {
   AGENT,
   CANCELLATION_FLOW,
@@ -20,8 +20,8 @@ import {
   play,
   prompt,
   voicemail,
-} from '../../../../support/flow-builder.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#test/support/flow-builder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const SOON_MS = 400;
 /** The length of each fake prompt. */

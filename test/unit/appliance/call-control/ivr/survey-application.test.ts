@@ -1,10 +1,10 @@
 /** The keypad survey in the composed call control, on virtual time. */
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { createClient } from '../../../../../cluster/contracts/contract.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { createClient } from '#cluster/base/contract.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const SURVEY = {
   questionnaireId: 'standard',

@@ -1,5 +1,5 @@
-import { PriorityPool } from '../../../../../appliance/call-control/media/priority-pool.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { PriorityPool } from '#appliance/call-control/media/priority-pool.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const any = (): boolean => true;
 

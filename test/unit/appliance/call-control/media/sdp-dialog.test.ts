@@ -1,9 +1,5 @@
-import {
-  answerEarlyOffer,
-  asLaterOffer,
-  withOrigin,
-} from '../../../../../appliance/call-control/media/sdp-dialog.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { answerEarlyOffer, asLaterOffer, withOrigin } from '#appliance/call-control/media/sdp-dialog.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const sdp = (origin: string, ...lines: string[]): string =>
   ['v=0', `o=${origin} IN IP4 10.0.0.1`, 's=-', 'c=IN IP4 10.0.0.1', 't=0 0', ...lines, ''].join('\r\n');

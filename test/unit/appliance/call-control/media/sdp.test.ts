@@ -9,13 +9,13 @@ import {
   profileOf,
   withAgreedCodec,
   withOneCodec,
-} from '../../../../../appliance/call-control/media/sdp.js';
-import { parseDtmfEvent } from '../../../../../appliance/call-control/media/dtmf-listener.js';
-import { isVersion12, readStatistics } from '../../../../../appliance/call-control/media/read-statistics.js';
-import { isOperatingError } from '../../../../../cluster/base/errors.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import { cpuTimeMs } from '../../../../support/cpu-time.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/call-control/media/sdp.js';
+import { parseDtmfEvent } from '#appliance/call-control/media/dtmf-listener.js';
+import { isVersion12, readStatistics } from '#appliance/call-control/media/read-statistics.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { cpuTimeMs } from '#test/support/cpu-time.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const sdp = (...lines: string[]): string =>
   ['v=0', 'o=- 1 1 IN IP4 10.0.0.1', 's=-', 'c=IN IP4 10.0.0.1', 't=0 0', ...lines, ''].join('\r\n');

@@ -1,8 +1,5 @@
-import {
-  checkCounterContinuity,
-  missingCounters,
-} from '../../../../../appliance/call-control/media/srtp-counters.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { checkCounterContinuity, missingCounters } from '#appliance/call-control/media/srtp-counters.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Stream {
   readonly ssrc: string;

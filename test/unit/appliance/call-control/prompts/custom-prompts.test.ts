@@ -1,14 +1,14 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PromptResolver } from '../../../../../appliance/call-control/prompts/prompt-resolver.js';
-import { CustomPrompts } from '../../../../../appliance/call-control/prompts/custom-prompts.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { AUDIO_BYTES_MAX } from '../../../../../appliance/call-control/ports/media-port.js';
-import { aLawWav, HEAD_BYTES } from '../../../../../firmware-config/speech/a-law-wav.js';
-import { assert, spec } from '../../../../support/spec.js';
-import { notYet, waitFor } from '../../../../support/wait.js';
+import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.js';
+import { CustomPrompts } from '#appliance/call-control/prompts/custom-prompts.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { AUDIO_BYTES_MAX } from '#appliance/call-control/ports/media-port.js';
+import { aLawWav, HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('spoken values', (it) => {
   it('are split into files that fit into a datagram, without losing a sample', () => {

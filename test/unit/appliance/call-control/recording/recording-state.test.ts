@@ -1,12 +1,6 @@
-import type {
-  CallRecordingState,
-  CallState,
-} from '../../../../../appliance/call-control/calls/model/call-types.js';
-import {
-  decideStatus,
-  planCommand,
-} from '../../../../../appliance/call-control/recording/model/recording-state.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { CallRecordingState, CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { decideStatus, planCommand } from '#appliance/call-control/recording/model/recording-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const consent = (answer: 'accepted' | 'declined'): CallRecordingState => ({
   consent: { answer, notice: 'hash', legId: 'caller' },

@@ -1,7 +1,7 @@
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import type { EngineStatus } from '../../../../../cluster/contracts/sip-engine.js';
-import { DialogSyncMonitor } from '../../../../../appliance/call-control/replication/dialog-sync-monitor.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { EngineStatus } from '#cluster/contracts/sip-engine.js';
+import { DialogSyncMonitor } from '#appliance/call-control/replication/dialog-sync-monitor.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('dialog sync monitor', (it) => {
   it('reports whether and since when the partner holds the dialogs, and null while the engine is unavailable', async () => {

@@ -1,8 +1,8 @@
-import { SrtpCounterSync } from '../../../../../appliance/call-control/replication/srtp-counter-sync.js';
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { SrtpCounterSync } from '#appliance/call-control/replication/srtp-counter-sync.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const ROUND_MS = 10_000;
 

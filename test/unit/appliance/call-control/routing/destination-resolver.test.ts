@@ -1,10 +1,10 @@
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import type { CallState, Party } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { DestinationResolver } from '../../../../../appliance/call-control/routing/destination-resolver.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import type { CallState, Party } from '#appliance/call-control/calls/model/call-types.js';
+import { DestinationResolver } from '#appliance/call-control/routing/destination-resolver.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { routing, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
 const QUEUE_POSITION = {

@@ -1,14 +1,14 @@
 /** What callers say, in the composed call control on virtual time: emergency phrases, queue moves and the IVR step. */
-import type { CallEventEmitter } from '../../../../../appliance/call-control/calls/call-events.js';
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import type { Utterance } from '../../../../../cluster/contracts/speech.js';
-import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
-import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { HOSPITAL_FLOW } from '../../../../../firmware-config/flows/model/hospital-flow.js';
-import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
-import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { CallEventEmitter } from '#appliance/call-control/calls/call-events.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { Utterance } from '#cluster/contracts/speech.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
 const IVR = '01065129100';

@@ -1,9 +1,9 @@
 import { createServer, type AddressInfo } from 'node:net';
-import { adoptDialogs } from '../../../../../appliance/call-control/signalling/adopted-dialog.js';
-import { newSrf } from '../../../../../appliance/call-control/signalling/srf-types.js';
-import { encodeFrame, FrameDecoder } from '../../../../../appliance/sip-engine/control/control-framing.js';
-import { writeOk } from '../../../../../appliance/sip-engine/control/control-reply.js';
-import { assertRejects, spec } from '../../../../support/spec.js';
+import { adoptDialogs } from '#appliance/call-control/signalling/adopted-dialog.js';
+import { newSrf } from '#appliance/call-control/signalling/srf-types.js';
+import { encodeFrame, FrameDecoder } from '#appliance/sip-engine/control/control-framing.js';
+import { writeOk } from '#appliance/sip-engine/control/control-reply.js';
+import { assertRejects, spec } from '#test/support/spec.js';
 
 spec('adoptDialogs', (it) => {
   it('rejects when the SIP engine crashes, so that later takeovers are not blocked', async (t) => {

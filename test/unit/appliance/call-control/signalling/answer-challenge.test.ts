@@ -1,5 +1,5 @@
-import { answerOnce } from '../../../../../appliance/call-control/signalling/answer-challenge.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { answerOnce } from '#appliance/call-control/signalling/answer-challenge.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function message(status: number, headers: Readonly<Record<string, string>>) {
   return {

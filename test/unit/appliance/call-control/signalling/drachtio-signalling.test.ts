@@ -1,14 +1,11 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import type {
-  LegEvent,
-  SignallingListener,
-} from '../../../../../appliance/call-control/ports/signalling-port.js';
-import { DrachtioSignalling } from '../../../../../appliance/call-control/signalling/drachtio-signalling.js';
+import type { LegEvent, SignallingListener } from '#appliance/call-control/ports/signalling-port.js';
+import { DrachtioSignalling } from '#appliance/call-control/signalling/drachtio-signalling.js';
 import {
   encodeFrame,
   FrameDecoder,
   type ControlReply,
-} from '../../../../../appliance/sip-engine/control/control-framing.js';
+} from '#appliance/sip-engine/control/control-framing.js';
 import {
   writeAuthenticated,
   writeDialogMessage,
@@ -19,12 +16,12 @@ import {
   writeResponseEcho,
   type AnswerIds,
   type WireMeta,
-} from '../../../../../appliance/sip-engine/control/control-reply.js';
-import { CONTROL_TEXTS } from '../../../../../appliance/sip-engine/control/control-texts.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+} from '#appliance/sip-engine/control/control-reply.js';
+import { CONTROL_TEXTS } from '#appliance/sip-engine/control/control-texts.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 const META: WireMeta = {
   source: 'network',

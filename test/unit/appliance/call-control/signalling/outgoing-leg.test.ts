@@ -1,16 +1,9 @@
 import { EventEmitter } from 'node:events';
-import type {
-  OutgoingCall,
-  EarlyMedia,
-} from '../../../../../appliance/call-control/ports/signalling-port.js';
-import { OutgoingLeg } from '../../../../../appliance/call-control/signalling/outgoing-leg.js';
-import type {
-  SrfApi,
-  SrfDialog,
-  SrfRequest,
-} from '../../../../../appliance/call-control/signalling/srf-types.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { OutgoingCall, EarlyMedia } from '#appliance/call-control/ports/signalling-port.js';
+import { OutgoingLeg } from '#appliance/call-control/signalling/outgoing-leg.js';
+import type { SrfApi, SrfDialog, SrfRequest } from '#appliance/call-control/signalling/srf-types.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Progress {
   readonly cbRequest: (error: unknown, request: SrfRequest) => void;

@@ -14,8 +14,8 @@ import {
   sdpIn,
   sinceTimeOfDay,
   userOf,
-} from '../../../../../appliance/call-control/signalling/sip-values.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/call-control/signalling/sip-values.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('SIP header parsing', (it) => {
   it('extracts the user part from any form of URI', () => {

@@ -1,14 +1,10 @@
 import { EventEmitter } from 'node:events';
-import type { SignallingListener } from '../../../../../appliance/call-control/ports/signalling-port.js';
-import type {
-  SrfApi,
-  SrfRequest,
-  SrfResponse,
-} from '../../../../../appliance/call-control/signalling/srf-types.js';
-import { Subscriptions } from '../../../../../appliance/call-control/signalling/subscriptions.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { SignallingListener } from '#appliance/call-control/ports/signalling-port.js';
+import type { SrfApi, SrfRequest, SrfResponse } from '#appliance/call-control/signalling/srf-types.js';
+import { Subscriptions } from '#appliance/call-control/signalling/subscriptions.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 

@@ -1,13 +1,9 @@
-import { AttendedTransfers } from '../../../../../appliance/call-control/transfers/attended-transfer.js';
-import type {
-  CallEvent,
-  CallState,
-  Leg,
-} from '../../../../../appliance/call-control/calls/model/call-types.js';
-import type { CallSession } from '../../../../../appliance/call-control/calls/call-session.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { AttendedTransfers } from '#appliance/call-control/transfers/attended-transfer.js';
+import type { CallEvent, CallState, Leg } from '#appliance/call-control/calls/model/call-types.js';
+import type { CallSession } from '#appliance/call-control/calls/call-session.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const REPLACED = { sipCallId: 'consultation', toTag: '1', fromTag: '2' };
 

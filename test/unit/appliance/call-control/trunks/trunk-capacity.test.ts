@@ -1,16 +1,13 @@
-import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
-import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { routeOverTrunk } from '../../../../../appliance/call-control/routing/destination-resolver.js';
-import {
-  TrunkCapacity,
-  type LinesInUse,
-} from '../../../../../appliance/call-control/trunks/trunk-capacity.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import type { TelephonyTrunk } from '../../../../../firmware-config/schema/telephony.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { assert, spec } from '../../../../support/spec.js';
+import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { routeOverTrunk } from '#appliance/call-control/routing/destination-resolver.js';
+import { TrunkCapacity, type LinesInUse } from '#appliance/call-control/trunks/trunk-capacity.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()));
 const [main] = telephony.trunks as [TelephonyTrunk];

@@ -1,5 +1,5 @@
-import { resolveListens } from '../../../../../appliance/sip-engine/config/address-labels.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { resolveListens } from '#appliance/sip-engine/config/address-labels.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const any = { protocol: 'udp', address: '*', port: 5060, localNets: [] } as const;
 

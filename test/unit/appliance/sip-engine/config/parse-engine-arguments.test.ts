@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isOperatingError } from '../../../../../cluster/base/errors.js';
-import type { EngineConfig } from '../../../../../appliance/sip-engine/config/engine-config.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { EngineConfig } from '#appliance/sip-engine/config/engine-config.js';
 import {
   engineHelp,
   parseEngineArguments,
   wantsHelp,
-} from '../../../../../appliance/sip-engine/config/parse-engine-arguments.js';
-import { projectRoot } from '../../../../support/project-files.js';
-import { PRECOMPILED_FILE, precompileConfigSchema } from '../../../../support/sip/precompile-config.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/config/parse-engine-arguments.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { PRECOMPILED_FILE, precompileConfigSchema } from '#test/support/sip/precompile-config.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const LEAST = ['--secret', 'S', '--listen', 'udp:127.0.0.1:5060'];
 

@@ -1,6 +1,6 @@
-import { PacedSender } from '../../../../../appliance/sip-engine/continuity/paced-sender.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { PacedSender } from '#appliance/sip-engine/continuity/paced-sender.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Rig {
   readonly clock: FakeClock;

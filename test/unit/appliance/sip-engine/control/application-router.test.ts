@@ -2,8 +2,8 @@ import {
   ApplicationRouter,
   noApplicationStatus,
   type Application,
-} from '../../../../../appliance/sip-engine/control/application-router.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/application-router.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const INVITE = { verb: 'invite' };
 

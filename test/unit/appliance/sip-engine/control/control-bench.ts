@@ -1,15 +1,12 @@
 /** Test helpers for this folder: a control server on virtual time, and applications simulated by raw sockets. */
 import { connect, type Socket } from 'node:net';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import { FrameDecoder } from '../../../../../appliance/sip-engine/control/control-framing.js';
-import {
-  ControlServer,
-  type ControlServerOptions,
-} from '../../../../../appliance/sip-engine/control/control-server.js';
-import type { TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { FrameDecoder } from '#appliance/sip-engine/control/control-framing.js';
+import { ControlServer, type ControlServerOptions } from '#appliance/sip-engine/control/control-server.js';
+import type { TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 export const GREETING = {
   hostports: ['tcp/10.0.0.1:5060', 'udp/10.0.0.1:5060'],

@@ -3,8 +3,8 @@ import {
   DIALOG_PAYLOAD_BYTES_MAX,
   parseControlCommand,
   type ControlCommand,
-} from '../../../../../appliance/sip-engine/control/control-command.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/control-command.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function parse(text: string): ControlCommand {
   return parseControlCommand(Buffer.from(text, 'utf8'));

@@ -1,11 +1,8 @@
 import { createServer, type AddressInfo } from 'node:net';
-import {
-  ControlDialError,
-  DIAL_TIMEOUT_MS,
-} from '../../../../../appliance/sip-engine/control/control-dialer.js';
-import { writeOk } from '../../../../../appliance/sip-engine/control/control-reply.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import { ControlDialError, DIAL_TIMEOUT_MS } from '#appliance/sip-engine/control/control-dialer.js';
+import { writeOk } from '#appliance/sip-engine/control/control-reply.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { bench, Client, closeNow } from './control-bench.js';
 
 /** Starts a listening application. `greet` is called for each connection from the engine. */

@@ -3,8 +3,8 @@ import {
   FrameDecoder,
   PAYLOAD_BYTES_MAX,
   type FrameViolation,
-} from '../../../../../appliance/sip-engine/control/control-framing.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/control-framing.js';
+import { assert, spec } from '#test/support/spec.js';
 
 interface Decoded {
   readonly payloads: string[];

@@ -1,4 +1,4 @@
-import { seededRng } from '../../../../../cluster/base/rng.js';
+import { seededRng } from '#cluster/base/rng.js';
 import {
   controlDialogId,
   toWireField,
@@ -21,9 +21,9 @@ import {
   writeResponseEcho,
   writeUnsolicitedBye,
   type WireMeta,
-} from '../../../../../appliance/sip-engine/control/control-reply.js';
-import { CONTROL_TEXTS } from '../../../../../appliance/sip-engine/control/control-texts.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/control-reply.js';
+import { CONTROL_TEXTS } from '#appliance/sip-engine/control/control-texts.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const AT_MS = Date.UTC(2026, 6, 20, 9, 5, 7, 42) + 0.125;
 const RECEIVED: WireMeta = {

@@ -1,14 +1,11 @@
 /** Tests the control port over real sockets on virtual time, using the commands that drachtio-srf sends. */
 import { connect } from 'node:net';
-import type { ControlConnection } from '../../../../../appliance/sip-engine/control/control-connection.js';
-import { encodeFrame } from '../../../../../appliance/sip-engine/control/control-framing.js';
-import { writeOk } from '../../../../../appliance/sip-engine/control/control-reply.js';
-import {
-  ControlServer,
-  type ControlServerOptions,
-} from '../../../../../appliance/sip-engine/control/control-server.js';
-import { assert, assertRejects, spec } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import type { ControlConnection } from '#appliance/sip-engine/control/control-connection.js';
+import { encodeFrame } from '#appliance/sip-engine/control/control-framing.js';
+import { writeOk } from '#appliance/sip-engine/control/control-reply.js';
+import { ControlServer, type ControlServerOptions } from '#appliance/sip-engine/control/control-server.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { bench, Client, closeNow, GREETING } from './control-bench.js';
 
 function onlyApplication(server: ControlServer): ControlConnection {

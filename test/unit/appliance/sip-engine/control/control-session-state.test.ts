@@ -1,7 +1,4 @@
-import type {
-  ControlCommand,
-  EngineCommand,
-} from '../../../../../appliance/sip-engine/control/control-command.js';
+import type { ControlCommand, EngineCommand } from '#appliance/sip-engine/control/control-command.js';
 import {
   AUTHENTICATE_TIMEOUT_MS,
   ENDING_TIMEOUT_MS,
@@ -12,8 +9,8 @@ import {
   type SessionEvent,
   type SessionState,
   type SessionStateName,
-} from '../../../../../appliance/sip-engine/control/control-session-state.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/control-session-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const STATES: Readonly<Record<SessionStateName, SessionState>> = {
   Unauthenticated: { name: 'Unauthenticated', tags: [], routes: [] },

@@ -1,9 +1,9 @@
 import { connect, type AddressInfo } from 'node:net';
 import { connect as connectTls, createServer } from 'node:tls';
-import { ControlDialError } from '../../../../../appliance/sip-engine/control/control-dialer.js';
-import type { ControlServerOptions } from '../../../../../appliance/sip-engine/control/control-server.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import { ControlDialError } from '#appliance/sip-engine/control/control-dialer.js';
+import type { ControlServerOptions } from '#appliance/sip-engine/control/control-server.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { bench, Client, closeNow, type Bench } from './control-bench.js';
 import { selfSigned } from './self-signed.js';
 

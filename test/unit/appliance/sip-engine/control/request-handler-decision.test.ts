@@ -1,8 +1,8 @@
 import {
   findRoutingDecision,
   type RoutingDecision,
-} from '../../../../../appliance/sip-engine/control/request-handler-decision.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/control/request-handler-decision.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function find(action: string, data: unknown): RoutingDecision | undefined {
   return findRoutingDecision(JSON.stringify({ action, data }));

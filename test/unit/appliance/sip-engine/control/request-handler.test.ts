@@ -2,18 +2,15 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
-import { FakeClock, RealClock, type Clock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import {
-  RequestHandler,
-  type RequestHandlerLimits,
-} from '../../../../../appliance/sip-engine/control/request-handler.js';
-import type { RoutingDecision } from '../../../../../appliance/sip-engine/control/request-handler-decision.js';
-import type { RequestHandlerConfig } from '../../../../../appliance/sip-engine/config/engine-config.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import { assert, spec, type TestContext } from '../../../../support/spec.js';
-import { notYet, waitFor } from '../../../../support/wait.js';
+import { FakeClock, RealClock, type Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { RequestHandler, type RequestHandlerLimits } from '#appliance/sip-engine/control/request-handler.js';
+import type { RoutingDecision } from '#appliance/sip-engine/control/request-handler-decision.js';
+import type { RequestHandlerConfig } from '#appliance/sip-engine/config/engine-config.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 import { selfSigned } from './self-signed.js';
 
 const SOURCE = { protocol: 'udp', address: '192.0.2.7' } as const;

@@ -1,5 +1,5 @@
 /** Builds a test dialog with every field set. */
-import { Dialog, type DialogFields } from '../../../../../appliance/sip-engine/dialog/dialog.js';
+import { Dialog, type DialogFields } from '#appliance/sip-engine/dialog/dialog.js';
 import { FLOW } from '../engine/sip-text.js';
 
 export function dialogOf(changes: Partial<DialogFields> = {}): Dialog {

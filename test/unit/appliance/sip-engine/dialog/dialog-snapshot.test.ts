@@ -3,8 +3,8 @@ import {
   parseDialogSnapshot,
   SNAPSHOT_VERSION,
   writeDialogSnapshot,
-} from '../../../../../appliance/sip-engine/dialog/dialog-snapshot.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/dialog/dialog-snapshot.js';
+import { assert, spec } from '#test/support/spec.js';
 import { dialogOf } from './dialog-fixture.js';
 
 const SUCCESS = { bytes: 'SIP/2.0 200 OK', flow: dialogOf().flow, transactionId: 'tx-1' };

@@ -1,7 +1,7 @@
 /** Tests in-dialog request routing (RFC 3261 12.2.1.1), CSeq numbering and the dialog table. */
-import { planRoute } from '../../../../../appliance/sip-engine/dialog/dialog.js';
-import { DialogTable } from '../../../../../appliance/sip-engine/dialog/dialog-table.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { planRoute } from '#appliance/sip-engine/dialog/dialog.js';
+import { DialogTable } from '#appliance/sip-engine/dialog/dialog-table.js';
+import { assert, spec } from '#test/support/spec.js';
 import { requestOf, responseOf } from '../engine/sip-text.js';
 import { dialogOf } from './dialog-fixture.js';
 

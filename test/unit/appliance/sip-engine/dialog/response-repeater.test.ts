@@ -1,8 +1,8 @@
 /** Tests the retransmission of responses until they are acknowledged. */
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { ResponseRepeater } from '../../../../../appliance/sip-engine/dialog/response-repeater.js';
-import { TimerWheel } from '../../../../../appliance/sip-engine/transaction/timer-wheel.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { ResponseRepeater } from '#appliance/sip-engine/dialog/response-repeater.js';
+import { TimerWheel } from '#appliance/sip-engine/transaction/timer-wheel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 async function run(options: { intervalMsMax?: number; stopAtMs?: number }) {
   const clock = new FakeClock();

@@ -5,8 +5,8 @@ import {
   remainingMs,
   startTimer,
   type SessionTimerOffer,
-} from '../../../../../appliance/sip-engine/dialog/session-timer.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/dialog/session-timer.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const POLICY = { minSe: 90, defaultRefresher: 'none' } as const;
 

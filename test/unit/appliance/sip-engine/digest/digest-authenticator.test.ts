@@ -3,16 +3,16 @@ import {
   type DigestOptions,
   type DigestRequest,
   type DigestVerdict,
-} from '../../../../../appliance/sip-engine/digest/digest-authenticator.js';
+} from '#appliance/sip-engine/digest/digest-authenticator.js';
 import {
   digestResponseOf,
   ha1Of,
   type DigestAlgorithm,
-} from '../../../../../appliance/sip-engine/digest/digest-response.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import type { Rng } from '../../../../../cluster/base/rng.js';
-import { cpuTimeMs } from '../../../../support/cpu-time.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/digest/digest-response.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { cpuTimeMs } from '#test/support/cpu-time.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const REALM = 'hospital.example';
 const KEY = Buffer.alloc(32, 7);

@@ -1,9 +1,6 @@
-import {
-  findNonceCount,
-  parseDigestCredentials,
-} from '../../../../../appliance/sip-engine/digest/digest-credentials.js';
-import { SipSyntaxError } from '../../../../../appliance/sip-engine/message/sip-syntax-error.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { findNonceCount, parseDigestCredentials } from '#appliance/sip-engine/digest/digest-credentials.js';
+import { SipSyntaxError } from '#appliance/sip-engine/message/sip-syntax-error.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const LEAST = 'username="u", realm="r", nonce="n", uri="sip:h", response="0"';
 

@@ -3,8 +3,8 @@ import {
   ha1Of,
   isSameDigest,
   type DigestAlgorithm,
-} from '../../../../../appliance/sip-engine/digest/digest-response.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/digest/digest-response.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Test vectors from RFC 7616 section 3.9.1. */
 const RFC_7616 = {

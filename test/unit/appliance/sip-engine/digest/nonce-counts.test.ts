@@ -1,5 +1,5 @@
-import { NonceCounts } from '../../../../../appliance/sip-engine/digest/nonce-counts.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { NonceCounts } from '#appliance/sip-engine/digest/nonce-counts.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('nonce-counts', (it) => {
   it('accepts each count of a nonce once', () => {

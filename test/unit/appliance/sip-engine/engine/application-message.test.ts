@@ -4,8 +4,8 @@
 import {
   findApplicationHeader,
   parseApplicationMessage,
-} from '../../../../../appliance/sip-engine/engine/application-message.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/engine/application-message.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('application message parsing', (it) => {
   it('parses the method, URI, headers and body of a request', () => {

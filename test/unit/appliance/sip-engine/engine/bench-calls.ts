@@ -2,7 +2,7 @@
 import { EngineBench, SDP, type BenchOptions } from './engine-bench.js';
 import type { ApplicationOptions, VirtualApplication } from './virtual-application.js';
 import type { PhoneCall, PhoneRequestOptions, VirtualPhone } from './virtual-phone.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 
 export interface Stage {
   readonly bench: EngineBench;

@@ -3,18 +3,18 @@
  * the phone at its destination address immediately. Time passes only in `advance`, and tests simulate loss, delay and
  * retransmission themselves.
  */
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import type { ContinuityPort } from '../../../../../appliance/sip-engine/continuity/continuity-port.js';
-import type { EngineSettings } from '../../../../../appliance/sip-engine/engine/engine-context.js';
-import { LocalIdentities } from '../../../../../appliance/sip-engine/engine/local-identity.js';
-import type { ResolvedTarget } from '../../../../../appliance/sip-engine/engine/uac/outbound-routes.js';
-import { SipEngine } from '../../../../../appliance/sip-engine/engine/sip-engine.js';
-import type { Identify, RequestGate } from '../../../../../appliance/sip-engine/engine/uas/new-requests.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SipFlow, SipProtocol } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import type { ContinuityPort } from '#appliance/sip-engine/continuity/continuity-port.js';
+import type { EngineSettings } from '#appliance/sip-engine/engine/engine-context.js';
+import { LocalIdentities } from '#appliance/sip-engine/engine/local-identity.js';
+import type { ResolvedTarget } from '#appliance/sip-engine/engine/uac/outbound-routes.js';
+import { SipEngine } from '#appliance/sip-engine/engine/sip-engine.js';
+import type { Identify, RequestGate } from '#appliance/sip-engine/engine/uas/new-requests.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SipFlow, SipProtocol } from '#appliance/sip-engine/transport/sip-flow.js';
 import { VirtualApplication, type ApplicationOptions } from './virtual-application.js';
 import { nameOf, VirtualPhone } from './virtual-phone.js';
 

@@ -1,7 +1,7 @@
 /**
  * Tests messages that cross (RFC 5407 sections 2 and 3), are lost, are duplicated or come from two branches of a fork.
  */
-import { assert, spec } from '../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { answered, calling, connected, clearReceived, ringing, stage } from './bench-calls.js';
 import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from './engine-bench.js';
 

@@ -2,8 +2,8 @@
  * Phones and applications perform random actions, including invalid ones. The engine must never throw, every request
  * must get one final response, and no state may remain after all calls have ended.
  */
-import { seededRng, type Rng } from '../../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { seededRng, type Rng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 import { EngineBench, SDP } from './engine-bench.js';
 import type { VirtualApplication } from './virtual-application.js';
 import type { PhoneCall, VirtualPhone } from './virtual-phone.js';

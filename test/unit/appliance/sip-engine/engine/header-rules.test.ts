@@ -6,8 +6,8 @@ import {
   withoutTag,
   withTag,
   wireHeaders,
-} from '../../../../../appliance/sip-engine/engine/header-rules.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/engine/header-rules.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const HERE = '10.77.0.11:5060';
 

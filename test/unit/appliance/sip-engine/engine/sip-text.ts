@@ -1,7 +1,7 @@
 /** Builds small SIP messages for tests of pure functions. */
-import { parseOwnMessage } from '../../../../../appliance/sip-engine/engine/message-access.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
+import { parseOwnMessage } from '#appliance/sip-engine/engine/message-access.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
 
 export const FLOW: SipFlow = {
   protocol: 'udp',

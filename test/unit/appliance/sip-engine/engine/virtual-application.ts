@@ -1,12 +1,12 @@
 /** A test application that records every control message from the engine, parsed by drachtio's field positions. */
-import type { ControlReply } from '../../../../../appliance/sip-engine/control/control-framing.js';
-import { parseControlCommand } from '../../../../../appliance/sip-engine/control/control-command.js';
-import type { EngineCommand } from '../../../../../appliance/sip-engine/control/control-command.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SendOutcome } from '../../../../../appliance/sip-engine/control/control-connection.js';
-import type { SipEngine } from '../../../../../appliance/sip-engine/engine/sip-engine.js';
-import type { EngineApplication } from '../../../../../appliance/sip-engine/engine/engine-context.js';
+import type { ControlReply } from '#appliance/sip-engine/control/control-framing.js';
+import { parseControlCommand } from '#appliance/sip-engine/control/control-command.js';
+import type { EngineCommand } from '#appliance/sip-engine/control/control-command.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SendOutcome } from '#appliance/sip-engine/control/control-connection.js';
+import type { SipEngine } from '#appliance/sip-engine/engine/sip-engine.js';
+import type { EngineApplication } from '#appliance/sip-engine/engine/engine-context.js';
 import { nameOf, type Headers } from './virtual-phone.js';
 
 /** One control message from the engine. */

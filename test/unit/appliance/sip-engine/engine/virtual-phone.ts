@@ -2,8 +2,8 @@
  * A scripted phone for engine tests. It sends exactly what the test specifies and records what arrives at its address.
  * It never responds automatically, so a test can express any race between messages.
  */
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
 
 export type Headers = Readonly<Record<string, string | readonly string[]>>;
 

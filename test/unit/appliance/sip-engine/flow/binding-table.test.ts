@@ -1,11 +1,7 @@
 /** Tests the table of flows to registered phones (RFC 5626). */
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import {
-  bindingKey,
-  BindingTable,
-  type Binding,
-} from '../../../../../appliance/sip-engine/flow/binding-table.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { bindingKey, BindingTable, type Binding } from '#appliance/sip-engine/flow/binding-table.js';
+import { assert, spec } from '#test/support/spec.js';
 import { FLOW } from '../engine/sip-text.js';
 
 function table(bindingsMax = 10) {

@@ -1,11 +1,8 @@
-import { canonicalText } from '../../../../../appliance/sip-engine/message/canonical-text.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import {
-  readAllAsApplication,
-  readAsApplication,
-} from '../../../../support/sip-corpus/drachtio-srf-reader.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { canonicalText } from '#appliance/sip-engine/message/canonical-text.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { readAllAsApplication, readAsApplication } from '#test/support/sip-corpus/drachtio-srf-reader.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PLAIN = [
   'INVITE sip:200@10.77.0.11 SIP/2.0',

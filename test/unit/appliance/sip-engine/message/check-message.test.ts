@@ -2,10 +2,10 @@ import {
   checkMalformed,
   checkMessage,
   type CheckVerdict,
-} from '../../../../../appliance/sip-engine/message/check-message.js';
-import { readOptionTags } from '../../../../../appliance/sip-engine/message/header-values.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/message/check-message.js';
+import { readOptionTags } from '#appliance/sip-engine/message/header-values.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const COMMON = [
   'Via: SIP/2.0/UDP 10.77.0.100;branch=z9hG4bKa1',

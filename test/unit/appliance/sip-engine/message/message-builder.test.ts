@@ -1,7 +1,7 @@
-import { MessageBuilder } from '../../../../../appliance/sip-engine/message/message-builder.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { MessageBuilder } from '#appliance/sip-engine/message/message-builder.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function messageOf(lines: readonly string[], body = '', endOfLine = '\r\n'): SipMessage {
   const text = `${lines.join(endOfLine)}${endOfLine}${endOfLine}${body}`;

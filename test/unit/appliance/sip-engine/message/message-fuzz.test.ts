@@ -1,7 +1,7 @@
-import { fuzz } from '../../../../support/sip-corpus/fuzz.js';
-import { assertContract } from '../../../../support/sip-corpus/message-contract.js';
-import { REALISTIC } from '../../../../support/sip-corpus/realistic.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { fuzz } from '#test/support/sip-corpus/fuzz.js';
+import { assertContract } from '#test/support/sip-corpus/message-contract.js';
+import { REALISTIC } from '#test/support/sip-corpus/realistic.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** The long run with more inputs is in test/faults/telephony/sip-fuzz.test.ts. */
 const INPUTS = 20_000;

@@ -1,9 +1,9 @@
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import { SipSyntaxError } from '../../../../../appliance/sip-engine/message/sip-syntax-error.js';
-import { parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
-import { findStampedVia, parseTopVia } from '../../../../../appliance/sip-engine/message/via-header.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { SipSyntaxError } from '#appliance/sip-engine/message/sip-syntax-error.js';
+import { parseSipUri } from '#appliance/sip-engine/message/sip-uri.js';
+import { findStampedVia, parseTopVia } from '#appliance/sip-engine/message/via-header.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function bytesOf(lines: readonly string[], body = '', endOfLine = '\r\n'): Buffer {
   return Buffer.from(`${lines.join(endOfLine)}${endOfLine}${endOfLine}${body}`, 'latin1');

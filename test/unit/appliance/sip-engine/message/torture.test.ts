@@ -2,20 +2,20 @@
  * Runs all messages of RFC 4475 and RFC 5118 through parsing, validation and canonicalisation. Where the RFCs leave the
  * outcome open, the table records our choice and `why` gives the reason.
  */
-import { canonicalText } from '../../../../../appliance/sip-engine/message/canonical-text.js';
+import { canonicalText } from '#appliance/sip-engine/message/canonical-text.js';
 import {
   checkMalformed,
   checkMessage,
   type CheckVerdict,
-} from '../../../../../appliance/sip-engine/message/check-message.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import { parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
-import type { CorpusMessage } from '../../../../support/sip-corpus/corpus-message.js';
-import { readAllAsApplication } from '../../../../support/sip-corpus/drachtio-srf-reader.js';
-import { RFC4475 } from '../../../../support/sip-corpus/rfc4475.js';
-import { RFC5118 } from '../../../../support/sip-corpus/rfc5118.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/message/check-message.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { parseSipUri } from '#appliance/sip-engine/message/sip-uri.js';
+import type { CorpusMessage } from '#test/support/sip-corpus/corpus-message.js';
+import { readAllAsApplication } from '#test/support/sip-corpus/drachtio-srf-reader.js';
+import { RFC4475 } from '#test/support/sip-corpus/rfc4475.js';
+import { RFC5118 } from '#test/support/sip-corpus/rfc5118.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** `good`, `drop`, or the status of the error response. */
 type Outcome = 'good' | 'drop' | 400 | 416 | 505;

@@ -1,8 +1,5 @@
-import {
-  EngineMetrics,
-  type EngineReadings,
-} from '../../../../../appliance/sip-engine/observability/engine-metrics.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { EngineMetrics, type EngineReadings } from '#appliance/sip-engine/observability/engine-metrics.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const READINGS: EngineReadings = {
   stableDialogs: () => ({ uac: 3, uas: 4 }),

@@ -1,8 +1,8 @@
-import { LadderTrace } from '../../../../../appliance/sip-engine/observability/ladder-trace.js';
-import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { LadderTrace } from '#appliance/sip-engine/observability/ladder-trace.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const PHONE = flowTo('10.0.0.7', 5062);
 const TRUNK = flowTo('10.0.0.99', 5060);

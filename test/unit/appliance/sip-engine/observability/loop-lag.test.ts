@@ -3,9 +3,9 @@ import {
   nextOverload,
   type LoopLagOptions,
   type Overload,
-} from '../../../../../appliance/sip-engine/observability/loop-lag.js';
-import { FakeClock, type Clock, type Timer } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/observability/loop-lag.js';
+import { FakeClock, type Clock, type Timer } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** A clock whose timers fire late, as on a busy event loop. */
 class LateClock implements Clock {

@@ -1,8 +1,5 @@
-import {
-  RequestTally,
-  ResponseTally,
-} from '../../../../../appliance/sip-engine/observability/message-tally.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { RequestTally, ResponseTally } from '#appliance/sip-engine/observability/message-tally.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function requestsOf(tally: RequestTally): Record<string, number> {
   const counts: Record<string, number> = {};

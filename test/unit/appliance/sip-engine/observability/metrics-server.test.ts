@@ -4,11 +4,11 @@ import {
   MetricsServer,
   type Health,
   type MetricsServerOptions,
-} from '../../../../../appliance/sip-engine/observability/metrics-server.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { assert, spec, type TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+} from '#appliance/sip-engine/observability/metrics-server.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 interface Bench {
   readonly clock: FakeClock;

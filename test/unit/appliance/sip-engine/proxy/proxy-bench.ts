@@ -3,20 +3,17 @@
  * address. `take()` returns what the engine sent as short lines: `11: INVITE`, `caller: 486 INVITE`, `app: 200`,
  * `app: done`.
  */
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import {
-  parseControlCommand,
-  type EngineCommand,
-} from '../../../../../appliance/sip-engine/control/control-command.js';
-import type { ControlReply } from '../../../../../appliance/sip-engine/control/control-framing.js';
-import { LocalIdentities } from '../../../../../appliance/sip-engine/engine/local-identity.js';
-import { SipEngine, type SipEngineOptions } from '../../../../../appliance/sip-engine/engine/sip-engine.js';
-import { MessageBuilder } from '../../../../../appliance/sip-engine/message/message-builder.js';
-import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SipFlow, SipProtocol } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { parseControlCommand, type EngineCommand } from '#appliance/sip-engine/control/control-command.js';
+import type { ControlReply } from '#appliance/sip-engine/control/control-framing.js';
+import { LocalIdentities } from '#appliance/sip-engine/engine/local-identity.js';
+import { SipEngine, type SipEngineOptions } from '#appliance/sip-engine/engine/sip-engine.js';
+import { MessageBuilder } from '#appliance/sip-engine/message/message-builder.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SipFlow, SipProtocol } from '#appliance/sip-engine/transport/sip-flow.js';
 
 export const US = '192.0.2.100';
 const NET = '192.0.2.';

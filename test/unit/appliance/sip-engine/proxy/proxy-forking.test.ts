@@ -1,4 +1,4 @@
-import { assert, spec } from '../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { ProxyBench, withoutCdrs } from './proxy-bench.js';
 
 const INVITE_END_MS = 32_000;

@@ -1,4 +1,4 @@
-import { assert, spec } from '../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { flowOf, ProxyBench, US, withoutCdrs } from './proxy-bench.js';
 
 function taken(bench: ProxyBench): string[] {

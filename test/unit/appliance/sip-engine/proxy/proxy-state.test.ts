@@ -1,4 +1,4 @@
-import { chooseBest } from '../../../../../appliance/sip-engine/proxy/best-response.js';
+import { chooseBest } from '#appliance/sip-engine/proxy/best-response.js';
 import {
   nextProxyState,
   startProxy,
@@ -8,8 +8,8 @@ import {
   type ProxyPolicy,
   type ProxyState,
   type ProxyStep,
-} from '../../../../../appliance/sip-engine/proxy/proxy-state.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/proxy/proxy-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 type State = ProxyState<string>;
 type Event = ProxyEvent<string>;

@@ -1,5 +1,5 @@
-import { ProxyKey } from '../../../../../appliance/sip-engine/proxy/proxy-key.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { ProxyKey } from '#appliance/sip-engine/proxy/proxy-key.js';
+import { assert, spec } from '#test/support/spec.js';
 import { flowOf, ProxyBench, US, withoutCdrs, type RequestOptions } from './proxy-bench.js';
 
 const CALLEE = `<sip:100@${US}>;tag=callee11`;

@@ -1,13 +1,9 @@
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import {
-  DnsResolver,
-  type Address,
-  type DnsLimits,
-} from '../../../../../appliance/sip-engine/resolve/dns-resolver.js';
-import type { ResolveTarget } from '../../../../../appliance/sip-engine/resolve/next-hop.js';
-import { orderServers, type SrvRecord } from '../../../../../appliance/sip-engine/resolve/srv-order.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { DnsResolver, type Address, type DnsLimits } from '#appliance/sip-engine/resolve/dns-resolver.js';
+import type { ResolveTarget } from '#appliance/sip-engine/resolve/next-hop.js';
+import { orderServers, type SrvRecord } from '#appliance/sip-engine/resolve/srv-order.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const numeric: ResolveTarget = { kind: 'address', protocol: 'udp', address: '192.0.2.1', port: 5060 };
 const host = (name: string): ResolveTarget => ({ kind: 'host', protocol: 'tcp', host: name, port: 5070 });

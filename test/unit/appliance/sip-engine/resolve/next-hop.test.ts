@@ -1,6 +1,6 @@
-import { parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
-import { targetOfUri, type NextHop } from '../../../../../appliance/sip-engine/resolve/next-hop.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { parseSipUri } from '#appliance/sip-engine/message/sip-uri.js';
+import { targetOfUri, type NextHop } from '#appliance/sip-engine/resolve/next-hop.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function shown(hop: NextHop): string {
   if (hop.kind === 'noTransport') return `no ${hop.transport}`;

@@ -1,7 +1,7 @@
-import { RealClock } from '../../../../../cluster/base/clock.js';
-import { DnsResolver } from '../../../../../appliance/sip-engine/resolve/dns-resolver.js';
-import { nodeDns } from '../../../../../appliance/sip-engine/resolve/node-dns.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { DnsResolver } from '#appliance/sip-engine/resolve/dns-resolver.js';
+import { nodeDns } from '#appliance/sip-engine/resolve/node-dns.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('Node.js DNS adapter', (it) => {
   it('resolves names from the hosts file', async (t) => {

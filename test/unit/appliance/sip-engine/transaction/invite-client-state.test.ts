@@ -3,9 +3,9 @@ import {
   resumeInviteClient,
   startInviteClient,
   type InviteClientState,
-} from '../../../../../appliance/sip-engine/transaction/invite-client-state.js';
-import { DEFAULT_TRANSACTION_SETTINGS } from '../../../../../appliance/sip-engine/transaction/transaction-step.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/transaction/invite-client-state.js';
+import { DEFAULT_TRANSACTION_SETTINGS } from '#appliance/sip-engine/transaction/transaction-step.js';
+import { assert, spec } from '#test/support/spec.js';
 import { effectsText, matrixText, withoutIdle } from './step-text.js';
 import { CLIENT_EVENTS } from './transaction-events.js';
 

@@ -2,9 +2,9 @@ import {
   nextNonInviteServerState,
   startNonInviteServer,
   type NonInviteServerState,
-} from '../../../../../appliance/sip-engine/transaction/non-invite-server-state.js';
-import { DEFAULT_TRANSACTION_SETTINGS } from '../../../../../appliance/sip-engine/transaction/transaction-step.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/transaction/non-invite-server-state.js';
+import { DEFAULT_TRANSACTION_SETTINGS } from '#appliance/sip-engine/transaction/transaction-step.js';
+import { assert, spec } from '#test/support/spec.js';
 import { effectsText, matrixText, withoutIdle } from './step-text.js';
 import { SERVER_EVENTS } from './transaction-events.js';
 

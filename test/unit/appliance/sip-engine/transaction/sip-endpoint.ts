@@ -2,21 +2,21 @@
  * A transaction layer on virtual time that uses plain objects as messages and logs everything it sends and delivers.
  * Two endpoints can be joined, so that each receives what the other sends after a short delay.
  */
-import type { FakeClock } from '../../../../../cluster/base/clock.js';
-import type { ClientTransaction } from '../../../../../appliance/sip-engine/transaction/client-transaction.js';
-import type { ServerTransaction } from '../../../../../appliance/sip-engine/transaction/server-transaction.js';
-import { TimerWheel } from '../../../../../appliance/sip-engine/transaction/timer-wheel.js';
-import type { KeyFields } from '../../../../../appliance/sip-engine/transaction/transaction-key.js';
+import type { FakeClock } from '#cluster/base/clock.js';
+import type { ClientTransaction } from '#appliance/sip-engine/transaction/client-transaction.js';
+import type { ServerTransaction } from '#appliance/sip-engine/transaction/server-transaction.js';
+import { TimerWheel } from '#appliance/sip-engine/transaction/timer-wheel.js';
+import type { KeyFields } from '#appliance/sip-engine/transaction/transaction-key.js';
 import {
   TransactionLayer,
   type ReceiveRequestResult,
   type TransactionLayerOptions,
-} from '../../../../../appliance/sip-engine/transaction/transaction-layer.js';
+} from '#appliance/sip-engine/transaction/transaction-layer.js';
 import type {
   MessageAccess,
   TransactionUser,
   Wire,
-} from '../../../../../appliance/sip-engine/transaction/transaction-port.js';
+} from '#appliance/sip-engine/transaction/transaction-port.js';
 
 export interface TestMessage extends KeyFields {
   /** Set for responses only. */

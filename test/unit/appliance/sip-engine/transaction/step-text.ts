@@ -1,8 +1,5 @@
 /** Formats the steps of the transaction state machines as short text, so that a whole matrix stays readable. */
-import type {
-  Step,
-  TransactionEffect,
-} from '../../../../../appliance/sip-engine/transaction/transaction-step.js';
+import type { Step, TransactionEffect } from '#appliance/sip-engine/transaction/transaction-step.js';
 
 function effectText(effect: TransactionEffect): string {
   switch (effect.kind) {

@@ -1,11 +1,7 @@
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import {
-  TICK_MS,
-  TimerWheel,
-  type WheelTimer,
-} from '../../../../../appliance/sip-engine/transaction/timer-wheel.js';
-import { cpuTimeMs } from '../../../../support/cpu-time.js';
-import { assert, assertRejects, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { TICK_MS, TimerWheel, type WheelTimer } from '#appliance/sip-engine/transaction/timer-wheel.js';
+import { cpuTimeMs } from '#test/support/cpu-time.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 interface Bench {
   readonly clock: FakeClock;

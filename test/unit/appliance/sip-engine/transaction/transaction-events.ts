@@ -4,7 +4,7 @@ import type {
   ServerEvent,
   TimerEvent,
   TimerName,
-} from '../../../../../appliance/sip-engine/transaction/transaction-step.js';
+} from '#appliance/sip-engine/transaction/transaction-step.js';
 
 const TIMERS: Readonly<Record<TimerName, true>> = {
   A: true,

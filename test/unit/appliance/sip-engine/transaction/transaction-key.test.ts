@@ -1,4 +1,4 @@
-import { seededRng } from '../../../../../cluster/base/rng.js';
+import { seededRng } from '#cluster/base/rng.js';
 import {
   acknowledgedKeys,
   cancelledKey,
@@ -8,8 +8,8 @@ import {
   mergeKey,
   serverKey,
   type KeyFields,
-} from '../../../../../appliance/sip-engine/transaction/transaction-key.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/transaction/transaction-key.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const INVITE: KeyFields = {
   method: 'INVITE',

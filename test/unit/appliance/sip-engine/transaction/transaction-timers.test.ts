@@ -1,6 +1,6 @@
 /** Tests the exact schedule of every timer through the transaction layer (RFC 3261 table 4, RFC 6026, RFC 4320). */
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 import { request, respond, response, SipEndpoint, TCP, UDP, type TestFlow } from './sip-endpoint.js';
 
 function endpoint(): SipEndpoint {

@@ -1,6 +1,6 @@
-import { FixedGate, InterfaceGate } from '../../../../../appliance/sip-engine/transport/default-gate.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { FixedGate, InterfaceGate } from '#appliance/sip-engine/transport/default-gate.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('address ownership gates', (it) => {
   it('detects the removal of an address from the interfaces within 20 ms', async () => {

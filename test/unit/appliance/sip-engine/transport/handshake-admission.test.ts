@@ -1,6 +1,6 @@
-import { HandshakeAdmission } from '../../../../../appliance/sip-engine/transport/handshake-admission.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { HandshakeAdmission } from '#appliance/sip-engine/transport/handshake-admission.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function admission(limits: Partial<ConstructorParameters<typeof HandshakeAdmission>[1]>): {
   clock: FakeClock;

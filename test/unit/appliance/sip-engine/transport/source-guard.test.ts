@@ -2,10 +2,10 @@ import {
   findDatagramFault,
   SourceGuard,
   type GuardLimits,
-} from '../../../../../appliance/sip-engine/transport/source-guard.js';
-import { TRANSPORT_LIMITS } from '../../../../../appliance/sip-engine/transport/transport-port.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/transport/source-guard.js';
+import { TRANSPORT_LIMITS } from '#appliance/sip-engine/transport/transport-port.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec } from '#test/support/spec.js';
 import { message } from './transport-bench.js';
 
 const SIP = Buffer.from(message('a'));

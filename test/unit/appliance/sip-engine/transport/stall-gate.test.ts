@@ -1,7 +1,7 @@
-import { FixedGate } from '../../../../../appliance/sip-engine/transport/default-gate.js';
-import { StallGate } from '../../../../../appliance/sip-engine/transport/stall-gate.js';
-import { FakeClock, type Clock } from '../../../../../cluster/base/clock.js';
-import { assert, spec, type TestContext } from '../../../../support/spec.js';
+import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
+import { StallGate } from '#appliance/sip-engine/transport/stall-gate.js';
+import { FakeClock, type Clock } from '#cluster/base/clock.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const [OURS, THEIRS] = ['192.0.2.11', '192.0.2.12'];
 

@@ -1,8 +1,8 @@
 /** A TCP or TLS peer that records what it receives. */
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions, type TLSSocket } from 'node:tls';
-import type { TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import type { TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { LOCALHOST } from './transport-bench.js';
 
 export class StreamClient<S extends Socket = Socket> {

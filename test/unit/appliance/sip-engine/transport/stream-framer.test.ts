@@ -2,9 +2,9 @@ import {
   StreamFramer,
   type Framed,
   type FramerLimits,
-} from '../../../../../appliance/sip-engine/transport/stream-framer.js';
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#appliance/sip-engine/transport/stream-framer.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 import { message } from './transport-bench.js';
 
 const LIMITS: FramerLimits = { headerBytesMax: 400, bodyBytesMax: 200 };

@@ -6,11 +6,11 @@ import {
   NotSentError,
   type TlsMaterial,
   type TransportLimits,
-} from '../../../../../appliance/sip-engine/transport/transport-port.js';
-import { FakeClock } from '../../../../../cluster/base/clock.js';
-import { isOperatingError } from '../../../../../cluster/base/errors.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+} from '#appliance/sip-engine/transport/transport-port.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { selfSigned } from '../control/self-signed.js';
 import { StreamClient, tcpPeer, tlsClient } from './stream-client.js';
 import { bench, waitForMessages, LOCALHOST, message, Sender, type Bench } from './transport-bench.js';

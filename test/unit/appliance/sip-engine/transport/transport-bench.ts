@@ -1,16 +1,13 @@
 /** Test helpers: a transport layer on loopback that records its output. */
-import { FakeClock, type Clock } from '../../../../../cluster/base/clock.js';
-import { openLog } from '../../../../../cluster/base/log.js';
-import { systemRng } from '../../../../../cluster/base/rng.js';
-import { FixedGate } from '../../../../../appliance/sip-engine/transport/default-gate.js';
-import type { SipFlow } from '../../../../../appliance/sip-engine/transport/sip-flow.js';
-import { TransportLayer } from '../../../../../appliance/sip-engine/transport/transport-layer.js';
-import type {
-  ListenAddress,
-  TransportOptions,
-} from '../../../../../appliance/sip-engine/transport/transport-port.js';
-import type { TestContext } from '../../../../support/spec.js';
-import { waitFor } from '../../../../support/wait.js';
+import { FakeClock, type Clock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { systemRng } from '#cluster/base/rng.js';
+import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
+import { TransportLayer } from '#appliance/sip-engine/transport/transport-layer.js';
+import type { ListenAddress, TransportOptions } from '#appliance/sip-engine/transport/transport-port.js';
+import type { TestContext } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 
 export interface ReceivedMessage {
   readonly text: string;

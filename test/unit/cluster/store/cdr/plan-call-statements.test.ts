@@ -1,10 +1,10 @@
-import { auditTakeover } from '../../../../../appliance/call-control/failover/model/takeover-report.js';
+import { auditTakeover } from '#appliance/call-control/failover/model/takeover-report.js';
 import {
   combineCallStatements,
   planCallStatements,
   type CallRow,
-} from '../../../../../cluster/store/cdr/plan-call-statements.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#cluster/store/cdr/plan-call-statements.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const ROW: CallRow = {
   call_id: 'c1',

@@ -1,7 +1,7 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
-import { SignedFile } from '../../../../../cluster/store/config/signed-file.js';
-import { assert, assertRejects, spec } from '../../../../support/spec.js';
-import { makeFolder } from '../../../../support/store/make-folder.js';
+import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 
 spec('a signed file', (it) => {
   it('returns the last written value, also to the next process', async (t) => {

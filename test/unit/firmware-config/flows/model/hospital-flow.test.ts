@@ -1,11 +1,11 @@
-import { DEFAULT_FLOWS } from '../../../../../firmware-config/defaults/default-flows.js';
-import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
-import { HOSPITAL_FLOW } from '../../../../../firmware-config/flows/model/hospital-flow.js';
-import { validateFlow } from '../../../../../firmware-config/flows/model/validate-flow.js';
-import { FlowsConfigSchema } from '../../../../../firmware-config/schema/flows.js';
-import { PROMPTS } from '../../../../../firmware-config/speech/model/prompt-catalogue.js';
-import { checkAgainstSchema } from '../../../../../firmware-config/validate/check-schema.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { validateFlow } from '#firmware-config/flows/model/validate-flow.js';
+import { FlowsConfigSchema } from '#firmware-config/schema/flows.js';
+import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('the default hospital flow', (it) => {
   it('matches the schema and needs no defaults', () => {

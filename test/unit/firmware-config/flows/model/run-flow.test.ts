@@ -1,6 +1,6 @@
-import type { FlowStep } from '../../../../../firmware-config/flows/model/flow-types.js';
-import { nextFlowState, startFlow } from '../../../../../firmware-config/flows/model/run-flow.js';
-import type { FlowEvent, FlowTransition } from '../../../../../firmware-config/flows/model/run-types.js';
+import type { FlowStep } from '#firmware-config/flows/model/flow-types.js';
+import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
+import type { FlowEvent, FlowTransition } from '#firmware-config/flows/model/run-types.js';
 import {
   AGENT,
   CANCELLATION_FLOW,
@@ -11,8 +11,8 @@ import {
   identify,
   menu,
   play,
-} from '../../../../support/flow-builder.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#test/support/flow-builder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CALLER = '+8613800138000';
 const SILENCE = { kind: 'finished' } as const;

@@ -1,6 +1,6 @@
-import type { Flow, FlowStep } from '../../../../../firmware-config/flows/model/flow-types.js';
-import { validateFlow } from '../../../../../firmware-config/flows/model/validate-flow.js';
-import { checkFlowsChange } from '../../../../../firmware-config/validate/check-flows.js';
+import type { Flow, FlowStep } from '#firmware-config/flows/model/flow-types.js';
+import { validateFlow } from '#firmware-config/flows/model/validate-flow.js';
+import { checkFlowsChange } from '#firmware-config/validate/check-flows.js';
 import {
   AGENT,
   CANCELLATION_FLOW,
@@ -12,8 +12,8 @@ import {
   menu,
   play,
   prompt,
-} from '../../../../support/flow-builder.js';
-import { assert, spec } from '../../../../support/spec.js';
+} from '#test/support/flow-builder.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function problemsOf(flow: Flow): string[] {
   const references = {

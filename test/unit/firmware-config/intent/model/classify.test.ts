@@ -1,8 +1,8 @@
-import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
-import { classify, type IntentRule } from '../../../../../firmware-config/intent/model/classify.js';
-import { allPrompts } from '../../../../../firmware-config/speech/model/prompt-catalogue.js';
-import { readings } from '../../../../support/readings.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { classify, type IntentRule } from '#firmware-config/intent/model/classify.js';
+import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { readings } from '#test/support/readings.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const RULES = exampleRouting.keywords as readonly IntentRule[];
 

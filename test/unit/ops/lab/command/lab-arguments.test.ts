@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { COMMAND_NAMES, labHelp, parseLabArguments } from '../../../../../ops/lab/command/lab-arguments.js';
-import { projectRoot } from '../../../../support/project-files.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { COMMAND_NAMES, labHelp, parseLabArguments } from '#ops/lab/command/lab-arguments.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function refusal(...words: string[]): string {
   try {

@@ -1,7 +1,7 @@
-import { decideDemoLogin, planPanelListen } from '../../../../../ops/lab/command/run-start.js';
-import { parseStartArguments, START_HELP } from '../../../../../ops/lab/command/start-arguments.js';
-import { parseRqlitedMajor } from '../../../../../ops/lab/find-rqlited.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { decideDemoLogin, planPanelListen } from '#ops/lab/command/run-start.js';
+import { parseStartArguments, START_HELP } from '#ops/lab/command/start-arguments.js';
+import { parseRqlitedMajor } from '#ops/package/find-rqlited.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('npm start arguments', (it) => {
   it('are optional', () => {

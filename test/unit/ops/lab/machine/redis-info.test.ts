@@ -1,5 +1,5 @@
-import { describeReplication, parseBulk } from '../../../../../ops/lab/machine/redis-info.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { describeReplication, parseBulk } from '#ops/lab/machine/redis-info.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('Redis replication info', (it) => {
   it('is parsed only once the whole reply has arrived', () => {

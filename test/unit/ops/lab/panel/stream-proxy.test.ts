@@ -1,13 +1,9 @@
 import { once } from 'node:events';
 import { createConnection, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { RealClock } from '../../../../../cluster/base/clock.js';
-import {
-  createStreamProxy,
-  renderBadGateway,
-  type StreamProxyLimits,
-} from '../../../../../ops/lab/panel/stream-proxy.js';
-import { findFreePort } from '../../../../support/free-port.js';
-import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
+import { RealClock } from '#cluster/base/clock.js';
+import { createStreamProxy, renderBadGateway, type StreamProxyLimits } from '#ops/lab/panel/stream-proxy.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const clock = new RealClock();
 

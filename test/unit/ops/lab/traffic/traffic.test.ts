@@ -1,8 +1,8 @@
-import { seededRng } from '../../../../../cluster/base/rng.js';
-import { LiveLines } from '../../../../../ops/lab/traffic/live-lines.js';
-import { planEmergency, planOrdinaryCall } from '../../../../../ops/lab/traffic/plan-traffic.js';
-import { renderTraffic } from '../../../../../ops/lab/traffic/traffic-report.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { seededRng } from '#cluster/base/rng.js';
+import { LiveLines } from '#ops/lab/traffic/live-lines.js';
+import { planEmergency, planOrdinaryCall } from '#ops/lab/traffic/plan-traffic.js';
+import { renderTraffic } from '#ops/lab/traffic/traffic-report.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const settings = { callsPerMinute: 12, talkMsMean: 10_000, nodes: ['a', 'b'] };
 

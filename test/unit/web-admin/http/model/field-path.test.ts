@@ -1,5 +1,5 @@
-import { findFormField, partsOf } from '../../../../../web-admin/http/model/field-path.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { findFormField, partsOf } from '#web-admin/http/model/field-path.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('field paths', (it) => {
   it('are parsed in both request and configuration notation', () => {

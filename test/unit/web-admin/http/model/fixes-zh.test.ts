@@ -1,21 +1,21 @@
 /** Checks that every field validation hint has a Chinese translation. */
-import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
-import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '../../../../../firmware-config/defaults/example-telephony.js';
-import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
-import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
-import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { parseTelephony } from '../../../../../firmware-config/load/parse-telephony.js';
-import type { Problem } from '../../../../../firmware-config/validate/problems.js';
-import { FlowsConfigSchema } from '../../../../../firmware-config/schema/flows.js';
-import { RoutingConfigSchema } from '../../../../../firmware-config/schema/routing.js';
-import { InterfaceSchema } from '../../../../../firmware-config/schema/interfaces.js';
-import { SettingsSchema } from '../../../../../firmware-config/schema/settings.js';
-import { AgentSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
-import { isOperatingError } from '../../../../../cluster/base/errors.js';
-import { CONTRACT } from '../../../../../web-admin/http/contract.js';
-import { fixInChinese } from '../../../../../web-admin/http/model/fixes-zh.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
+import type { Problem } from '#firmware-config/schema/problems.js';
+import { FlowsConfigSchema } from '#firmware-config/schema/flows.js';
+import { RoutingConfigSchema } from '#firmware-config/schema/routing.js';
+import { InterfaceSchema } from '#firmware-config/schema/interfaces.js';
+import { SettingsSchema } from '#firmware-config/schema/settings.js';
+import { AgentSchema, SeatSchema } from '#firmware-config/schema/telephony.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { CONTRACT } from '#web-admin/http/contract.js';
+import { fixInChinese } from '#web-admin/http/model/fixes-zh.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;

@@ -1,6 +1,6 @@
-import { decideWallQueues } from '../../../../../web-admin/site-state/model/decide-wall-queues.js';
-import type { SnapshotQueue } from '../../../../../web-admin/site-state/site-snapshot.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { decideWallQueues } from '#web-admin/site-state/model/decide-wall-queues.js';
+import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /**
  * Returns `count` idle queues.

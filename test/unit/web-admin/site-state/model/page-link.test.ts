@@ -1,9 +1,5 @@
-import {
-  PageLink,
-  type PageStream,
-  type StreamEvent,
-} from '../../../../../web-admin/site-state/model/page-link.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { PageLink, type PageStream, type StreamEvent } from '#web-admin/site-state/model/page-link.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const START = 1_800_000_000_000;
 /** The nodes' clock is an hour ahead of the browser's. */

@@ -1,11 +1,11 @@
-import { assignConversations } from '../../../../../../appliance/call-control/acd/model/assign-conversations.js';
+import { assignConversations } from '#appliance/call-control/acd/model/assign-conversations.js';
 import {
   DEFAULT_DISPATCH,
   type DispatchSettings,
-} from '../../../../../../appliance/call-control/acd/model/dispatch-settings.js';
-import type { Seat } from '../../../../../../appliance/call-control/acd/model/seat.js';
-import type { AssignmentRequest } from '../../../../../../cluster/contracts/call-control-conversations.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/acd/model/dispatch-settings.js';
+import type { Seat } from '#appliance/call-control/acd/model/seat.js';
+import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
+import { assert, spec } from '#test/support/spec.js';
 
 type Waiting = Partial<AssignmentRequest['conversations'][number]>;
 type Agent = Partial<Seat> & { readonly active?: number };

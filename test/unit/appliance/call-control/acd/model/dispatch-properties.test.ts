@@ -1,9 +1,9 @@
 /** Property tests: invariants of the ACD over randomly simulated days. */
-import { compareEntries } from '../../../../../../appliance/call-control/acd/model/queue-order.js';
-import type { QueueEntry } from '../../../../../../appliance/call-control/acd/model/queue-entry.js';
-import { isFree } from '../../../../../../appliance/call-control/acd/model/seat.js';
-import type { Rng } from '../../../../../../cluster/base/rng.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { compareEntries } from '#appliance/call-control/acd/model/queue-order.js';
+import type { QueueEntry } from '#appliance/call-control/acd/model/queue-entry.js';
+import { isFree } from '#appliance/call-control/acd/model/seat.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { assert, spec } from '#test/support/spec.js';
 import { department, QueueBench, settings } from './queue-bench.js';
 
 const SEATS = 30;

@@ -1,7 +1,7 @@
-import { nextDispatchState } from '../../../../../../appliance/call-control/acd/model/dispatch-state.js';
-import type { DispatchEvent } from '../../../../../../appliance/call-control/acd/model/dispatch-types.js';
-import type { Seat } from '../../../../../../appliance/call-control/acd/model/seat.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { nextDispatchState } from '#appliance/call-control/acd/model/dispatch-state.js';
+import type { DispatchEvent } from '#appliance/call-control/acd/model/dispatch-types.js';
+import type { Seat } from '#appliance/call-control/acd/model/seat.js';
+import { assert, spec } from '#test/support/spec.js';
 import { department, QueueBench, settings, START_MS } from './queue-bench.js';
 
 spec('ACD: a callback entry', (it) => {

@@ -6,23 +6,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type {
   DepartmentSettings,
   DispatchSettings,
-} from '../../../../../../appliance/call-control/acd/model/dispatch-settings.js';
-import {
-  nextDispatchState,
-  openDispatch,
-} from '../../../../../../appliance/call-control/acd/model/dispatch-state.js';
+} from '#appliance/call-control/acd/model/dispatch-settings.js';
+import { nextDispatchState, openDispatch } from '#appliance/call-control/acd/model/dispatch-state.js';
 import type {
   DispatchEffect,
   DispatchEvent,
   DispatchState,
-} from '../../../../../../appliance/call-control/acd/model/dispatch-types.js';
-import { nextDispatchDeadline } from '../../../../../../appliance/call-control/acd/model/queue-deadlines.js';
-import {
-  openEntry,
-  type NewEntry,
-  type QueueEntry,
-} from '../../../../../../appliance/call-control/acd/model/queue-entry.js';
-import type { SeatUpdate } from '../../../../../../appliance/call-control/acd/model/seat.js';
+} from '#appliance/call-control/acd/model/dispatch-types.js';
+import { nextDispatchDeadline } from '#appliance/call-control/acd/model/queue-deadlines.js';
+import { openEntry, type NewEntry, type QueueEntry } from '#appliance/call-control/acd/model/queue-entry.js';
+import type { SeatUpdate } from '#appliance/call-control/acd/model/seat.js';
 
 export const START_MS = 1_700_000_000_000;
 

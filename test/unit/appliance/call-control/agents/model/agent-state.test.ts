@@ -4,8 +4,8 @@ import {
   type AgentEvent,
   type AgentState,
   type AgentStateName,
-} from '../../../../../../appliance/call-control/agents/model/agent-state.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/agents/model/agent-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const START_MS = 1_700_000_000_000;
 const WRAP_UP_MS = 30_000;

@@ -3,12 +3,9 @@ import {
   DEFAULT_REGISTRAR_RULES,
   planDevices,
   type Binding,
-} from '../../../../../../appliance/call-control/agents/model/bindings.js';
-import type {
-  RegisterContact,
-  RegisterRequest,
-} from '../../../../../../appliance/call-control/ports/signalling-port.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/agents/model/bindings.js';
+import type { RegisterContact, RegisterRequest } from '#appliance/call-control/ports/signalling-port.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const contact = (uri: string, more: Partial<RegisterContact> = {}): RegisterContact => ({

@@ -1,16 +1,13 @@
-import { adoptCall } from '../../../../../../appliance/call-control/calls/model/adopt-call.js';
+import { adoptCall } from '#appliance/call-control/calls/model/adopt-call.js';
 import type {
   CallEffect,
   CallEvent,
   CallState,
   QueuePosition,
   Target,
-} from '../../../../../../appliance/call-control/calls/model/call-types.js';
-import {
-  nextCallState,
-  openCall,
-} from '../../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/calls/model/call-types.js';
+import { nextCallState, openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const queuePosition = (trigger?: string): QueuePosition => ({

@@ -1,9 +1,6 @@
-import {
-  withLocalClock,
-  toLocalClock,
-} from '../../../../../../appliance/call-control/calls/model/clock-offset.js';
-import { FakeLiveRecords } from '../../../../../support/fakes/fake-live-records.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { withLocalClock, toLocalClock } from '#appliance/call-control/calls/model/clock-offset.js';
+import { FakeLiveRecords } from '#test/support/fakes/fake-live-records.js';
+import { assert, spec } from '#test/support/spec.js';
 import { QueueBench, START_MS } from '../../acd/model/queue-bench.js';
 
 const HOUR_MS = 3_600_000;

@@ -6,12 +6,9 @@ import type {
   Leg,
   QueuePosition,
   Target,
-} from '../../../../../../appliance/call-control/calls/model/call-types.js';
-import {
-  nextCallState,
-  openCall,
-} from '../../../../../../appliance/call-control/calls/model/next-call-state.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/calls/model/call-types.js';
+import { nextCallState, openCall } from '#appliance/call-control/calls/model/next-call-state.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const START_MS = 1_700_000_000_000;
 const queuePosition = (more: Partial<QueuePosition> = {}): QueuePosition => ({

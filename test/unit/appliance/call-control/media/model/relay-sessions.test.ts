@@ -1,5 +1,5 @@
-import { readSessions } from '../../../../../../appliance/call-control/media/model/relay-sessions.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { readSessions } from '#appliance/call-control/media/model/relay-sessions.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** Sample output of rtpengine 10.5.3. */
 const PRINTED = [

@@ -1,10 +1,10 @@
-import { adoptCall } from '../../../../../../appliance/call-control/calls/model/adopt-call.js';
+import { adoptCall } from '#appliance/call-control/calls/model/adopt-call.js';
 import {
   readCall,
   readQueueEntry,
   readSeat,
-} from '../../../../../../appliance/call-control/replication/model/decode-live-records.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/replication/model/decode-live-records.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
 const leg = (count: number, more: object = {}): object => ({

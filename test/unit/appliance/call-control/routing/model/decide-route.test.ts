@@ -1,16 +1,13 @@
-import { isOpen, type LocalTime } from '../../../../../../cluster/base/business-hours.js';
-import {
-  decideOutbound,
-  decideRoute,
-} from '../../../../../../appliance/call-control/routing/model/decide-route.js';
-import { dryRun } from '../../../../../../appliance/call-control/routing/model/dry-run.js';
-import { findNumberRule } from '../../../../../../appliance/call-control/routing/model/find-number-rule.js';
-import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
-import { normaliseNumber } from '../../../../../../cluster/base/telephone-number.js';
-import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
-import { writeNumber } from '../../../../../../firmware-config/derive/dialled-forms.js';
-import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { isOpen, type LocalTime } from '#cluster/base/business-hours.js';
+import { decideOutbound, decideRoute } from '#appliance/call-control/routing/model/decide-route.js';
+import { dryRun } from '#appliance/call-control/routing/model/dry-run.js';
+import { findNumberRule } from '#appliance/call-control/routing/model/find-number-rule.js';
+import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { writeNumber } from '#firmware-config/derive/dialled-forms.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { assert, spec } from '#test/support/spec.js';
 
 /** This assignment also checks that validated routing has the type that the rules expect. */
 const CONFIG: RoutingConfig = parseRouting(exampleRouting);

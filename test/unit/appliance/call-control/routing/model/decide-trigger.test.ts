@@ -1,8 +1,8 @@
-import { decideTrigger } from '../../../../../../appliance/call-control/routing/model/decide-trigger.js';
-import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
-import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { decideTrigger } from '#appliance/call-control/routing/model/decide-trigger.js';
+import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CONFIG: RoutingConfig = parseRouting(exampleRouting);
 

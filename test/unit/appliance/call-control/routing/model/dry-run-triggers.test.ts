@@ -2,11 +2,11 @@ import {
   dryRunTriggers,
   joinTriggerReports,
   type PastTrigger,
-} from '../../../../../../appliance/call-control/routing/model/dry-run-triggers.js';
-import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
-import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
-import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/routing/model/dry-run-triggers.js';
+import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const CONFIG: RoutingConfig = parseRouting(exampleRouting);
 const AT = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };

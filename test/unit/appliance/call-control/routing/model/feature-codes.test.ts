@@ -2,14 +2,14 @@ import {
   DEFAULT_FEATURE_CODES,
   findFeatureCommand,
   withoutPin,
-} from '../../../../../../appliance/call-control/routing/model/feature-codes.js';
+} from '#appliance/call-control/routing/model/feature-codes.js';
 import {
   afterPin,
   DEFAULT_PIN_RULES,
   NO_ATTEMPTS,
   pinWaitMs,
-} from '../../../../../../appliance/call-control/agents/model/pin-attempts.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/agents/model/pin-attempts.js';
+import { assert, spec } from '#test/support/spec.js';
 
 spec('feature codes', (it) => {
   const dialled: readonly (readonly [text: string, command: object | undefined])[] = [

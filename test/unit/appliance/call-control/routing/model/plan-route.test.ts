@@ -5,12 +5,12 @@ import {
   planRoute,
   planTransfer,
   type RouteQuery,
-} from '../../../../../../appliance/call-control/routing/model/plan-route.js';
-import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
-import { exampleSite } from '../../../../../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../../../../../firmware-config/load/parse-site.js';
-import { parseExampleCalls } from '../../../../../support/example-calls.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/call-control/routing/model/plan-route.js';
+import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const { routing: example, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
 const OTHERWISE = { departmentId: 'reception', priority: 0, skills: [] };

@@ -1,5 +1,5 @@
 /** Tests what the engine sends to applications: echoes, IDs, error texts and CDRs. */
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { answered, calling, connected, clearReceived, ringing, stage, type Stage } from '../bench-calls.js';
 import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
 import type { VirtualApplication } from '../virtual-application.js';

@@ -1,5 +1,5 @@
 /** Tests session timers (RFC 4028) as UAS and as UAC. */
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { answered, calling, clearReceived, ringing, stage, type CallOnStage } from '../bench-calls.js';
 import { SDP } from '../engine-bench.js';
 

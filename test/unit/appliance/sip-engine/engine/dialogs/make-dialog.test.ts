@@ -6,11 +6,11 @@ import {
   makeUacDialog,
   makeUasDialog,
   refreshTarget,
-} from '../../../../../../appliance/sip-engine/engine/dialogs/make-dialog.js';
-import type { Dialog } from '../../../../../../appliance/sip-engine/dialog/dialog.js';
-import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
-import type { SipFlow } from '../../../../../../appliance/sip-engine/transport/sip-flow.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/sip-engine/engine/dialogs/make-dialog.js';
+import type { Dialog } from '#appliance/sip-engine/dialog/dialog.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
+import { assert, spec } from '#test/support/spec.js';
 import { FLOW, requestOf, responseOf } from '../sip-text.js';
 
 const COMMON = { addressId: 'a', state: 'early', appTags: ['desk'], wallMs: 5 } as const;

@@ -1,4 +1,4 @@
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { EngineBench, SDP } from '../engine-bench.js';
 
 const TAGS = { tags: ['desk'] };

@@ -1,9 +1,9 @@
 /**
  * Tests that calls survive the loss of the node or application that handled them (continuity rules 2 and 11 to 14).
  */
-import { FakeClock } from '../../../../../../cluster/base/clock.js';
-import { FakeContinuity } from '../../../../../support/fakes/fake-continuity.js';
-import { assert, assertRejects, spec } from '../../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { FakeContinuity } from '#test/support/fakes/fake-continuity.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { answered, stage, type Stage } from '../bench-calls.js';
 import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP, type BenchOptions } from '../engine-bench.js';
 import type { VirtualApplication } from '../virtual-application.js';

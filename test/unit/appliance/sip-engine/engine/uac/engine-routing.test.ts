@@ -1,5 +1,5 @@
 /** Tests where messages are sent and which local addresses they carry (RFC 3261 8, 12, 18; RFC 3581). */
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { answered, calling, connected, clearReceived, ringing, stage } from '../bench-calls.js';
 import {
   ADDRESS_A,
@@ -10,7 +10,7 @@ import {
   type Sent,
 } from '../engine-bench.js';
 import type { VirtualPhone } from '../virtual-phone.js';
-import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 
 function lastSent(bench: EngineBench): Sent {
   const sent = bench.sent.at(-1);

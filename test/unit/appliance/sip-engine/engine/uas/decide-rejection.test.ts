@@ -1,12 +1,9 @@
 /** Tests the requests that the engine rejects without an application (RFC 3261 8.2.2, RFC 3891 3, RFC 4028 9). */
-import { decideRejection } from '../../../../../../appliance/sip-engine/engine/uas/decide-rejection.js';
-import {
-  makeUacDialog,
-  makeUasDialog,
-} from '../../../../../../appliance/sip-engine/engine/dialogs/make-dialog.js';
-import type { Dialog, DialogState } from '../../../../../../appliance/sip-engine/dialog/dialog.js';
-import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { decideRejection } from '#appliance/sip-engine/engine/uas/decide-rejection.js';
+import { makeUacDialog, makeUasDialog } from '#appliance/sip-engine/engine/dialogs/make-dialog.js';
+import type { Dialog, DialogState } from '#appliance/sip-engine/dialog/dialog.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { assert, spec } from '#test/support/spec.js';
 import { FLOW, requestOf, responseOf } from '../sip-text.js';
 
 function refusalOf(request: SipMessage, found?: Dialog, isMerged = false) {

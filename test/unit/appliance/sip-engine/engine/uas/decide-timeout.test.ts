@@ -2,8 +2,8 @@ import {
   decideInviteTimeout,
   type InviteTimeout,
   type PendingInvite,
-} from '../../../../../../appliance/sip-engine/engine/uas/decide-timeout.js';
-import { assert, spec } from '../../../../../support/spec.js';
+} from '#appliance/sip-engine/engine/uas/decide-timeout.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const LIMITS = { pendingInviteMs: 5000, fallbackAfterMs: 2000 };
 const NEW = { silentMs: 0, absentMs: 0 };

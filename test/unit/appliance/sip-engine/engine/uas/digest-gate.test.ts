@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { digestResponseOf, ha1Of } from '../../../../../../appliance/sip-engine/digest/digest-response.js';
-import { DigestGate } from '../../../../../../appliance/sip-engine/engine/uas/digest-gate.js';
-import { parseOwnMessage } from '../../../../../../appliance/sip-engine/engine/message-access.js';
-import type { SipFlow } from '../../../../../../appliance/sip-engine/transport/sip-flow.js';
-import { FakeClock } from '../../../../../../cluster/base/clock.js';
-import { assert, spec, type TestContext } from '../../../../../support/spec.js';
+import { digestResponseOf, ha1Of } from '#appliance/sip-engine/digest/digest-response.js';
+import { DigestGate } from '#appliance/sip-engine/engine/uas/digest-gate.js';
+import { parseOwnMessage } from '#appliance/sip-engine/engine/message-access.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const REALM = 'hospital.example';
 const URI = 'sip:hospital.example';

@@ -2,10 +2,10 @@
  * Tests two engines that share a fallback table: emergency calls are forwarded when no application answers (continuity
  * rule 19b).
  */
-import { FakeClock } from '../../../../../../cluster/base/clock.js';
-import { seededRng } from '../../../../../../cluster/base/rng.js';
-import type { FallbackConfig } from '../../../../../../appliance/sip-engine/config/engine-config.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { seededRng } from '#cluster/base/rng.js';
+import type { FallbackConfig } from '#appliance/sip-engine/config/engine-config.js';
+import { assert, spec } from '#test/support/spec.js';
 import { ADDRESS_A, ADDRESS_B, EngineBench, SDP } from '../engine-bench.js';
 import type { VirtualApplication } from '../virtual-application.js';
 import type { PhoneCall, VirtualPhone } from '../virtual-phone.js';

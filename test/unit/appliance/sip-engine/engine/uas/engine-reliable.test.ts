@@ -1,8 +1,8 @@
 /** Tests reliable provisional responses (RFC 3262) and UPDATE (RFC 3311), as UAS and as UAC. */
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { answered, calling, clearReceived, ringing, stage } from '../bench-calls.js';
 import { TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
-import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
 
 const SUPPORTED = { headers: { Supported: '100rel' } };
 const RELIABLE = { Require: '100rel' };

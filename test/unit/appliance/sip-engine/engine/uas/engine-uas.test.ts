@@ -1,5 +1,5 @@
 /** Tests the call flows of RFC 3665 section 3 with the engine as UAS, and the other obligations of a UAS. */
-import { assert, spec } from '../../../../../support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';
 
 function stage(options = {}) {

@@ -1,7 +1,7 @@
-import { rejectStateless } from '../../../../../../appliance/sip-engine/engine/uas/reject-stateless.js';
-import { parseSipMessage } from '../../../../../../appliance/sip-engine/message/parse-sip-message.js';
-import type { SipFlow } from '../../../../../../appliance/sip-engine/transport/sip-flow.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { rejectStateless } from '#appliance/sip-engine/engine/uas/reject-stateless.js';
+import { parseSipMessage } from '#appliance/sip-engine/message/parse-sip-message.js';
+import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const FLOW: SipFlow = {
   protocol: 'udp',

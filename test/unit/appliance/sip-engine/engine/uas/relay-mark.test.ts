@@ -1,8 +1,8 @@
-import { parseOwnMessage } from '../../../../../../appliance/sip-engine/engine/message-access.js';
-import { RelayMark } from '../../../../../../appliance/sip-engine/engine/uas/relay-mark.js';
-import type { SipMessage } from '../../../../../../appliance/sip-engine/message/sip-message.js';
-import { ProxyKey } from '../../../../../../appliance/sip-engine/proxy/proxy-key.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { parseOwnMessage } from '#appliance/sip-engine/engine/message-access.js';
+import { RelayMark } from '#appliance/sip-engine/engine/uas/relay-mark.js';
+import type { SipMessage } from '#appliance/sip-engine/message/sip-message.js';
+import { ProxyKey } from '#appliance/sip-engine/proxy/proxy-key.js';
+import { assert, spec } from '#test/support/spec.js';
 
 const URI = 'sip:120@10.77.0.12:5060';
 const ORIGIN = { protocol: 'tcp', remoteAddress: '2001:db8::5', remotePort: 40_123 } as const;

@@ -1,8 +1,8 @@
 /** Tests `ReliableProvisionals` in isolation (RFC 3262 3). */
-import { FakeClock } from '../../../../../../cluster/base/clock.js';
-import { ReliableProvisionals } from '../../../../../../appliance/sip-engine/engine/uas/reliable-provisionals.js';
-import { TimerWheel } from '../../../../../../appliance/sip-engine/transaction/timer-wheel.js';
-import { assert, spec } from '../../../../../support/spec.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { ReliableProvisionals } from '#appliance/sip-engine/engine/uas/reliable-provisionals.js';
+import { TimerWheel } from '#appliance/sip-engine/transaction/timer-wheel.js';
+import { assert, spec } from '#test/support/spec.js';
 
 function provisionals() {
   const clock = new FakeClock();

@@ -1,0 +1,24 @@
+import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { DialerFeature } from '../dialer/dialer-feature.js';
+import type { OutreachIndex } from '../../patients/his/patients/outreach-index.js';
+import type { SmsFeature } from '../sms/sms-feature.js';
+import type { CampaignStore } from './campaign-store.js';
+import type { RecipientStore } from './recipient-store.js';
+
+/** The other features that campaigns use. */
+export interface CampaignServices {
+  readonly sms: SmsFeature;
+  readonly dialer: DialerFeature;
+  readonly his: OutreachIndex;
+}
+
+/** What the classes of this feature share. */
+export interface CampaignParts extends FeatureContext, CampaignServices {
+  readonly campaigns: CampaignStore;
+  readonly recipients: RecipientStore;
+  readonly timestamps: Timestamps;
+  readonly getNumberPlan: () => Promise<NumberPlan>;
+  readonly nowWallMs: () => number;
+}

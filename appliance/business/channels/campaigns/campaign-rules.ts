@@ -1,0 +1,185 @@
+/** The decisions of campaigns: valid settings, quiet hours, the audience of a broadcast, and outcomes. Pure. */
+import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import { ageRangeOf, findPhones } from '#cluster/base/written-text.js';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import {
+  CAMPAIGN_VARIABLES,
+  CONTACT_BARS,
+  type CampaignVariable,
+  type RecipientResult,
+  type RecipientState,
+} from '#firmware-config/schema/campaign-states.js';
+import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
+import { businessErrors } from '../../errors.js';
+import type { Recipient } from './recipient-store.js';
+
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+/** The `problem` of a queued message or call that its campaign has taken back. */
+export const WITHDRAWN = 'withdrawn by its campaign';
+/** After this time a message without a receipt counts as unknown. A later receipt still corrects that. */
+const RECEIPT_WAIT_MS = 30 * MINUTE_MS;
+const DEFAULT_HOURS = 24;
+
+export const offsetMsOf = ({ offsetHours = DEFAULT_HOURS }: CampaignSettings): number =>
+  offsetHours * HOUR_MS;
+export const validMsOf = ({ validHours = DEFAULT_HOURS }: CampaignSettings): number => validHours * HOUR_MS;
+
+export function followsHis({ kind }: CampaignSettings): boolean {
+  return kind === 'appointment' || kind === 'followUp';
+}
+
+export function variablesOf({ kind }: CampaignSettings): readonly CampaignVariable[] {
+  if (kind === 'broadcast') return [];
+  return CAMPAIGN_VARIABLES.filter((name) => kind === 'list' || name !== 'note');
+}
+
+export function invalid(field: keyof CampaignSettings | 'csvBase64', fix: string): Error {
+  const problems = [{ path: field, problem: 'is missing or invalid', fix }];
+  return businessErrors.CAMPAIGN_INVALID({ field, fix, problems });
+}
+
+/** Checks the rules that involve several fields. @throws CAMPAIGN_INVALID */
+export function checkSettings(settings: CampaignSettings): void {
+  const { kind, channels, callText, asksAnswer = false, quietFrom, quietUntil, regions = [] } = settings;
+  const { ageMin = 0, ageMax = Infinity } = settings;
+  const hasCalls = channels.some((channel) => channel !== 'sms');
+  if (channels.length === 0 || (kind === 'broadcast' && channels.includes('agent')))
+    throw invalid('channels', 'Choose at least one channel. A broadcast uses SMS and automated calls.');
+  if (hasCalls && callText === undefined) throw invalid('callText', 'Enter what the patient is told.');
+  if (asksAnswer && (kind === 'broadcast' || kind === 'followUp'))
+    throw invalid('asksAnswer', 'Ask for an answer only in a reminder of an appointment.');
+  if ((quietFrom === undefined) !== (quietUntil === undefined) || (quietFrom ?? '') === quietUntil)
+    throw invalid('quietUntil', 'Enter two different times, or neither.');
+  if (kind === 'appointment' && settings.offsetHours === 0)
+    throw invalid('offsetHours', 'Remind the patient at least one hour before the appointment.');
+  if (kind === 'broadcast' && regions.length === 0) throw invalid('regions', 'Choose at least one region.');
+  if (ageMin > ageMax) throw invalid('ageMax', 'Enter an age that is not below the minimum.');
+  const known: readonly string[] = variablesOf(settings);
+  for (const field of ['smsText', 'callText'] as const) {
+    const unknown = listVariables(settings[field] ?? '').find((name) => !known.includes(name));
+    if (unknown !== undefined)
+      throw invalid(field, `Remove the variable {${unknown}}, which has no value here.`);
+  }
+}
+
+/** Returns the time until the quiet hours begin: 0 during them, and a day if there are none. */
+export function untilQuietMs(settings: CampaignSettings, nowWallMs: number, timestamps: Timestamps): number {
+  const { quietFrom, quietUntil } = settings;
+  if (quietFrom === undefined || quietUntil === undefined) return DAY_MS;
+  const msOf = (time: string): number =>
+    Number(time.slice(0, 2)) * HOUR_MS + Number(time.slice(-2)) * MINUTE_MS;
+  const timeOfDayMs = msOf(timestamps.format(nowWallMs).slice(8, 12)) + (nowWallMs % MINUTE_MS);
+  const untilMs = (time: string): number => (msOf(time) - timeOfDayMs + DAY_MS) % DAY_MS || DAY_MS;
+  return untilMs(quietUntil) < untilMs(quietFrom) ? 0 : untilMs(quietFrom);
+}
+
+/** Prefers a mobile number. */
+export function findPatientNumber(
+  { phones = [] }: Pick<Patient, 'phones'>,
+  plan: NumberPlan,
+): string | undefined {
+  const numbers = phones.flatMap((phone) => findPhones(phone, plan));
+  return numbers.find(isMobileNumber) ?? numbers[0];
+}
+
+/** The ID number names the region in which it was issued, so it is used only if the HIS gives no address. */
+export function findRegion({ regionCode, idNumber }: Patient): string | undefined {
+  return regionCode ?? idNumber?.slice(0, 6);
+}
+
+/**
+ * A patient does not match a filter whose value the HIS has not given.
+ * @param today `YYYYMMDD`.
+ */
+export function isInAudience(patient: Patient, settings: CampaignSettings, today: string): boolean {
+  const { regions = [], sex, ageMin, ageMax } = settings;
+  const region = findRegion(patient) ?? '';
+  const [lowest, highest] =
+    patient.birthDate === undefined ? [NaN, NaN] : ageRangeOf(patient.birthDate, today);
+  return (
+    patient.isDeceased !== true &&
+    regions.some((prefix) => region.startsWith(prefix)) &&
+    (sex === undefined || patient.sex === sex) &&
+    (ageMin === undefined || lowest >= ageMin) &&
+    (ageMax === undefined || highest <= ageMax)
+  );
+}
+
+/** Counts a call that did not reach the patient, and schedules another if one is left. */
+export function decideRetry(
+  recipient: Recipient,
+  result: RecipientResult,
+  { attemptsMax, retryMinutes }: CampaignSettings,
+  nowWallMs: number,
+): Recipient {
+  const attempts = recipient.attempts + 1;
+  if (attempts >= attemptsMax) return { ...recipient, attempts, result, state: 'failed' };
+  return {
+    ...recipient,
+    attempts,
+    result,
+    state: 'waiting',
+    dueWallMs: nowWallMs + retryMinutes * MINUTE_MS,
+  };
+}
+
+/** Applies the latest state of a recipient's SMS or automated call. */
+export function decideOutcome(
+  recipient: Recipient,
+  settings: CampaignSettings,
+  nowWallMs: number,
+): Recipient {
+  if (recipient.result === 'held') {
+    const outcome = decideOutcome({ ...recipient, state: 'queued', result: null }, settings, nowWallMs);
+    // The other site may have made the next attempt.
+    return outcome.state === 'waiting'
+      ? { ...recipient, attempts: outcome.attempts, dueWallMs: outcome.dueWallMs }
+      : outcome;
+  }
+  const { news, channel, problem, pressedKey } = recipient;
+  // A message reports several states for one attempt.
+  const attempts = recipient.attempts - Number(recipient.state !== 'queued');
+  const counted = (state: RecipientState, result: RecipientResult | null): Recipient => ({
+    ...recipient,
+    state,
+    result,
+    attempts: attempts + 1,
+  });
+  switch (news) {
+    case 'sent':
+      return { ...counted('sent', null), dueWallMs: nowWallMs + RECEIPT_WAIT_MS };
+    case 'delivered':
+      return counted('delivered', null);
+    case 'answered':
+      if (pressedKey === null) return counted('delivered', 'reached');
+      return counted('delivered', pressedKey === '1' ? 'confirmed' : 'declined');
+    case 'hungUp':
+      return counted('failed', 'hungUp');
+    case 'busy':
+    case 'noAnswer':
+      return decideRetry({ ...recipient, attempts }, news, settings, nowWallMs);
+    case 'failed':
+      if (channel === 'sms') return counted('failed', 'undelivered');
+      return decideRetry({ ...recipient, attempts }, 'undelivered', settings, nowWallMs);
+    case 'optedOut':
+      return { ...recipient, state: 'cancelled', result: 'doNotContact' };
+    case 'limited':
+      return { ...recipient, state: 'failed', result: 'limited' };
+    case 'expired':
+    case 'cancelled':
+      // Nothing was sent. A cancellation by the contact check or by a user of the SMS page is final.
+      if (news === 'expired' || problem === WITHDRAWN) return { ...recipient, attempts, state: 'waiting' };
+      return {
+        ...recipient,
+        state: 'cancelled',
+        result: CONTACT_BARS.find((bar) => bar === problem) ?? 'stopped',
+      };
+    case 'unknown':
+    case null:
+      return counted('unknown', 'noOutcome');
+  }
+}

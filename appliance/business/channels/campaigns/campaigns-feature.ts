@@ -1,0 +1,263 @@
+/** Reminders and broadcasts (docs/developer/campaigns.md). */
+import { randomBytes } from 'node:crypto';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type {
+  CampaignDetail,
+  CampaignProgress,
+  CampaignsContract,
+  CampaignSettings,
+} from '#cluster/contracts/campaigns.js';
+import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+import { businessErrors } from '../../errors.js';
+import { AppointmentReminders } from './appointment-reminders.js';
+import { CallLists } from './call-lists.js';
+import { CampaignDispatcher } from './campaign-dispatcher.js';
+import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
+import type { CampaignParts, CampaignServices } from './campaign-parts.js';
+import { checkSettings, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
+import { CampaignStore, type StoredCampaign } from './campaign-store.js';
+import { ContactCheck } from './contact-check.js';
+import { keepHouse } from './housekeeping.js';
+import { readList } from './read-list.js';
+import { planWithdrawal, RecipientStore } from './recipient-store.js';
+import { selectAudience } from './select-audience.js';
+
+type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
+
+const DONE = { done: true } as const;
+/** Between two rounds while there is work. It lets receipts and recipients share a commit. */
+const ROUND_PAUSE_MS = 1000;
+/** Another node continues a selection that has made no progress for this long. */
+const SELECTION_STALLED_MS = 15_000;
+const IMPORT_BATCH = 1000;
+const SAMPLE_NUMBER = '+8613800138000';
+/** The other settings have determined the recipients and their times. */
+const EDITABLE: readonly string[] = [
+  'name',
+  'templateId',
+  'smsText',
+  'callText',
+  'asksAnswer',
+  'quietFrom',
+  'quietUntil',
+  'attemptsMax',
+  'retryMinutes',
+  'departmentId',
+] satisfies (keyof CampaignSettings)[];
+const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
+  EXISTS (SELECT 1 FROM campaigns WHERE state IN ('preparing', 'running', 'paused'))
+    OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
+
+export class CampaignsFeature implements Feature {
+  readonly check: ContactCheck;
+  readonly #parts: CampaignParts;
+  readonly #reminders: AppointmentReminders;
+  readonly #dispatcher: CampaignDispatcher;
+  readonly #callLists: CallLists;
+  readonly #sender: BackgroundTask;
+  /** Separate from the sender, because reading the patient index can take minutes. */
+  readonly #selector: BackgroundTask;
+  /** The broadcasts that this process has created and not yet begun to prepare. */
+  readonly #created = new Set<string>();
+  #isStopped = false;
+
+  constructor(context: FeatureContext, services: CampaignServices) {
+    const numberPlan = new NumberPlanSource(context.store);
+    const parts: CampaignParts = {
+      ...context,
+      ...services,
+      campaigns: new CampaignStore(context),
+      recipients: new RecipientStore(context),
+      timestamps: new Timestamps(context.timeZone),
+      getNumberPlan: async () => {
+        if (numberPlan.current === undefined) await numberPlan.poll();
+        if (numberPlan.current === undefined) throw businessErrors.BUSINESS_NO_ROUTING();
+        return numberPlan.current;
+      },
+      nowWallMs: () => Math.floor(context.clock.wallMs()),
+    };
+    this.#parts = parts;
+    this.#reminders = new AppointmentReminders(parts);
+    this.check = new ContactCheck(parts, this.#reminders);
+    this.#dispatcher = new CampaignDispatcher(parts, this.#reminders, this.check);
+    this.#callLists = new CallLists(parts, this.#dispatcher, this.#reminders, this.check);
+    this.#sender = new BackgroundTask('run the campaigns', context.log, () => this.#send());
+    this.#selector = new BackgroundTask('select the recipients of campaigns', context.log, async () => {
+      await numberPlan.poll();
+      await this.#select();
+    });
+  }
+
+  get panel(): Handlers<CampaignsContract> {
+    const { campaigns, recipients, getNumberPlan } = this.#parts;
+    const callLists = this.#callLists;
+    return {
+      campaigns: async () => {
+        const recent = await campaigns.listRecent();
+        const countsOf = await campaigns.readCounts(recent.map(({ id }) => id));
+        return { campaigns: recent.map((campaign) => this.#progressOf(campaign, countsOf)) };
+      },
+      campaign: ({ id }) => this.#describe(id),
+      createCampaign: async (request) => ({ id: await this.#create(request) }),
+      editCampaign: (request) => this.#edit(request).then(() => DONE),
+      controlCampaign: (request) => this.#control(request).then(() => DONE),
+      campaignRecipients: async ({ number: written, ...filter }) => {
+        if (written === undefined) return { entries: await recipients.listEntries(filter) };
+        const number = findPatientNumber({ phones: [written] }, await getNumberPlan()) ?? written;
+        return { entries: await recipients.listEntries({ ...filter, number }) };
+      },
+      callLists: (agent) => callLists.list(agent),
+      takeCallTask: async (request) => ({ task: await callLists.take(request) }),
+      dialCallTask: async (request) => ({ number: await callLists.dial(request) }),
+      finishCallTask: (request) => callLists.finish(request).then(() => DONE),
+    };
+  }
+
+  /** Without campaigns this is one query of the local replica, and two if all have ended. */
+  async tick(): Promise<void> {
+    if (!this.#isWorking()) return;
+    const [row] = await this.#parts.store.readReplica([SURVEY]);
+    if (row?.['is_active'] === 1 || (row?.['is_used'] === 1 && (await keepHouse(this.#parts)))) this.#wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all([this.#sender.settle(), this.#selector.settle()]);
+  }
+
+  readonly #isWorking = (): boolean => !this.#isStopped && this.#parts.isServing();
+
+  #wake(): void {
+    this.#selector.wake();
+    this.#sender.wake();
+  }
+
+  async #send(): Promise<void> {
+    const { campaigns, clock } = this.#parts;
+    while (this.#isWorking()) {
+      await this.#reminders.cancelOutdated();
+      const steps = [await this.#dispatcher.settle(), await keepHouse(this.#parts)];
+      for (const campaign of await campaigns.listInState('running'))
+        steps.push(await this.#dispatcher.dispatch(campaign));
+      if (!steps.includes(true)) return;
+      await clock.sleep(ROUND_PAUSE_MS);
+    }
+  }
+
+  async #select(): Promise<void> {
+    const { campaigns, nowWallMs } = this.#parts;
+    for (const campaign of await campaigns.listInState('preparing')) {
+      const isOurs =
+        this.#created.delete(campaign.id) || nowWallMs() - campaign.changedWallMs > SELECTION_STALLED_MS;
+      if (isOurs && campaign.settings.kind === 'broadcast')
+        await selectAudience(this.#parts, campaign, this.#isWorking);
+    }
+    // An enrolment gives way to a new broadcast, and starts again afterwards.
+    const isFree = (): boolean => this.#isWorking() && this.#created.size === 0;
+    for (const campaign of await campaigns.listInState('running'))
+      if (followsHis(campaign.settings)) await this.#reminders.enrol(campaign, isFree);
+  }
+
+  #progressOf(
+    campaign: StoredCampaign,
+    countsOf: (id: string) => CampaignProgress['counts'],
+  ): CampaignProgress {
+    return {
+      ...campaign,
+      isQuiet: this.#dispatcher.isQuiet(campaign.settings),
+      counts: countsOf(campaign.id),
+    };
+  }
+
+  async #describe(id: string): Promise<CampaignDetail> {
+    const { campaigns, recipients } = this.#parts;
+    const campaign = await campaigns.get(id);
+    const { settings, state } = campaign;
+    const { channels } = settings;
+    const spoken = channels.includes('call') ? callTemplateOf(settings) : settings.callText;
+    return {
+      ...this.#progressOf(campaign, await campaigns.readCounts([id])),
+      smsPreview: channels.includes('sms') ? await this.#previewSms(settings).catch(() => null) : null,
+      callPreview: channels.some((one) => one !== 'sms') ? writeText(spoken, sampleValues(settings)) : null,
+      doNotContact: state === 'draft' ? await recipients.countDoNotContact(id) : 0,
+    };
+  }
+
+  /** @throws SMS_DISABLED, CAMPAIGN_INVALID */
+  async #previewSms(settings: CampaignSettings): Promise<string> {
+    try {
+      return await this.#parts.sms.preview(planSms(settings, SAMPLE_NUMBER, sampleValues(settings)));
+    } catch (error) {
+      if (!isOperatingError(error, 'SMS_INVALID')) throw error;
+      const { field } = error.details;
+      if (field === 'values' || field === 'values.text')
+        throw invalid('smsText', 'Enter a text that makes a message of at most 670 characters.');
+      throw invalid(
+        'templateId',
+        'Choose a template whose variables all have a value in this kind of campaign.',
+      );
+    }
+  }
+
+  /** @throws SMS_DISABLED, CAMPAIGN_INVALID */
+  async #check(settings: CampaignSettings): Promise<void> {
+    checkSettings(settings);
+    if (settings.channels.includes('sms')) await this.#previewSms(settings);
+    if (settings.channels.includes('call') && findSpeech(settings, sampleValues(settings)) === undefined)
+      throw invalid('callText', 'Shorten the text, which is too long to be spoken with its values.');
+  }
+
+  async #create(request: Params<'createCampaign'>): Promise<string> {
+    const { settings, by } = request;
+    const { his, store, campaigns, recipients } = this.#parts;
+    const { kind, channels } = settings;
+    await this.#check(settings);
+    if (kind !== 'list' && !(await his.isReady())) throw businessErrors.HIS_NO_INTERFACE({ use: 'patients' });
+    const id = randomBytes(6).toString('hex');
+    const contacts = kind === 'list' ? await readList(this.#parts, id, request) : [];
+    await campaigns.add(id, settings, by);
+    if (kind === 'broadcast') {
+      this.#created.add(id);
+      this.#selector.wake();
+      return id;
+    }
+    for (let start = 0; start < contacts.length; start += IMPORT_BATCH)
+      await store.write([recipients.planAdd(id, channels, contacts.slice(start, start + IMPORT_BATCH))]);
+    await store.write([campaigns.planPrepared(id, true)]);
+    return id;
+  }
+
+  async #edit({ id, settings: edited }: Params<'editCampaign'>): Promise<void> {
+    const { campaigns } = this.#parts;
+    const { settings: before, state } = await campaigns.get(id);
+    if (before.kind === 'broadcast')
+      throw invalid('kind', 'Copy the broadcast instead, and have the copy approved.');
+    if (state === 'stopped' || state === 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
+    const settings = Object.fromEntries([
+      ...Object.entries(before).filter(([name]) => !EDITABLE.includes(name)),
+      ...Object.entries(edited).filter(([name]) => EDITABLE.includes(name)),
+    ]) as CampaignSettings;
+    await this.#check(settings);
+    // What is queued has the old text, and expires by the old quiet hours.
+    await campaigns.saveSettings(id, settings, planWithdrawal('campaign_id = ?', id));
+  }
+
+  async #control({ id, action, approvedBy }: Params<'controlCampaign'>): Promise<void> {
+    const { campaigns } = this.#parts;
+    const campaign = await campaigns.get(id);
+    if (action === 'start' && campaign.settings.kind === 'broadcast' && approvedBy === undefined)
+      throw businessErrors.CAMPAIGN_NOT_APPROVED();
+    const isHalted = action === 'pause' || action === 'stop';
+    await campaigns.control(
+      campaign,
+      action,
+      approvedBy ?? null,
+      isHalted ? planWithdrawal('campaign_id = ?', id) : [],
+    );
+    this.#wake();
+  }
+}

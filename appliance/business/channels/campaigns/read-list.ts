@@ -1,0 +1,157 @@
+/** Turns the lines of a CSV file into contacts, or reports every bad line. */
+import { findDate, foldText, plainText } from '#cluster/base/written-text.js';
+import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import { LIST_COLUMNS, type ListColumn } from '#firmware-config/schema/campaign-states.js';
+import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
+import { businessErrors } from '../../errors.js';
+import { findContradiction } from '../../patients/his/patients/decide-identity.js';
+import { present } from '../../patients/his/records.js';
+import type { CampaignParts } from './campaign-parts.js';
+import { DAY_MS, findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
+import type { Contact } from './recipient-store.js';
+
+type Cells = Readonly<Partial<Record<ListColumn, string>>>;
+type Report = (column: ListColumn, problem: string, fix: string) => void;
+
+const PROBLEMS_MAX = 500;
+const CELL_LENGTH_MAX = 64;
+/** Spreadsheets write times without a leading zero. */
+const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
+/** A list may address a patient by the family name alone. */
+const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
+
+function findTime(written = ''): string | undefined {
+  return TIME.exec(plainText(written))?.slice(1).join(':').padStart(5, '0');
+}
+
+/** A row with a mistyped patient ID would let one patient's answer change another's appointment. */
+function isAnotherPerson({ content }: Contact, patient: Patient | undefined): boolean {
+  const name = content.values['name'];
+  if (name === undefined || patient?.name === undefined) return false;
+  const start = SALUTATION.exec(foldText(name))?.[1];
+  if (start !== undefined) return !foldText(patient.name).startsWith(start);
+  return (
+    findContradiction({ id: patient.id, name }, patient, { corrects: 'none', hospitalAuthorities: [] }) !==
+    undefined
+  );
+}
+
+class ListReader {
+  readonly #parts: CampaignParts;
+  readonly #settings: CampaignSettings;
+  readonly #plan: NumberPlan;
+  readonly #used: readonly string[];
+
+  constructor(parts: CampaignParts, settings: CampaignSettings, plan: NumberPlan, used: readonly string[]) {
+    this.#parts = parts;
+    this.#settings = settings;
+    this.#plan = plan;
+    this.#used = used;
+  }
+
+  read(key: string, cells: Cells, report: Report): Contact {
+    const { keys } = this.#parts.his;
+    const { number: written = '', patientId, appointmentId, ...given } = cells;
+    this.#checkPresence(cells, report);
+    const number = findPatientNumber({ phones: [written] }, this.#plan) ?? '';
+    if (number === '')
+      report('number', 'is not a telephone number', 'Enter a whole mobile or landline number.');
+    else if (!isMobileNumber(number) && this.#settings.channels.every((channel) => channel === 'sms'))
+      report('number', 'cannot receive an SMS', 'Enter a whole mobile number.');
+    const { date, time, startWallMs, expiresWallMs } = this.#readTime(cells, report);
+    const isLinked = patientId !== undefined && appointmentId !== undefined && startWallMs !== undefined;
+    return {
+      key,
+      content: {
+        number,
+        values: { ...given, ...present({ date, time }) },
+        link: isLinked ? { patientId, id: appointmentId, startWallMs } : undefined,
+      },
+      patientRef: isLinked && keys.isReady ? keys.patientRef(patientId) : undefined,
+      dueWallMs: startWallMs === undefined ? 0 : startWallMs - offsetMsOf(this.#settings),
+      expiresWallMs,
+    };
+  }
+
+  #checkPresence(cells: Cells, report: Report): void {
+    const isLinked = cells.patientId !== undefined || cells.appointmentId !== undefined;
+    for (const column of LIST_COLUMNS) {
+      const cell = cells[column];
+      if (cell !== undefined) {
+        if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', 'Shorten it to 64 characters.');
+      } else if (this.#used.includes(column))
+        report(column, 'is missing', 'Fill it in, because the message uses it.');
+      else if (isLinked && ['patientId', 'appointmentId', 'date', 'time'].includes(column))
+        report(column, 'is missing', 'Give patientId, appointmentId, date and time together.');
+    }
+  }
+
+  /** A reminder with a date and no time is useful until the end of that day. */
+  #readTime(cells: Cells, report: Report) {
+    const { timestamps, nowWallMs } = this.#parts;
+    const [date, time] = [findDate(cells.date ?? ''), findTime(cells.time)];
+    const startWallMs =
+      date?.length === 'YYYY-MM-DD'.length
+        ? timestamps.find(`${date}${time ?? ''}`.replaceAll(/\D/g, ''))
+        : undefined;
+    const expiresWallMs = startWallMs && (time === undefined ? startWallMs + DAY_MS : startWallMs);
+    if (cells.time !== undefined && time === undefined) report('time', 'is not a time', 'Write it as 09:30.');
+    if (cells.date !== undefined && expiresWallMs === undefined)
+      report('date', 'is not a date', 'Write it as 2027-03-15.');
+    if (expiresWallMs !== undefined && expiresWallMs <= nowWallMs())
+      report('date', 'is in the past', 'Enter the date of the coming visit, or leave it empty.');
+    return { date, time, startWallMs, expiresWallMs };
+  }
+}
+
+/** @throws CAMPAIGN_BAD_CSV with `problems`, whose paths are `line:column`. */
+export async function readList(
+  parts: CampaignParts,
+  campaignId: string,
+  { settings, rows = [], problems: unread = [] }: ParamsOf<CampaignsContract['createCampaign']>,
+): Promise<readonly Contact[]> {
+  if (rows.length + unread.length === 0) throw invalid('csvBase64', 'Choose a CSV file of at most 2 MB.');
+  const { channels, templateId, smsText = '', callText = '' } = settings;
+  const smsTemplate = channels.includes('sms') ? `${smsText} ${parts.sms.getTemplate(templateId)}` : '';
+  const used = listVariables(
+    `${smsTemplate} ${channels.some((channel) => channel !== 'sms') ? callText : ''}`,
+  );
+  // A list needs no HIS, but its rows are linked to the index if there is one.
+  await parts.his.isReady();
+  const reader = new ListReader(parts, settings, await parts.getNumberPlan(), used);
+  const problems = [...unread];
+  const firstLines = new Map<string, number>();
+  const contacts = rows.map(({ line, cells }) => {
+    const report: Report = (column, problem, fix) => {
+      problems.push({ line, column, problem, fix });
+    };
+    const named = present(Object.fromEntries(LIST_COLUMNS.map((column, index) => [column, cells[index]])));
+    const contact = reader.read(`${campaignId}.${String(line)}`, named, report);
+    const identity = JSON.stringify(contact.content);
+    const first = firstLines.get(identity);
+    if (first === undefined) firstLines.set(identity, line);
+    else if (contact.content.number !== '')
+      report('number', 'is a duplicate', `Remove this line, which repeats line ${String(first)}.`);
+    return contact;
+  });
+  const patients = await parts.his.findEach(contacts.flatMap(({ patientRef }) => patientRef ?? []));
+  for (const [index, contact] of contacts.entries())
+    if (isAnotherPerson(contact, patients.get(contact.patientRef ?? '')))
+      problems.push({
+        line: rows[index]?.line ?? 0,
+        column: 'patientId',
+        problem: 'belongs to a patient with another name',
+        fix: 'Check the patient ID and the name in the HIS.',
+      });
+  if (problems.length === 0) return contacts;
+  throw businessErrors.CAMPAIGN_BAD_CSV({
+    count: problems.length,
+    problems: problems
+      .toSorted((a, b) => a.line - b.line)
+      .slice(0, PROBLEMS_MAX)
+      .map(({ line, column, problem, fix }) => ({ path: `${String(line)}:${column}`, problem, fix })),
+  });
+}

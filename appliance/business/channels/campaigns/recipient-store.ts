@@ -1,0 +1,266 @@
+/**
+ * The table of recipients. Both nodes work on it at once: a change applies only if the row still has the revision that
+ * was read, so it is also safe to repeat.
+ */
+import type { CampaignsContract, RecipientEntry } from '#cluster/contracts/campaigns.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { OutboundState } from '#cluster/contracts/dialer.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type {
+  CampaignChannel,
+  RecipientResult,
+  RecipientState,
+} from '#firmware-config/schema/campaign-states.js';
+import type { SmsState } from '#firmware-config/schema/sms-states.js';
+import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { AppointmentLink } from '../../patients/his/patients/outreach-index.js';
+import type { Values } from './campaign-messages.js';
+import { WITHDRAWN } from './campaign-rules.js';
+
+/** The encrypted part of a recipient. */
+interface Content {
+  /** In E.164 form, or empty if the patient has no number. */
+  readonly number: string;
+  readonly values: Values;
+  readonly link?: AppointmentLink | undefined;
+}
+
+/** One patient, who becomes a recipient for each channel. */
+export interface Contact {
+  /** Unique among all campaigns. */
+  readonly key: string;
+  readonly content: Content;
+  readonly patientRef?: string | undefined;
+  readonly dueWallMs: number;
+  readonly expiresWallMs?: number | undefined;
+}
+
+export interface Recipient {
+  readonly id: string;
+  readonly campaignId: string;
+  readonly revision: number;
+  readonly channel: CampaignChannel;
+  readonly state: RecipientState;
+  readonly result: RecipientResult | null;
+  readonly attempts: number;
+  readonly patientRef: string | null;
+  /** The ID of its SMS or automated call. */
+  readonly deliveryId: string | null;
+  readonly news: Exclude<SmsState | OutboundState, 'waiting' | 'sending' | 'calling' | 'received'> | null;
+  readonly problem: string | null;
+  readonly pressedKey: string | null;
+  readonly callId: string | null;
+  readonly agent: string | null;
+  readonly writeId: string | null;
+  /** When it may be contacted. For `sent`, when the wait for a receipt ends, and for an agent's task, its reservation. */
+  readonly dueWallMs: number;
+  readonly expiresWallMs: number | null;
+  readonly content: Content;
+}
+
+export const OUTBOX_TABLES = { sms: 'sms_messages', call: 'outbound_calls' } as const;
+
+const SEALED = 'campaign_recipients.sealed';
+const IN_LIST = 'IN (SELECT value FROM json_each(?))';
+/** The members of a JSON parameter that lists rows. */
+const given = (...names: readonly string[]): string =>
+  names.map((name) => `json_extract(given.value, '$.${name}')`).join(', ');
+const IS_UNCHANGED = `campaign_recipients.id = ${given('id')} AND revision = ${given('revision')}`;
+
+const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, result, attempts, patient_ref AS patientRef,
+    news, problem, pressed_key AS pressedKey, call_id AS callId, agent, write_id AS writeId, due_wall_ms AS dueWallMs,
+    expires_wall_ms AS expiresWallMs, delivery_id AS deliveryId, sealed FROM campaign_recipients`;
+/** A DR merge adds the recipients before their campaign. */
+const HAS_CAMPAIGN = 'EXISTS (SELECT 1 FROM campaigns c WHERE c.id = campaign_id)';
+/** A reminder is due again if its appointment is booked again, or a death was recorded in error. */
+const IS_REVIVABLE = "result IN ('appointmentChanged', 'deceased') AND attempts = 0";
+const ADD = `INSERT INTO campaign_recipients
+    (campaign_id, changed_wall_ms, id, channel, state, result, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
+  SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
+  FROM json_each(?) given
+  WHERE (SELECT state = 'preparing' OR (state = 'running' AND ends_wall_ms IS NULL) FROM campaigns WHERE campaigns.id = ?)
+  ON CONFLICT (id) DO UPDATE SET state = 'waiting', result = NULL, revision = revision + 1,
+    changed_wall_ms = excluded.changed_wall_ms WHERE ${IS_REVIVABLE}`;
+const SAVE = `UPDATE campaign_recipients SET revision = revision + 1, changed_wall_ms = ?, news = NULL,
+    (state, result, attempts, due_wall_ms, agent, write_id)
+      = (${given('state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId')}),
+    delivery_id = iif(${given('state')} = 'waiting', NULL, delivery_id),
+    problem = NULLIF(problem, '${WITHDRAWN}')
+  FROM json_each(?) given WHERE ${IS_UNCHANGED}`;
+const handOver = (
+  outbox: string,
+): string => `UPDATE campaign_recipients SET revision = revision + 1, changed_wall_ms = ?,
+    state = 'queued', result = NULL, problem = NULL, delivery_id = ${given('deliveryId')},
+    news = (SELECT o.state FROM ${outbox} o WHERE o.id = ${given('deliveryId')}
+      AND o.state NOT IN ('waiting', 'sending', 'calling'))
+  FROM json_each(?) given
+  WHERE ${IS_UNCHANGED} AND (SELECT c.state FROM campaigns c WHERE c.id = campaign_id) = 'running'`;
+
+/** Returns the condition for the entries of an outbox that are still waiting and whose recipient matches. */
+export function isWaitingFor(recipients: string): string {
+  return `+state = 'waiting'
+    AND id IN (SELECT delivery_id FROM campaign_recipients WHERE state = 'queued' AND ${recipients})`;
+}
+
+export const WITHDRAW = `state = 'cancelled', problem = '${WITHDRAWN}'`;
+
+/** Takes the messages and calls of some recipients out of the outboxes. The recipients then wait again. */
+export function planWithdrawal(...[recipients, ...values]: Statement): readonly Statement[] {
+  return Object.values(OUTBOX_TABLES).map((outbox) => [
+    `UPDATE ${outbox} SET ${WITHDRAW} WHERE ${isWaitingFor(recipients)}`,
+    ...values,
+  ]);
+}
+
+function findObstacle(number: string, channel: CampaignChannel): RecipientResult | undefined {
+  if (number === '') return 'noNumber';
+  return channel === 'sms' && !isMobileNumber(number) ? 'notMobile' : undefined;
+}
+
+const idOf = ({ key }: Contact, channel: string | undefined): string => `${key}.${channel ?? ''}`;
+
+export class RecipientStore {
+  readonly #context: FeatureContext;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  /** Reads from the leader. @param condition What follows WHERE, with its parameters. */
+  async list(...[condition, ...values]: Statement): Promise<readonly Recipient[]> {
+    const rows = await this.#context.store.read([
+      `${SELECT} WHERE ${HAS_CAMPAIGN} AND ${condition}`,
+      ...values,
+    ]);
+    return rows.map(({ sealed, ...row }) => ({ ...row, content: this.#open(sealed) }) as Recipient);
+  }
+
+  /** Returns the recipients that are due, as many as fit into a window of queued ones. */
+  listDue(
+    campaignId: string,
+    channel: CampaignChannel,
+    count: number,
+    window: number,
+  ): Promise<readonly Recipient[]> {
+    const condition = `state = 'waiting' AND campaign_id = ? AND channel = ? AND due_wall_ms <= ? ORDER BY due_wall_ms
+      LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM campaign_recipients
+        WHERE state = 'queued' AND campaign_id = ? AND channel = ?)))`;
+    return this.list(condition, campaignId, channel, this.#nowWallMs(), count, window, campaignId, channel);
+  }
+
+  /** Adds the contacts whose keys are new. Only a campaign that follows the HIS takes any after its preparation. */
+  planAdd(campaignId: string, channels: readonly CampaignChannel[], contacts: readonly Contact[]): Statement {
+    const { dataKey } = this.#context;
+    const rows = contacts.flatMap((contact) => {
+      const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
+      const [hash] = dataKey.hashes(content.number);
+      const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
+      return channels.map((channel) => {
+        const result = findObstacle(content.number, channel);
+        const state = result === undefined ? 'waiting' : 'failed';
+        return { id: idOf(contact, channel), channel, state, result, hash, patientRef, due, expires, sealed };
+      });
+    });
+    return [ADD, campaignId, this.#nowWallMs(), JSON.stringify(rows), campaignId];
+  }
+
+  /** Returns the contacts that `planAdd` would add. */
+  async filterNew(
+    channels: readonly CampaignChannel[],
+    contacts: readonly Contact[],
+  ): Promise<readonly Contact[]> {
+    const ids = contacts.flatMap((contact) => channels.map((channel) => idOf(contact, channel)));
+    const sql = `SELECT id FROM campaign_recipients WHERE id ${IN_LIST} AND (${IS_REVIVABLE}) IS NOT TRUE`;
+    const known = new Set((await this.#context.store.read([sql, JSON.stringify(ids)])).map(({ id }) => id));
+    return contacts.filter((contact) => channels.some((channel) => !known.has(idOf(contact, channel))));
+  }
+
+  /** Stores changed recipients, and marks their news as processed. */
+  async save(recipients: readonly Recipient[]): Promise<void> {
+    if (recipients.length === 0) return;
+    const fields = ['id', 'revision', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId'];
+    await this.#context.store.write([[SAVE, this.#nowWallMs(), JSON.stringify(recipients, fields)]]);
+  }
+
+  /**
+   * Completes the transaction that adds entries to an outbox. An entry is removed again unless its recipient was
+   * unchanged and its campaign is running, so neither a pause nor another node can come between the two.
+   */
+  planHandOver(
+    channel: keyof typeof OUTBOX_TABLES,
+    recipients: readonly Recipient[],
+    deliveryIds: readonly string[],
+  ): readonly Statement[] {
+    const outbox = OUTBOX_TABLES[channel];
+    const rows = recipients.map(({ id, revision }, index) => ({
+      id,
+      revision,
+      deliveryId: deliveryIds[index],
+    }));
+    const removeOrphans = `DELETE FROM ${outbox} WHERE id ${IN_LIST} AND +state = 'waiting'
+      AND NOT EXISTS (SELECT 1 FROM campaign_recipients WHERE delivery_id = ${outbox}.id)`;
+    return [
+      [handOver(outbox), this.#nowWallMs(), JSON.stringify(rows)],
+      [removeOrphans, JSON.stringify(deliveryIds)],
+    ];
+  }
+
+  /** Returns those of the numbers that are on the do-not-contact list. */
+  async filterDoNotContact(numbers: readonly string[]): Promise<ReadonlySet<string>> {
+    const { store, dataKey } = this.#context;
+    const hashes = numbers.map((number) => dataKey.hashes(number));
+    const sql = `SELECT * FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC`;
+    const rows = await store.read([sql, JSON.stringify(hashes.flat())]);
+    const latest = (index: number): Row | undefined =>
+      rows.find((row) => hashes[index]?.includes(String(row['number_hash'])));
+    return new Set(numbers.filter((_, index) => latest(index)?.['is_opted_out'] === 1));
+  }
+
+  async countDoNotContact(campaignId: string): Promise<number> {
+    const sql = `SELECT COUNT(DISTINCT number_hash) AS count FROM campaign_recipients
+      WHERE campaign_id = ? AND number_hash IN (SELECT number_hash FROM sms_opt_outs WHERE is_opted_out)`;
+    const [row] = await this.#context.store.readLatest([sql, campaignId]);
+    return Number(row?.['count']);
+  }
+
+  /** @param filter Its number must be in E.164 form. */
+  async listEntries(
+    filter: ParamsOf<CampaignsContract['campaignRecipients']>,
+  ): Promise<readonly RecipientEntry[]> {
+    const { store, dataKey } = this.#context;
+    const {
+      id,
+      state = null,
+      result = null,
+      number,
+      beforePosition = Number.MAX_SAFE_INTEGER,
+      limit,
+    } = filter;
+    const hashes = number === undefined ? null : JSON.stringify(dataKey.hashes(number));
+    const sql = `SELECT rowid AS position, channel, state, result, problem, attempts, agent, due_wall_ms AS dueWallMs,
+        changed_wall_ms AS changedWallMs, sealed,
+        iif(write_id = '', 'done', (SELECT o.state FROM his_outbox o WHERE o.id = write_id)) AS writeState
+      FROM campaign_recipients WHERE campaign_id = ? AND rowid < ? AND state = COALESCE(?, state)
+        AND result IS COALESCE(?, result) AND (? IS NULL OR number_hash ${IN_LIST}) ORDER BY rowid DESC LIMIT ?`;
+    const rows = await store.readLatest([sql, id, beforePosition, state, result, hashes, hashes, limit]);
+    return rows.map(({ sealed, ...row }) => {
+      const content = this.#open(sealed);
+      const appointmentWallMs = content.link?.startWallMs ?? null;
+      return {
+        ...row,
+        number: content.number,
+        name: content.values.name ?? '',
+        appointmentWallMs,
+      } as RecipientEntry;
+    });
+  }
+
+  #open(sealed: unknown): Content {
+    return JSON.parse(this.#context.dataKey.decrypt(SEALED, String(sealed))) as Content;
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,88 @@
+/** Keeps the web chat's settings, which are versioned in the store. */
+import { isIPv4 } from 'node:net';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { ChatSettings } from '#firmware-config/schema/chat.js';
+import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import { businessErrors } from '../../errors.js';
+
+const KIND = 'chat';
+
+const INITIAL: ChatSettings = {
+  isEnabled: false,
+  allowedOrigins: [],
+  trustedProxies: [],
+  title: { zh: '在线咨询', en: 'Online chat' },
+  greeting: {
+    zh: '您好，我是智能助手。请输入您的问题，或选择下面的服务。',
+    en: 'Hello, I am the automated assistant. Type your question, or choose a service below.',
+  },
+  colour: '#0b6b74',
+  hasLookups: true,
+  openChatsMax: 1000,
+  retentionDays: 180,
+};
+
+/** Checks what the schema cannot express. */
+function findProblems({ isEnabled, publicUrl, allowedOrigins, trustedProxies }: ChatSettings): Problem[] {
+  const fix = 'Enter an address without a path, such as https://www.hospital.example.';
+  const problems: Problem[] = [];
+  if (publicUrl === undefined ? isEnabled : !URL.canParse(publicUrl))
+    problems.push({ path: 'publicUrl', problem: 'is missing or invalid', fix });
+  if (!allowedOrigins.every((origin) => URL.canParse(origin)))
+    problems.push({ path: 'allowedOrigins', problem: 'contains an invalid address', fix });
+  if (!trustedProxies.every((address) => isIPv4(address)))
+    problems.push({
+      path: 'trustedProxies',
+      problem: 'contains an invalid address',
+      fix: 'Enter up to 20 IPv4 addresses of reverse proxies.',
+    });
+  return problems;
+}
+
+/** Writes the addresses as browsers do in the Origin header. */
+function normalise(settings: ChatSettings): ChatSettings {
+  const { publicUrl, allowedOrigins } = settings;
+  return {
+    ...settings,
+    ...(publicUrl !== undefined && { publicUrl: new URL(publicUrl).origin }),
+    allowedOrigins: allowedOrigins.map((origin) => new URL(origin).origin),
+  };
+}
+
+export class ChatSettingsStore {
+  readonly #versions: ConfigVersionsPort;
+  version = 0;
+  settings = INITIAL;
+
+  constructor(versions: ConfigVersionsPort) {
+    this.#versions = versions;
+  }
+
+  async poll(): Promise<void> {
+    const local = await this.#versions.findActive(KIND);
+    if ((local?.version ?? 0) !== this.version) await this.readAtLeader();
+  }
+
+  async readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(KIND));
+  }
+
+  /** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
+  async put(settings: ChatSettings, editedVersion: number, by: string): Promise<void> {
+    const problems = findProblems(settings);
+    if (problems.length > 0) throw invalidConfig('chat', problems);
+    const rewrite = async (): Promise<string> => {
+      await this.readAtLeader();
+      if (this.version !== editedVersion) throw businessErrors.CHAT_SETTINGS_CHANGED();
+      return JSON.stringify(normalise(settings));
+    };
+    await this.#versions.change(KIND, rewrite, by);
+    await this.readAtLeader();
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (stored === undefined) return;
+    this.version = stored.version;
+    this.settings = JSON.parse(stored.json) as ChatSettings;
+  }
+}

@@ -1,0 +1,219 @@
+/** What a patient's browser does with its conversation. Nothing is kept in memory, so any node serves any request. */
+import { createHash } from 'node:crypto';
+import type { ChatView, PublicContract, SendOutcome } from '#cluster/contracts/chat.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import {
+  planAddMessage,
+  planEndConversation,
+  planOpenConversation,
+  readConversation,
+  sealPhone,
+} from '#cluster/conversations/conversation-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { Conversations } from '../conversations/conversations.js';
+import { businessErrors } from '../../errors.js';
+import type { OneTimeCodes } from '../sms/one-time-codes.js';
+import { IDLE, maskProof, type Bot, type BotState } from './bot.js';
+import type { ChatSettingsStore } from './chat-settings.js';
+
+/** The queue's side of a chat. Each method is safe to repeat. */
+export interface ChatQueue {
+  /** Queues the conversation at once if the text describes an emergency. */
+  onPatientMessage(id: string, text: string): Promise<{ readonly isEmergency: boolean }>;
+  handOver(id: string): Promise<void>;
+  /** @returns False if the number is invalid. */
+  requestCallback(id: string, number: string): Promise<boolean>;
+}
+
+export interface PatientChatsParts {
+  readonly conversations: Conversations;
+  readonly settings: ChatSettingsStore;
+  readonly bot: Bot;
+  readonly codes: OneTimeCodes;
+  readonly queue: ChatQueue;
+  /** Returns the path of the rating form, if the conversation gets one. Safe to repeat. */
+  readonly offerRating: (conversation: Conversation) => Promise<string | undefined>;
+}
+
+type Send = ParamsOf<PublicContract['chatSend']>;
+
+interface Progress {
+  readonly conversation: Conversation;
+  /** The bot's state as it is stored. */
+  readonly sealedBot: string | null;
+  readonly botState: BotState;
+  readonly messageCount: number;
+  readonly isStored: boolean;
+  readonly isAnswered: boolean;
+}
+
+const WAIT_MS = 10_000;
+/** After this time the token shows nothing, which protects the patient on a shared computer. */
+const READABLE_AFTER_END_MS = 3_600_000;
+const MESSAGES_MAX = 400;
+const KEEP_ALL = Number.MAX_SAFE_INTEGER;
+const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
+
+const PROGRESS = `SELECT c.*, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored, SUM(m.id = ?) AS is_answered
+  FROM conversations c LEFT JOIN conversation_messages m ON m.conversation_id = c.id WHERE c.id = ? GROUP BY c.id`;
+const OPEN_CHATS = `SELECT COUNT(*) AS count FROM conversations
+  WHERE state IN ('bot', 'queued', 'active') AND channel = 'chat'`;
+
+export function conversationIdOf(token: string): string {
+  return createHash('sha256').update(`chat ${token}`).digest('hex').slice(0, 32);
+}
+
+export class PatientChats {
+  /** The conversations whose browser has been connected since this set was last cleared. */
+  readonly seen = new Set<string>();
+  readonly #context: FeatureContext;
+  readonly #parts: PatientChatsParts;
+  readonly #sending = new Set<string>();
+
+  constructor(context: FeatureContext, parts: PatientChatsParts) {
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  async countOpen(): Promise<number> {
+    const [row] = await this.#context.store.readReplica([OPEN_CHATS]);
+    return Number(row?.['count']);
+  }
+
+  /** Handles one message of a conversation at a time, so that parallel requests gain no guesses at a code. */
+  async send(request: Send): Promise<SendOutcome> {
+    const id = conversationIdOf(request.token);
+    if (this.#sending.has(id))
+      throw businessErrors.CHAT_UNAVAILABLE({ reason: 'the previous message is being handled' });
+    this.#sending.add(id);
+    try {
+      return await this.#send(id, request);
+    } finally {
+      this.#sending.delete(id);
+    }
+  }
+
+  async wait({ token, revision, lastId }: ParamsOf<PublicContract['chatWait']>): Promise<ChatView> {
+    const { conversations } = this.#parts;
+    const id = conversationIdOf(token);
+    let latest: Conversation | undefined;
+    // The wait starts before the read, so that no change can fall between them.
+    const { changed, cancel } = conversations.waitForChange((one) => {
+      if (one.id === id && one.revision !== revision) latest = one;
+      return latest !== undefined;
+    }, WAIT_MS);
+    try {
+      const found = await conversations.find(id);
+      const endedWallMs = found?.endedWallMs ?? Infinity;
+      if (found === undefined || this.#context.clock.wallMs() > endedWallMs + READABLE_AFTER_END_MS)
+        return NO_CHAT;
+      this.seen.add(id);
+      if (found.revision !== revision) return await this.#view(found, lastId);
+      await changed;
+      if (latest !== undefined || found.state === 'ended') return await this.#view(latest ?? found, lastId);
+      // Most waits end without a change, and then the messages need not be read.
+      return { state: found.state, revision, callback: found.callback, kept: KEEP_ALL, messages: [] };
+    } finally {
+      cancel();
+    }
+  }
+
+  async end(token: string): Promise<void> {
+    const { conversations } = this.#parts;
+    const { dataKey, clock } = this.#context;
+    const found = await conversations.find(conversationIdOf(token));
+    if (found === undefined || found.state === 'ended') return;
+    await conversations.write(planEndConversation(dataKey, found.id, 'patient', clock.wallMs()));
+  }
+
+  async #view(conversation: Conversation, lastId: string | undefined): Promise<ChatView> {
+    const { id, state, revision, callback } = conversation;
+    const { skipped: kept, messages: later } = await this.#parts.conversations.readMessagesAfter(id, lastId);
+    const messages = later.map(({ author: _author, ...message }) => message);
+    const ratingPath = state === 'ended' ? await this.#parts.offerRating(conversation) : undefined;
+    return { state, revision, callback, kept, messages, ...(ratingPath !== undefined && { ratingPath }) };
+  }
+
+  /** The browser repeats the request until it is answered, so each step is skipped if an earlier attempt has done it. */
+  async #send(id: string, request: Send): Promise<SendOutcome> {
+    const { conversations, queue } = this.#parts;
+    const { dataKey, clock } = this.#context;
+    const before = await this.#readProgress(id, request);
+    if (before?.isStored !== true) {
+      const refusal = await this.#findRefusal(before, request);
+      if (refusal !== undefined) return refusal;
+      const wallMs = clock.wallMs();
+      const text = maskProof(before?.conversation.state === 'bot' ? before.botState : IDLE, request.text);
+      const { language } = request;
+      await conversations.write([
+        planOpenConversation(dataKey, { id, channel: 'chat', state: 'bot', language, createdWallMs: wallMs }),
+        planAddMessage(dataKey, id, { id: `p-${request.id}`, sender: 'patient', text, wallMs }),
+      ]);
+    }
+    const progress = await this.#readProgress(id, request);
+    // The conversation has ended between the check and the write.
+    if (progress?.isStored !== true) return 'ended';
+    const { isEmergency } = await queue.onPatientMessage(id, request.text);
+    if (!isEmergency && progress.conversation.state === 'bot' && !progress.isAnswered)
+      await this.#answer(progress, request);
+    return before === undefined ? 'opened' : 'stored';
+  }
+
+  async #findRefusal(progress: Progress | undefined, { mayOpen }: Send): Promise<SendOutcome | undefined> {
+    const { isEnabled, openChatsMax } = this.#parts.settings.settings;
+    if (progress?.conversation.state === 'ended') return 'ended';
+    if (progress !== undefined) return progress.messageCount >= MESSAGES_MAX ? 'tooLong' : undefined;
+    if (!isEnabled) return 'disabled';
+    return mayOpen && (await this.countOpen()) < openChatsMax ? undefined : 'full';
+  }
+
+  async #answer({ conversation, botState, sealedBot }: Progress, request: Send): Promise<void> {
+    const { conversations, bot, codes, queue, settings } = this.#parts;
+    const { dataKey, clock } = this.#context;
+    const { id } = conversation;
+    const turn = await bot.answer({ ...request, conversation, state: botState, settings: settings.settings });
+    if (turn === 'handOver') return queue.handOver(id);
+    // If both nodes answer from the same state, only the first answer counts.
+    const isUnchanged = "state = 'bot' AND bot IS ?";
+    const update = (columns: string, ...values: readonly (string | number | boolean | null)[]): Statement => [
+      `UPDATE conversations SET ${columns} WHERE id = ? AND ${isUnchanged}`,
+      ...values,
+      id,
+      sealedBot,
+    ];
+    const { verified, codeRequest } = turn;
+    const reply = { ...turn.reply, id: `b-${request.id}`, sender: 'bot', wallMs: clock.wallMs() } as const;
+    await conversations.write([
+      planAddMessage(dataKey, id, reply, [isUnchanged, sealedBot]),
+      ...(verified === undefined
+        ? []
+        : [
+            update(
+              'patient_ref = ?, phone_hash = ?, phone = ?',
+              verified.patientRef,
+              ...sealPhone(dataKey, verified.phone),
+            ),
+          ]),
+      update('bot = ?', dataKey.encrypt('conversations.bot', JSON.stringify(turn.state))),
+    ]);
+    if (codeRequest !== undefined) codes.send(codeRequest);
+  }
+
+  async #readProgress(id: string, request: Send): Promise<Progress | undefined> {
+    const { store, dataKey } = this.#context;
+    const [row] = await store.read([PROGRESS, `p-${request.id}`, `b-${request.id}`, id]);
+    if (row === undefined) return undefined;
+    const sealedBot = row['bot'] as string | null;
+    return {
+      conversation: readConversation(dataKey, row),
+      sealedBot,
+      botState:
+        sealedBot === null ? IDLE : (JSON.parse(dataKey.decrypt('conversations.bot', sealedBot)) as BotState),
+      messageCount: Number(row['message_count']),
+      isStored: row['is_stored'] === 1,
+      isAnswered: row['is_answered'] === 1,
+    };
+  }
+}

@@ -1,0 +1,140 @@
+/** Reads and writes conversations, and reports their changes, whichever node or process made them. */
+import type { Handlers } from '#cluster/base/contract.js';
+import type {
+  Conversation,
+  ConversationMessage,
+  ConversationsContract,
+} from '#cluster/contracts/conversations.js';
+import { readConversation, readMessage, selectMessages } from '#cluster/conversations/conversation-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import type { ChangeSignal } from './change-signal.js';
+
+type ChangeListener = (changed: readonly Conversation[]) => void;
+
+const WAIT_MS_MAX = 60_000;
+/** The latest row is always included, because the revision decreases if that row is deleted or lost in a DR promotion. */
+const CHANGED = `SELECT * FROM conversations
+  WHERE revision >= MIN(? + 1, (SELECT MAX(revision) FROM conversations)) ORDER BY revision`;
+
+const MESSAGES_FROM = `WITH numbered AS (
+    SELECT id, ROW_NUMBER() OVER (ORDER BY position, wall_ms) AS number FROM conversation_messages WHERE conversation_id = ?1)
+  SELECT * FROM numbered JOIN conversation_messages USING (id)
+  WHERE conversation_id = ?1 AND number >= COALESCE((SELECT number FROM numbered WHERE id = ?2), 0) ORDER BY number`;
+
+export class Conversations implements Feature {
+  readonly #context: FeatureContext;
+  readonly #signal: ChangeSignal | undefined;
+  readonly #listeners = new Set<ChangeListener>();
+  readonly #reader: BackgroundTask;
+  /** The highest revision that was reported. Undefined until the store has been read. */
+  #revision: number | undefined;
+
+  constructor(context: FeatureContext, signal?: ChangeSignal) {
+    this.#context = context;
+    this.#signal = signal;
+    // The tick reports a store that stays unusable.
+    this.#reader = new BackgroundTask('read conversations', context.log, () =>
+      this.#readChanges().catch(() => undefined),
+    );
+    signal?.onReceived(() => {
+      this.#reader.wake();
+    });
+  }
+
+  get panel(): Handlers<ConversationsContract> {
+    return {
+      announceConversations: () => {
+        this.announce();
+        return { done: true };
+      },
+      waitForConversations: async ({ revision, waitMs }) => {
+        if (revision === (this.#revision ?? 0)) await this.waitForChange(() => true, waitMs).changed;
+        return { revision: this.#revision ?? 0 };
+      },
+    };
+  }
+
+  /** Executes one transaction and announces it. */
+  async write(statements: readonly Statement[]): Promise<void> {
+    await this.#context.store.write(statements);
+    this.announce();
+  }
+
+  announce(): void {
+    this.#signal?.send();
+    this.#reader.wake();
+  }
+
+  async find(id: string): Promise<Conversation | undefined> {
+    const { store, dataKey } = this.#context;
+    const [row] = await store.read(['SELECT * FROM conversations WHERE id = ?', id]);
+    return row && readConversation(dataKey, row);
+  }
+
+  async readMessages(id: string): Promise<readonly ConversationMessage[]> {
+    const { store, dataKey } = this.#context;
+    return (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
+  }
+
+  /**
+   * Returns the messages after `lastId`, or all if it is unknown. The earlier ones are only counted, because any patient
+   * can cause this read many times a second.
+   */
+  async readMessagesAfter(
+    id: string,
+    lastId = '',
+  ): Promise<{ readonly skipped: number; readonly messages: readonly ConversationMessage[] }> {
+    const { store, dataKey } = this.#context;
+    const rows = await store.read([MESSAGES_FROM, id, lastId]);
+    const skipped = rows[0]?.['id'] === lastId ? Number(rows[0]['number']) : 0;
+    return { skipped, messages: rows.slice(skipped > 0 ? 1 : 0).map((row) => readMessage(dataKey, row)) };
+  }
+
+  /** The listener is called on every serving node. It does not learn of changes from before this process started. */
+  onChange(listener: ChangeListener): void {
+    this.#listeners.add(listener);
+  }
+
+  /** `changed` resolves to true when a matching conversation changes, and to false after `waitMs` or `cancel`. */
+  waitForChange(
+    matches: (conversation: Conversation) => boolean,
+    waitMs: number,
+  ): { readonly changed: Promise<boolean>; readonly cancel: () => void } {
+    let resolve: (hasChanged: boolean) => void;
+    const changed = new Promise<boolean>((settle) => (resolve = settle));
+    const finish = (hasChanged = false): void => {
+      timer.cancel();
+      this.#listeners.delete(listener);
+      resolve(hasChanged);
+    };
+    const listener: ChangeListener = (conversations) => {
+      if (conversations.some(matches)) finish(true);
+    };
+    const timer = this.#context.clock.schedule(Math.min(waitMs, WAIT_MS_MAX), finish);
+    this.#listeners.add(listener);
+    return { changed, cancel: finish };
+  }
+
+  /** Finds the changes whose signal was lost. */
+  tick(): Promise<void> {
+    this.#reader.wake();
+    return this.#reader.settle();
+  }
+
+  stop(): Promise<void> {
+    return this.#reader.settle();
+  }
+
+  async #readChanges(): Promise<void> {
+    const { store, dataKey, isServing } = this.#context;
+    if (!isServing()) return;
+    const known = this.#revision;
+    const rows = await store.read([CHANGED, known ?? Number.MAX_SAFE_INTEGER - 1]);
+    this.#revision = Number(rows.at(-1)?.['revision'] ?? 0);
+    if (rows.length === 0 || this.#revision === known) return;
+    const changed = rows.map((row) => readConversation(dataKey, row));
+    for (const listener of [...this.#listeners]) listener(changed);
+  }
+}

@@ -1,0 +1,233 @@
+/**
+ * The queue of automated outbound calls (docs/developer/dialer.md). Other features call through `queue`. A call is handed
+ * to call control only by the process that has read its own claim back from the leader. A claim that expires makes the
+ * outcome unknown; it never makes the call wait again.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import {
+  OUTBOUND_PURPOSES,
+  type DialerContract,
+  type OutboundCall,
+  type OutboundContent,
+  type OutboundPurpose,
+  type OutboundState,
+} from '#cluster/contracts/dialer.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import type { SendCheck } from '../../base/send-check.js';
+import { businessErrors } from '../../errors.js';
+
+export interface OutboundRequest {
+  readonly purpose: OutboundPurpose;
+  /** A call that has found no line within this time expires. */
+  readonly validMs: number;
+  /** `key` is an idempotency key. A retry needs a new one. */
+  readonly calls: readonly (OutboundContent & { readonly key: string })[];
+}
+
+export interface OutboundResult {
+  readonly state: OutboundState;
+  readonly pressedKey: string | null;
+  /** The ID of the CDR. */
+  readonly callId: string | null;
+  /** Why the call failed. Contains no patient data. */
+  readonly problem: string | null;
+}
+
+const SEALED = 'outbound_calls.sealed';
+const QUEUED_AT_ONCE_MAX = 500;
+export const SPEECH_CHARACTERS_MAX = 300;
+/** Longer than the ringing and two readings of the longest message. */
+const CLAIM_MS = 300_000;
+const KEEP_MS = 180 * 86_400_000;
+const DELETE_MAX = 2000;
+
+const IN_LIST = 'IN (SELECT value FROM json_each(?))';
+const ADD = `INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed)
+  VALUES (?, ?, ?, 'waiting', ?, ?, ?) ON CONFLICT (id) DO NOTHING`;
+/** The limit counts what this claim already has, so the statement is safe to repeat. */
+const CLAIM = `UPDATE outbound_calls SET state = 'calling', claim = ?, claimed_wall_ms = ?
+  WHERE id IN (SELECT id FROM outbound_calls WHERE state = 'waiting' AND priority <= ? AND expires_wall_ms > ?
+    ORDER BY priority, created_wall_ms
+    LIMIT MAX(0, ? - (SELECT COUNT(*) FROM outbound_calls WHERE state = 'calling' AND claim = ?)))`;
+const END = `UPDATE outbound_calls SET state = ?, pressed_key = ?, call_id = ?, problem = ?
+  WHERE id = ? AND claim = ? AND state IN ('calling', 'unknown')`;
+const IS_EXPIRED = "state = 'waiting' AND expires_wall_ms <= ?";
+const IS_LOST = "state = 'calling' AND claimed_wall_ms <= ?";
+const OLD = 'SELECT rowid FROM outbound_calls WHERE created_wall_ms < ?';
+const SURVEY = `SELECT (SELECT MIN(priority) FROM outbound_calls WHERE state = 'waiting') AS priority,
+  EXISTS (SELECT 1 FROM outbound_calls WHERE ${IS_EXPIRED}) OR EXISTS (SELECT 1 FROM outbound_calls WHERE ${IS_LOST})
+    OR EXISTS (${OLD}) AS needs_upkeep`;
+const SURGE_PRIORITY = OUTBOUND_PURPOSES.indexOf('surge');
+
+/** Returns the ID of the call with this idempotency key. */
+export function outboundIdOf(key: string): string {
+  return createHash('sha256').update(key).digest('hex').slice(0, 32);
+}
+
+/** @throws BUSINESS_BAD_PARAM */
+function checkRequest({ calls }: OutboundRequest): void {
+  const check = (isValid: boolean, field: string, expected: string): void => {
+    if (!isValid) throw businessErrors.BUSINESS_BAD_PARAM({ field, expected });
+  };
+  check(calls.length <= QUEUED_AT_ONCE_MAX, 'calls', `at most ${String(QUEUED_AT_ONCE_MAX)} calls`);
+  for (const { speech, keys } of calls) {
+    const words = speech.map((segment) => (segment.kind === 'prompt' ? ' ' : valueWords(segment, 'zh')));
+    const { length } = words.join('');
+    const expected = `a message of 1 to ${String(SPEECH_CHARACTERS_MAX)} characters`;
+    check(length > 0 && length <= SPEECH_CHARACTERS_MAX, 'speech', expected);
+    check(/^[\d*#]*$/.test(keys), 'keys', 'digits, * or #');
+  }
+}
+
+export class DialerFeature implements Feature {
+  readonly #context: FeatureContext;
+  readonly #check: SendCheck;
+  /** The priority of the most urgent waiting call, as of the last tick. Lets an idle node answer from memory. */
+  #waitingPriority = Infinity;
+
+  constructor(context: FeatureContext, check: SendCheck) {
+    this.#context = context;
+    this.#check = check;
+  }
+
+  get callMethods(): Handlers<DialerContract> {
+    return {
+      claimOutboundCalls: (capacity) => this.#claim(capacity),
+      reportOutboundCalls: async ({ results }) => {
+        await this.#context.store.write(
+          results.map(({ id, claim, outcome, pressedKey = null, callId = null, problem = null }) => {
+            const state = outcome === 'notPlaced' ? 'waiting' : outcome;
+            return [END, state, pressedKey, callId, problem, id, claim];
+          }),
+        );
+        return { done: true };
+      },
+    };
+  }
+
+  /**
+   * Stores up to 500 calls, each of which is placed at most once. A key that was used before has no further effect. A
+   * number that cannot be dialled ends as `failed`. Quiet hours are the caller's responsibility.
+   * @param planRest Given the call IDs, returns statements that run afterwards in the same transaction.
+   * @returns The call IDs.
+   * @throws BUSINESS_BAD_PARAM, and then stores none of them.
+   */
+  async queue(
+    request: OutboundRequest,
+    planRest?: (ids: readonly string[]) => readonly Statement[],
+  ): Promise<readonly string[]> {
+    checkRequest(request);
+    const { store, dataKey } = this.#context;
+    const { purpose, validMs, calls } = request;
+    if (calls.length === 0) return [];
+    const [priority, now] = [OUTBOUND_PURPOSES.indexOf(purpose), this.#nowWallMs()];
+    const ids = calls.map(({ key }) => outboundIdOf(key));
+    await store.write([
+      ...calls.map(({ key, number, speech, keys }): Statement => {
+        const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, speech, keys }));
+        return [ADD, outboundIdOf(key), purpose, priority, now, now + validMs, sealed];
+      }),
+      ...(planRest?.(ids) ?? []),
+    ]);
+    this.#waitingPriority = Math.min(this.#waitingPriority, priority);
+    return ids;
+  }
+
+  /** Cancels those of the calls that are still waiting. */
+  cancel(ids: readonly string[]): Promise<void> {
+    const sql = `UPDATE outbound_calls SET state = 'cancelled' WHERE id ${IN_LIST} AND +state = 'waiting'`;
+    return this.#context.store.write([[sql, JSON.stringify(ids)]]);
+  }
+
+  /** @returns The results of the calls that exist, keyed by ID. */
+  async readResults(ids: readonly string[]): Promise<ReadonlyMap<string, OutboundResult>> {
+    const sql = `SELECT id, state, pressed_key, call_id, problem FROM outbound_calls WHERE id ${IN_LIST}`;
+    const rows = await this.#context.store.readLatest([sql, JSON.stringify(ids)]);
+    return new Map(
+      rows.map((row) => [
+        String(row['id']),
+        {
+          state: row['state'] as OutboundState,
+          pressedKey: row['pressed_key'] as string | null,
+          callId: row['call_id'] as string | null,
+          problem: row['problem'] as string | null,
+        },
+      ]),
+    );
+  }
+
+  /** Without work, this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { store, isServing } = this.#context;
+    if (!isServing()) return;
+    const now = this.#nowWallMs();
+    const [row = {}] = await store.readReplica([SURVEY, now, now - CLAIM_MS, now - KEEP_MS]);
+    this.#waitingPriority = Number(row['priority'] ?? Infinity);
+    if (row['needs_upkeep'] !== 1) return;
+    await store.write([
+      [`UPDATE outbound_calls SET state = 'expired' WHERE ${IS_EXPIRED}`, now],
+      [
+        `UPDATE outbound_calls SET state = 'unknown', problem = 'the calling node stopped before it recorded the outcome'
+          WHERE ${IS_LOST}`,
+        now - CLAIM_MS,
+      ],
+      [`DELETE FROM outbound_calls WHERE rowid IN (${OLD} LIMIT ?)`, now - KEEP_MS, DELETE_MAX],
+    ]);
+  }
+
+  stop(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  async #claim({
+    lines,
+    bulkLines,
+  }: ParamsOf<DialerContract['claimOutboundCalls']>): Promise<
+    ResultOf<DialerContract['claimOutboundCalls']>
+  > {
+    const { store, dataKey, isServing } = this.#context;
+    if (!isServing() || this.#waitingPriority === Infinity) return { calls: [], hasMore: false };
+    const bulk = Math.min(lines, bulkLines);
+    const wanted = this.#waitingPriority === SURGE_PRIORITY ? lines : bulk;
+    if (wanted === 0) return { calls: [], hasMore: true };
+    const [claim, now] = [randomUUID(), this.#nowWallMs()];
+    await store.write([
+      [CLAIM, claim, now, SURGE_PRIORITY, now, lines, claim],
+      [CLAIM, claim, now, OUTBOUND_PURPOSES.length, now, bulk, claim],
+    ]);
+    const sql =
+      "SELECT id, purpose, sealed FROM outbound_calls WHERE state = 'calling' AND claim = ? ORDER BY priority";
+    const calls = (await store.read([sql, claim])).map(({ id, purpose, sealed }) => ({
+      ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent),
+      id: String(id),
+      claim,
+      purpose: purpose as OutboundPurpose,
+    }));
+    if (calls.length < wanted) this.#waitingPriority = Infinity;
+    return { calls: await this.#screen(calls), hasMore: calls.length >= wanted };
+  }
+
+  /** Cancels the calls that must not be placed, and returns the others. Surge calls go to staff, and always pass. */
+  async #screen(calls: readonly OutboundCall[]): Promise<readonly OutboundCall[]> {
+    const { store, log } = this.#context;
+    const toPatients = calls.filter(({ purpose }) => purpose !== 'surge');
+    const bars = await this.#check(toPatients).catch((error: unknown) => {
+      log.warn({ err: error }, 'cannot check the recipients of automated calls; the calls wait');
+      return undefined;
+    });
+    const stopped = toPatients.filter(({ id }) => bars?.has(id) ?? true);
+    const state = bars === undefined ? 'waiting' : 'cancelled';
+    if (stopped.length > 0)
+      await store.write(
+        stopped.map(({ id, claim }) => [END, state, null, null, bars?.get(id) ?? null, id, claim]),
+      );
+    return calls.filter((call) => !stopped.includes(call));
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,93 @@
+/** Ends the queued and active conversations that have fallen silent. One that is still owed a reply becomes a ticket. */
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import {
+  inState,
+  planAddMessage,
+  planEndConversation,
+  readConversation,
+} from '#cluster/conversations/conversation-rows.js';
+import { CALLBACK_MESSAGE_ID, noticeOf, UNANSWERED_WALL_MS } from '#cluster/conversations/queue-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
+import { loadSla } from '#cluster/tickets/sla.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { Conversations } from '../conversations/conversations.js';
+
+const MINUTE_MS = 60_000;
+/** The silence after which a conversation ends, by who wrote last. */
+const SILENCE_MS = {
+  chat: { agent: 10 * MINUTE_MS, patient: 30 * MINUTE_MS },
+  sms: { agent: 30 * MINUTE_MS, patient: 12 * 60 * MINUTE_MS },
+} as const;
+/** A chat is not kept for a browser that has been away this long. */
+const AWAY_MS = 10 * MINUTE_MS;
+const BUSY_NOTICE_MS = 3 * MINUTE_MS;
+const DESCRIPTION_MAX = 4000;
+/** Kept small because a write blocks all others. The rest follows in the next tick. */
+const BATCH = 50;
+
+const OLD = `SELECT *, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS is_owed,
+    EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS is_told
+  FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms < ?`;
+
+function hasTimedOut(conversation: Conversation, isOwed: boolean, nowWallMs: number): boolean {
+  const { channel, changedWallMs, seenWallMs, emergencyWallMs } = conversation;
+  const isAway = channel === 'chat' && emergencyWallMs === null && nowWallMs - seenWallMs > AWAY_MS;
+  return isAway || nowWallMs - changedWallMs > SILENCE_MS[channel][isOwed ? 'patient' : 'agent'];
+}
+
+async function planTicket(
+  { store, dataKey, timeZone, clock }: FeatureContext,
+  conversations: Conversations,
+  { id, channel, department, patientRef, phone, emergencyWallMs }: Conversation,
+): Promise<readonly Statement[]> {
+  const written = (await conversations.readMessages(id)).filter(({ sender }) => sender === 'patient');
+  const number = phone ?? written.find((message) => message.id === CALLBACK_MESSAGE_ID)?.text ?? '';
+  // An anonymous patient cannot be reached, but an emergency must still be reviewed.
+  if (number === '' && emergencyWallMs === null) return [];
+  const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+  const ticket = planOpenTicket(dataKey, findDueTimes, {
+    ticketId: `unanswered-${id}`,
+    type: 'enquiry',
+    priority: emergencyWallMs === null ? 'normal' : 'urgent',
+    department: department ?? '',
+    channel,
+    contactId: id,
+    patientRef: patientRef ?? undefined,
+    phone: number,
+    subject: '',
+    // The ticket shows the number only masked.
+    description: written
+      .filter((message) => message.id !== CALLBACK_MESSAGE_ID)
+      .map(({ text }) => text)
+      .join('\n')
+      .slice(-DESCRIPTION_MAX),
+    createdBy: '',
+    createdWallMs: clock.wallMs(),
+  });
+  return [ticket];
+}
+
+/** Also tells the patient of a chat, once, that no agent is free yet. Safe to run on every node at once. */
+export async function endSilentConversations(
+  context: FeatureContext,
+  conversations: Conversations,
+): Promise<void> {
+  const { store, dataKey, clock } = context;
+  const nowWallMs = Math.floor(clock.wallMs());
+  const statements: Statement[] = [];
+  for (const row of await store.readReplica([OLD, nowWallMs - BUSY_NOTICE_MS])) {
+    if (statements.length >= BATCH) break;
+    const conversation = readConversation(dataKey, row);
+    const { id, channel, revision, answeredWallMs } = conversation;
+    const isOwed = row['is_owed'] === 1;
+    if (hasTimedOut(conversation, isOwed, nowWallMs))
+      statements.push(
+        ...planEndConversation(dataKey, id, 'timeout', nowWallMs, ['revision = ?', revision]),
+        ...(isOwed ? await planTicket(context, conversations, conversation) : []),
+      );
+    else if (channel === 'chat' && answeredWallMs === null && row['is_told'] === 0)
+      statements.push(planAddMessage(dataKey, id, noticeOf('busy', 'closed', nowWallMs), inState('queued')));
+  }
+  if (statements.length > 0) await conversations.write(statements);
+}

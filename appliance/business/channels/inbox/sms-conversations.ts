@@ -1,0 +1,166 @@
+/**
+ * Adds each received SMS to its sender's open conversation, or to a new one. The transaction that adds a message also
+ * marks the SMS, so it is added once however many nodes try, or die while trying.
+ */
+import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
+import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { Conversations } from '../conversations/conversations.js';
+import { findOptOut } from '../sms/opt-out-replies.js';
+import type { SmsFeature } from '../sms/sms-feature.js';
+import { hideConsentLinks } from '../sms/sms-history.js';
+import { DAY_MS, SEALED } from '../sms/sms-outbox.js';
+import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
+
+export interface SmsConversationParts {
+  readonly conversations: Pick<Conversations, 'write'>;
+  readonly sms: Pick<SmsFeature, 'queue'>;
+  readonly getRouting: () => Promise<Routing>;
+}
+
+interface ReceivedSms {
+  readonly id: string;
+  readonly number: string;
+  readonly text: string;
+  readonly wallMs: number;
+}
+
+const BATCH = 50;
+const ADVICE_VALID_MS = 1_800_000;
+const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
+  zh: '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。',
+  en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',
+};
+/** Such a reply to a reminder or a broadcast needs no agent. */
+const ACKNOWLEDGEMENT = /^\d?(?:好的?|收到了?|知道了|谢谢您?|确认|ok|thanks|thank you|[\s,.!，。！])*$/iu;
+const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
+
+const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
+  WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
+  ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}`;
+const OPEN = `SELECT id FROM conversations
+  WHERE phone_hash IN (SELECT value FROM json_each(?)) AND channel = 'sms' AND +state <> 'ended'`;
+/** Codes and links are left out, because they give access to the patient's data. */
+const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
+  WHERE number_hash IN (SELECT value FROM json_each(?)) AND created_wall_ms > ? AND purpose IN ('reminder', 'broadcast', 'reply')
+  AND +state IN ('sent', 'delivered', 'unknown') ORDER BY created_wall_ms DESC LIMIT 1`;
+const MARK = "UPDATE sms_messages SET claim = 'inbox' WHERE id = ?";
+/** If the conversation has ended in the meantime, the SMS stays unmarked and opens a new one. */
+const MARK_IF_ADDED = `${MARK} AND EXISTS
+  (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = ? AND m.id = sms_messages.id)`;
+const REQUEST_CALLBACK =
+  "UPDATE conversations SET callback = 'requested' WHERE id = ? AND callback = 'offered'";
+
+function languageOf(text: string): ConversationLanguage {
+  return /[a-z]{3}/i.test(text) && !/\p{Script=Han}/u.test(text) ? 'en' : 'zh';
+}
+
+export class SmsConversations {
+  readonly #context: FeatureContext;
+  readonly #parts: SmsConversationParts;
+
+  constructor(context: FeatureContext, parts: SmsConversationParts) {
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /** Asks the local replica, so that an idle site puts no load on the leader. */
+  async hasWork(): Promise<boolean> {
+    const { store, clock } = this.#context;
+    return (await store.readReplica([UNMARKED, Math.floor(clock.wallMs()) - DAY_MS])).length > 0;
+  }
+
+  /** @returns Whether more messages may be waiting. */
+  async addBatch(): Promise<boolean> {
+    const { store, dataKey, clock } = this.#context;
+    const nowWallMs = Math.floor(clock.wallMs());
+    const rows = await store.read([UNMARKED, nowWallMs - DAY_MS]);
+    if (rows.length === 0) return false;
+    const queue = { dataKey, routing: await this.#parts.getRouting(), nowWallMs };
+    const opened = new Map<string, string>();
+    const statements: Statement[] = [];
+    for (const row of rows) statements.push(...(await this.#plan(queue, this.#read(row), opened)));
+    await this.#parts.conversations.write(statements);
+    return rows.length === BATCH;
+  }
+
+  #read(row: Row): ReceivedSms {
+    const sealed = this.#context.dataKey.decrypt(SEALED, String(row['sealed']));
+    const { number, text } = JSON.parse(sealed) as Pick<ReceivedSms, 'number' | 'text'>;
+    return { id: String(row['id']), number, text, wallMs: Number(row['created_wall_ms']) };
+  }
+
+  /** @param opened The conversations that this batch opens, by number. */
+  async #plan(
+    queue: QueueContext,
+    sms: ReceivedSms,
+    opened: Map<string, string>,
+  ): Promise<readonly Statement[]> {
+    const { store, dataKey } = this.#context;
+    const { number, text, wallMs } = sms;
+    const hashes = partyHashes(dataKey, number);
+    // A sender without a whole number is a carrier's service, which cannot be answered.
+    if (findOptOut(text)?.saysMore === false || hashes.length === 0) return [[MARK, sms.id]];
+    const [row] = await store.read([OPEN, JSON.stringify(hashes)]);
+    const openId = opened.get(number) ?? (row && String(row['id']));
+    if (openId === undefined && ACKNOWLEDGEMENT.test(text)) return [[MARK, sms.id]];
+    const id = openId ?? `sms-${sms.id}`;
+    opened.set(number, id);
+    const isEmergency = isEmergencyText(queue.routing, text);
+    if (isEmergency) await this.#sendAdvice(id, sms);
+    return [
+      ...(openId === undefined ? await this.#planOpen(id, sms) : []),
+      planAddMessage(dataKey, id, { id: sms.id, sender: 'patient', text, wallMs }),
+      [MARK_IF_ADDED, sms.id, id],
+      ...(CALLBACK_REQUEST.test(text) ? [[REQUEST_CALLBACK, id] as const] : []),
+      ...(isEmergency ? planEmergency(queue, id, text) : planQueue(queue, id, [text])),
+    ];
+  }
+
+  /** The conversation starts with the hospital's message that the patient is probably replying to. */
+  async #planOpen(id: string, { number: phone, text, wallMs }: ReceivedSms): Promise<readonly Statement[]> {
+    const { store, dataKey } = this.#context;
+    const rows = await store.readReplica([
+      LAST_SENT,
+      JSON.stringify(dataKey.hashes(phone)),
+      wallMs - 3 * DAY_MS,
+    ]);
+    const language = languageOf(text);
+    return [
+      planOpenConversation(dataKey, {
+        id,
+        channel: 'sms',
+        state: 'bot',
+        language,
+        phone,
+        createdWallMs: wallMs,
+      }),
+      ...rows
+        .map((row) => this.#read(row))
+        .map((sent) =>
+          planAddMessage(dataKey, id, {
+            id: sent.id,
+            sender: 'bot',
+            text: hideConsentLinks(sent.text),
+            wallMs: sent.wallMs,
+          }),
+        ),
+    ];
+  }
+
+  /** The key allows one such SMS in a conversation, so an automatic responder cannot cause a loop. */
+  async #sendAdvice(id: string, { number, text }: ReceivedSms): Promise<void> {
+    const values = [{ name: 'text', value: EMERGENCY_ADVICE[languageOf(text)] }];
+    const messages = [{ key: `emergency ${id}`, number, values }];
+    await this.#parts.sms
+      .queue({ purpose: 'reply', validMs: ADVICE_VALID_MS, messages })
+      .catch((error: unknown) => {
+        if (!isOperatingError(error, 'SMS_DISABLED') && !isOperatingError(error, 'SMS_INVALID')) throw error;
+        this.#context.log.warn({ err: error, conversation: id }, 'cannot send the emergency advice by SMS');
+      });
+  }
+}

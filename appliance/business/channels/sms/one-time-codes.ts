@@ -1,0 +1,148 @@
+/** Sends one-time codes by SMS, but only to patients' registered numbers and within limits. */
+import { normaliseTypedNumber } from '#cluster/base/written-text.js';
+import type { BusinessContract } from '#cluster/contracts/business.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+import type { SmsFeature } from './sms-feature.js';
+import { idOf } from './sms-inbox.js';
+
+export interface CodeRequest {
+  /** Unique for each code. */
+  readonly key: string;
+  readonly phone: string;
+  readonly code: string;
+  /** The text, with the variable `{code}`. It is used if there is no template. */
+  readonly text: string;
+  readonly templateId: string | undefined;
+}
+
+type FindPatients = Handlers<BusinessContract>['patientCards'];
+
+export const CODE_VALID_MS = 300_000;
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+/** The daily limits leave room for reminders within the SMS settings' default limit per number. */
+export const ANONYMOUS_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
+/** Anyone can request chat or IVR codes for a number, which must not keep its owner from signing or withdrawing a consent. */
+const SIGNING_LIMITS = { numberPerHour: 6, numberPerDay: 8, sitePerHour: 600 };
+/** Further requests use only the patient index, so that a flood cannot load the HIS that callers also need. */
+const HIS_QUERIES_MAX = 2;
+
+const SENT = `SELECT
+  (SELECT COUNT(*) FROM sms_messages WHERE purpose = 'code' AND created_wall_ms > ?) AS site_hour,
+  COALESCE(SUM(created_wall_ms > ?), 0) AS hour, COUNT(*) AS day
+  FROM sms_messages WHERE number_hash = ? AND purpose = 'code' AND created_wall_ms > ?`;
+const SENT_STATES = ['sending', 'sent', 'delivered', 'unknown'];
+
+export class OneTimeCodes {
+  readonly #context: FeatureContext;
+  readonly #sms: SmsFeature;
+  readonly #findPatients: FindPatients;
+  readonly #numberPlan: NumberPlanSource;
+  #hisQueries = 0;
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(context: FeatureContext, sms: SmsFeature, findPatients: FindPatients) {
+    this.#context = context;
+    this.#sms = sms;
+    this.#findPatients = findPatients;
+    this.#numberPlan = new NumberPlanSource(context.store);
+  }
+
+  get isAvailable(): boolean {
+    return this.#sms.status.health !== 'disabled';
+  }
+
+  /** Returns the number in international form, if it can be a mobile number. */
+  async findMobileNumber(written: string): Promise<string | undefined> {
+    await this.#numberPlan.poll();
+    const plan = this.#numberPlan.current;
+    const number = plan && normaliseTypedNumber(written, plan);
+    return number !== undefined && /^\+(?:861[3-9]\d{9}|(?!86)\d{8,15})$/.test(number) ? number : undefined;
+  }
+
+  /** Returns at once, so that neither the bot's reply nor its timing shows whether the number is a patient's. */
+  send(request: CodeRequest): void {
+    this.#send(request).catch((error: unknown) => {
+      this.#context.log.warn({ err: error }, 'failed to send a one-time code');
+    });
+  }
+
+  /** A code that was not sent must not be accepted, or the limits would not restrict guessing. */
+  async wasSent(key: string): Promise<boolean> {
+    return SENT_STATES.includes(await this.#readState(key));
+  }
+
+  async wasQueued(key: string): Promise<boolean> {
+    return ['waiting', ...SENT_STATES].includes(await this.#readState(key));
+  }
+
+  /**
+   * Sends a code to a number that is known to be a patient's.
+   * @returns False if a limit has been reached.
+   */
+  queue(request: CodeRequest, limits = SIGNING_LIMITS): Promise<boolean> {
+    // One at a time, so that parallel requests cannot pass the limits together.
+    const queued = this.#last.then(() => this.#queue(request, limits));
+    this.#last = queued.catch(() => undefined);
+    return queued;
+  }
+
+  async #readState(key: string): Promise<string> {
+    const [row] = await this.#context.store.read([
+      'SELECT state FROM sms_messages WHERE id = ?',
+      idOf(`out ${key}`),
+    ]);
+    return String(row?.['state']);
+  }
+
+  async #send(request: CodeRequest): Promise<void> {
+    if (await this.#isRegistered(request.phone)) await this.queue(request, ANONYMOUS_LIMITS);
+  }
+
+  async #isRegistered(number: string): Promise<boolean> {
+    if ((await this.#findPatients({ number, refresh: false })).cards.length > 0) return true;
+    if (this.#hisQueries >= HIS_QUERIES_MAX) return false;
+    this.#hisQueries += 1;
+    try {
+      return (await this.#findPatients({ number, refresh: true })).cards.length > 0;
+    } finally {
+      this.#hisQueries -= 1;
+    }
+  }
+
+  async #queue(
+    { key, phone, code, text, templateId }: CodeRequest,
+    limits: typeof ANONYMOUS_LIMITS,
+  ): Promise<boolean> {
+    const { store, dataKey, clock, log } = this.#context;
+    const nowWallMs = Math.floor(clock.wallMs());
+    const hourAgo = nowWallMs - HOUR_MS;
+    const [sent] = await store.read([
+      SENT,
+      hourAgo,
+      hourAgo,
+      dataKey.hashes(phone)[0] ?? '',
+      nowWallMs - DAY_MS,
+    ]);
+    if (
+      Number(sent?.['hour']) >= limits.numberPerHour ||
+      Number(sent?.['day']) >= limits.numberPerDay ||
+      Number(sent?.['site_hour']) >= limits.sitePerHour
+    ) {
+      log.info('a one-time code was not sent, because a limit has been reached');
+      return false;
+    }
+    const values = [
+      { name: 'code', value: code },
+      { name: 'text', value: text.replace('{code}', code) },
+    ];
+    await this.#sms.queue({
+      purpose: 'code',
+      validMs: CODE_VALID_MS,
+      messages: [{ key, number: phone, values, ...(templateId !== undefined && { templateId }) }],
+    });
+    return true;
+  }
+}

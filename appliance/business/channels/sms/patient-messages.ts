@@ -1,0 +1,76 @@
+/** The SMS of self-service. They go only to a mobile number that the HIS has registered for the patient. */
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { ANONYMOUS_LIMITS, type OneTimeCodes } from './one-time-codes.js';
+import type { SmsFeature } from './sms-feature.js';
+import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './sms-settings.js';
+
+const CODE_TEXT = '您的电话自助服务验证码是{code}，5分钟内有效，请勿告诉任何人。';
+const CHANGES = { book: '预约成功', confirm: '已确认', cancel: '已取消' };
+const NOTICE_VALID_MS = 86_400_000;
+
+export class PatientMessages {
+  readonly #context: FeatureContext;
+  readonly #sms: SmsFeature;
+  readonly #codes: OneTimeCodes;
+
+  constructor(context: FeatureContext, sms: SmsFeature, codes: OneTimeCodes) {
+    this.#context = context;
+    this.#sms = sms;
+    this.#codes = codes;
+  }
+
+  get canSendCodes(): boolean {
+    return this.#sms.canSend(this.#findTemplate(CODE_TEMPLATE));
+  }
+
+  /**
+   * Sends a code to the first mobile number among `phones`. Safe to repeat with the same key.
+   * @returns False if there is no such number, or a limit has been reached.
+   */
+  async sendCode(phones: readonly string[], key: string, code: string): Promise<boolean> {
+    const [phone] = this.#sms.listMobileNumbers(phones);
+    if (phone === undefined) return false;
+    const templateId = this.#findTemplate(CODE_TEMPLATE);
+    await this.#codes.queue({ key, phone, code, text: CODE_TEXT, templateId }, ANONYMOUS_LIMITS);
+    return this.#codes.wasQueued(key);
+  }
+
+  wasCodeSent(key: string): Promise<boolean> {
+    return this.#codes.wasSent(key);
+  }
+
+  /**
+   * Tells the patient that an appointment has changed, without naming the department. Safe to repeat with the same key.
+   * @throws The errors of the store.
+   */
+  async sendChange(
+    phones: readonly string[],
+    key: string,
+    kind: keyof typeof CHANGES,
+    startWallMs: number,
+  ): Promise<void> {
+    const { timeZone, log } = this.#context;
+    const [number] = this.#sms.listMobileNumbers(phones);
+    if (number === undefined || !this.#codes.isAvailable) return;
+    const start = new Date(startWallMs);
+    const date = start.toLocaleDateString('zh-CN', { timeZone, month: 'long', day: 'numeric' });
+    const time = start.toLocaleTimeString('zh-CN', { timeZone, timeStyle: 'short' });
+    const change = CHANGES[kind];
+    const text = `您${date} ${time}的门诊${change}。如非本人操作，请致电医院。`;
+    const values = Object.entries({ date, time, change, text }).map(([name, value]) => ({ name, value }));
+    const templateId = this.#findTemplate(CHANGE_TEMPLATE);
+    const message = { key, number, values, ...(templateId !== undefined && { templateId }) };
+    try {
+      // A reply has no daily limit and no opt-out, either of which an impostor could use to suppress it.
+      await this.#sms.queue({ purpose: 'reply', validMs: NOTICE_VALID_MS, messages: [message] });
+    } catch (error) {
+      if (!isOperatingError(error) || !error.code.startsWith('SMS_')) throw error;
+      log.warn({ err: error }, 'cannot notify a patient of a changed appointment');
+    }
+  }
+
+  #findTemplate(id: string): string | undefined {
+    return this.#sms.getTemplate(id) === '' ? undefined : id;
+  }
+}

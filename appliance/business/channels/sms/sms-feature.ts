@@ -1,0 +1,350 @@
+/** SMS in both directions (docs/administrator/sms.md). Other features send through `queue`. */
+import { randomUUID, timingSafeEqual } from 'node:crypto';
+import {
+  fillVariables,
+  isMobileNumber,
+  listVariables,
+  SMS_PARTS_MAX,
+  splitSms,
+  withSignature,
+} from '#firmware-config/sms/model/sms-text.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import type { SmsContract, SmsStatus } from '#cluster/contracts/sms.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+import type { SendCheck } from '../../base/send-check.js';
+import { businessErrors } from '../../errors.js';
+import { findCallbackStatus } from './gateways/http-gateway.js';
+import type { SmsContent } from './gateways/sms-gateway.js';
+import { makeReportLink } from './report-link.js';
+import { SmsHistory } from './sms-history.js';
+import { idOf, SmsInbox } from './sms-inbox.js';
+import { SmsOutbox, type Backlog } from './sms-outbox.js';
+import { applyReceipts, hasDueReceipts } from './sms-receipts.js';
+import { SmsSender, type Link } from './sms-sender.js';
+import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
+
+export type SmsDraft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
+
+const QUEUED_AT_ONCE_MAX = 500;
+const UPKEEP_INTERVAL_MS = 60_000;
+const DOWN_ALARM_MS = 60_000;
+const REPORT_LINK_MINUTES = 30;
+/** Lets the receipts of a broadcast share a commit. */
+const RECEIPT_PAUSE_MS = 100;
+const DONE = { done: true } as const;
+
+function invalid(field: string, fix: string): Error {
+  return businessErrors.SMS_INVALID({
+    field,
+    fix,
+    problems: [{ path: field, problem: 'is missing or invalid', fix }],
+  });
+}
+
+export class SmsFeature implements Feature {
+  readonly #context: FeatureContext;
+  readonly #settings: SmsSettingsStore;
+  readonly #numberPlan: NumberPlanSource;
+  readonly #outbox: SmsOutbox;
+  readonly #inbox: SmsInbox;
+  readonly #history: SmsHistory;
+  readonly #sender: SmsSender;
+  readonly #connector: BackgroundTask;
+  readonly #matcher: BackgroundTask;
+  #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false };
+  #upkeepMs = -Infinity;
+  #lastWorkedMs: number;
+  #isStopped = false;
+
+  constructor(context: FeatureContext, check: SendCheck) {
+    this.#context = context;
+    this.#settings = new SmsSettingsStore(context);
+    this.#numberPlan = new NumberPlanSource(context.store);
+    this.#outbox = new SmsOutbox(context);
+    this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
+    this.#history = new SmsHistory(context);
+    this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
+    this.#matcher = new BackgroundTask('apply SMS receipts', context.log, async () => {
+      await context.clock.sleep(RECEIPT_PAUSE_MS);
+      await applyReceipts(context);
+    });
+    this.#inbox.onReceipt = this.#sender.onSent = (): void => {
+      this.#matcher.wake();
+    };
+    this.#lastWorkedMs = context.clock.monotonicMs();
+    this.#connector = new BackgroundTask('connect to the SMS gateway', context.log, async () => {
+      await this.#sender.use(context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
+      if (this.#backlog.hasDue) this.#sender.wake();
+    });
+  }
+
+  get status(): SmsStatus {
+    const { problem } = this.#sender;
+    const { waiting, oldestWallMs } = this.#backlog;
+    const rest = { problem: problem ?? null, waiting, oldestWallMs };
+    if (!this.#settings.active.settings.isEnabled) return { health: 'disabled', ...rest };
+    if (!this.#context.isServing()) return { health: 'standby', ...rest };
+    if (problem === undefined) return { health: 'unknown', ...rest };
+    return { health: problem === null ? 'up' : 'down', ...rest };
+  }
+
+  get alarms(): BusinessStatus['alarms'] {
+    const { health, problem } = this.status;
+    const isLasting = this.#context.clock.monotonicMs() - this.#lastWorkedMs >= DOWN_ALARM_MS;
+    return health === 'down' && isLasting ? [{ code: 'smsGatewayDown', detail: problem ?? '' }] : [];
+  }
+
+  get panel(): Handlers<SmsContract> {
+    const [settings, history] = [this.#settings, this.#history];
+    return {
+      smsSettings: async () => {
+        await settings.readAtLeader().catch(() => settings.poll());
+        return settings.view;
+      },
+      checkSmsSettings: async ({ settings: input, version }) => ({
+        newDestination: await settings.findNewDestination(input as SmsSettings, version),
+      }),
+      putSmsSettings: async ({ settings: input, version, by }) => {
+        await settings.put(input as SmsSettings, version, by);
+        await this.#numberPlan.poll();
+        this.#connector.wake();
+        return DONE;
+      },
+      queueSms: async (request) => ({ ids: await this.queue(request) }),
+      sendSmsNow: (request) => this.#sendNow(request),
+      cancelSms: ({ ids }) => this.#outbox.cancel(ids).then(() => DONE),
+      smsMessages: async ({ number, ...filter }) => ({
+        entries: await history.list(
+          number === undefined ? filter : { ...filter, number: this.#getNumber(number) },
+        ),
+      }),
+      smsCounts: ({ sinceWallMs }) => history.count(sinceWallMs),
+      smsText: async ({ id }) => ({ text: await history.getText(id) }),
+      smsOptOuts: async ({ number }) => ({
+        entries: await history.listOptOuts(number && (await this.#getAnyNumber(number))),
+      }),
+      setSmsOptOut: async ({ number, isOptedOut, by }) => {
+        await this.#inbox.setOptOut(await this.#getAnyNumber(number), isOptedOut, by);
+        return DONE;
+      },
+      smsCallback: (callback) => this.#storeCallback(callback).then(() => DONE),
+    };
+  }
+
+  /** Sets the listener that is called after this node has stored a reply, or a part of one. */
+  onReceived(listener: () => void): void {
+    this.#inbox.onReceived = listener;
+  }
+
+  /**
+   * See `queueSms` in the contract.
+   * @param planRest Given the message IDs, returns statements that run afterwards in the same transaction.
+   */
+  async queue(
+    { purpose, validMs, messages }: ParamsOf<SmsContract['queueSms']>,
+    planRest?: (ids: readonly string[]) => readonly Statement[],
+  ): Promise<readonly string[]> {
+    const { settings } = await this.#getLink();
+    if (messages.length === 0 || messages.length > QUEUED_AT_ONCE_MAX)
+      throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
+    const outgoing = messages.map((draft) => ({
+      id: idOf(`out ${draft.key}`),
+      content: this.#compose(draft, settings),
+    }));
+    const ids = outgoing.map(({ id }) => id);
+    await this.#context.store.write([
+      ...this.#outbox.planQueue(outgoing, purpose, validMs, settings.perNumberPerDay),
+      ...(planRest?.(ids) ?? []),
+    ]);
+    this.#sender.wake();
+    return ids;
+  }
+
+  /** Returns the text that `queue` would send. @throws SMS_DISABLED, SMS_INVALID */
+  async preview(draft: SmsDraft): Promise<string> {
+    return this.#compose(draft, (await this.#getLink()).settings).text;
+  }
+
+  /** Returns the text of a template, which is empty if it does not exist. */
+  getTemplate(templateId: string | undefined): string {
+    return this.#settings.active.settings.templates.find(({ id }) => id === templateId)?.text ?? '';
+  }
+
+  /** Whether a message with this template can be expected to go out now. */
+  canSend(templateId: string = TEXT_TEMPLATE.id): boolean {
+    const { gateway, templates } = this.#settings.active.settings;
+    const isCloud = gateway.kind === 'aliyun' || gateway.kind === 'tencent';
+    if (isCloud && templates.find(({ id }) => id === templateId)?.providerId === undefined) return false;
+    return !['disabled', 'standby'].includes(this.status.health) && !this.#isStillDown();
+  }
+
+  listMobileNumbers(phones: readonly string[]): readonly string[] {
+    return phones.flatMap((phone) => this.#findNumber(phone) ?? []).filter(isMobileNumber);
+  }
+
+  /**
+   * Sends a patient the link to the report portal. It goes only to a registered mobile number, which is the
+   * calling number if that is one.
+   * @returns `refused` if there is no portal, gateway or mobile number, or the number has reached its daily limit.
+   */
+  async sendReportLink(patient: Patient, callerNumber: string, key: string): Promise<'done' | 'refused'> {
+    const { store, clock } = this.#context;
+    const {
+      url,
+      key: portalKey,
+      validMinutes = REPORT_LINK_MINUTES,
+      templateId,
+    } = this.#findLink()?.settings.reportPortal ?? {};
+    const mobiles = this.listMobileNumbers(patient.phones ?? []);
+    const number = mobiles.find((one) => one === this.#findNumber(callerNumber)) ?? mobiles[0];
+    if (url === undefined || portalKey === undefined || number === undefined || this.#isStillDown())
+      return 'refused';
+    const validMs = validMinutes * 60_000;
+    const link = makeReportLink({ url, key: portalKey }, patient.id, clock.wallMs() + validMs);
+    const minutes = String(validMinutes);
+    const text = `请在${minutes}分钟内打开链接查看您的报告，请勿转发：${link}`;
+    const values = Object.entries({ link, minutes, text }).map(([name, value]) => ({ name, value }));
+    const message = { key: `report ${key}`, number, values, ...(templateId !== undefined && { templateId }) };
+    // The purpose `code` also hides the link in the panel.
+    const [id = ''] = await this.queue({ purpose: 'code', validMs: validMs / 2, messages: [message] });
+    const [row] = await store.read(['SELECT state FROM sms_messages WHERE id = ?', id]);
+    return row?.['state'] === 'limited' ? 'refused' : 'done';
+  }
+
+  /** Until SMS is set up, this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { isServing, clock } = this.#context;
+    if (this.status.health !== 'down') this.#lastWorkedMs = clock.monotonicMs();
+    try {
+      await this.#settings.poll();
+      if (this.#settings.active.version === 0) return;
+      await this.#numberPlan.poll();
+      this.#backlog = await this.#outbox.readBacklog();
+    } finally {
+      this.#connector.wake();
+    }
+    if (!isServing()) return;
+    if (this.#backlog.hasExpired) await this.#outbox.expire();
+    if (await hasDueReceipts(this.#context)) this.#matcher.wake();
+    if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
+    this.#upkeepMs = clock.monotonicMs();
+    await this.#inbox.joinOverdue();
+    await this.#history.deleteOld();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#connector.wake();
+    await this.#connector.settle();
+    await this.#matcher.settle();
+  }
+
+  /** Only a message tests an HTTP gateway. If none is waiting, the next one must be let through to show a recovery. */
+  #isStillDown(): boolean {
+    const { health, waiting } = this.status;
+    return health === 'down' && (waiting > 0 || this.#settings.active.settings.gateway.kind === 'smpp');
+  }
+
+  #findLink(): Link | undefined {
+    const { settings } = this.#settings.active;
+    const plan = this.#numberPlan.current;
+    return settings.isEnabled && plan !== undefined ? { settings, countryCode: plan.countryCode } : undefined;
+  }
+
+  /** @throws SMS_DISABLED */
+  async #getLink(): Promise<Link> {
+    // SMS may have been enabled at another node a moment ago.
+    if (this.#findLink() === undefined) await Promise.all([this.#settings.poll(), this.#numberPlan.poll()]);
+    const link = this.#findLink();
+    if (link === undefined) throw businessErrors.SMS_DISABLED();
+    return link;
+  }
+
+  /** Gateways write the country code without a plus. */
+  #findNumber(written: string): string | undefined {
+    const plan = this.#numberPlan.current;
+    if (plan === undefined) return undefined;
+    const hasCode = written.startsWith(plan.countryCode) && written.length >= plan.countryCode.length + 10;
+    const number = normaliseNumber(hasCode ? `+${written}` : written.trim(), plan);
+    return number?.startsWith('+') === true ? number : undefined;
+  }
+
+  /** @throws SMS_INVALID */
+  #getNumber(written: string): string {
+    const number = this.#findNumber(written);
+    if (number === undefined || !isMobileNumber(number))
+      throw invalid('number', 'Enter a whole mobile number.');
+    return number;
+  }
+
+  /** The opt-outs also apply to the calls of campaigns, so they include landlines. @throws SMS_INVALID */
+  async #getAnyNumber(written: string): Promise<string> {
+    await this.#numberPlan.poll();
+    const number = this.#findNumber(written);
+    if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
+      throw invalid('number', 'Enter a whole mobile or landline number.');
+    return number;
+  }
+
+  /** @throws SMS_INVALID */
+  #compose(
+    { number, templateId = TEXT_TEMPLATE.id, values: given }: SmsDraft,
+    settings: SmsSettings,
+  ): SmsContent {
+    const templates: SmsSettings['templates'] = [...settings.templates, TEXT_TEMPLATE];
+    const template = templates.find(({ id }) => id === templateId);
+    if (template === undefined) throw invalid('templateId', 'Choose an existing template.');
+    const values = Object.fromEntries(
+      listVariables(template.text).map((name) => {
+        const value = given.find((one) => one.name === name)?.value ?? '';
+        if (value === '') throw invalid(`values.${name}`, 'Give a value for each variable of the template.');
+        return [name, value];
+      }),
+    );
+    const text = withSignature(fillVariables(template.text, values), settings.signature);
+    if (splitSms(text).length > SMS_PARTS_MAX)
+      throw invalid('values', 'Shorten the message to 670 characters.');
+    return { number: this.#getNumber(number), text, providerId: template.providerId, values };
+  }
+
+  async #sendNow({
+    purpose,
+    ...draft
+  }: ParamsOf<SmsContract['sendSmsNow']>): Promise<ResultOf<SmsContract['sendSmsNow']>> {
+    const link = await this.#getLink();
+    const message = { id: idOf(randomUUID()), content: this.#compose(draft, link.settings) };
+    const startedWallMs = Math.floor(this.#context.clock.wallMs());
+    const result = await this.#sender.sendNow(link, message);
+    // An alert about the store must not wait for the store.
+    if (this.#context.isServing())
+      this.#outbox.addSent(message, purpose, result, startedWallMs).catch((error: unknown) => {
+        this.#context.log.warn({ err: error }, 'failed to record a sent SMS');
+      });
+    if (result.outcome === 'sent') return { state: 'sent', problem: null };
+    return { state: result.outcome === 'unknown' ? 'unknown' : 'failed', problem: result.problem };
+  }
+
+  async #storeCallback({
+    token,
+    id,
+    status,
+    from,
+    text,
+  }: ParamsOf<SmsContract['smsCallback']>): Promise<void> {
+    const { settings, callbackToken } = this.#settings.active;
+    const isRight = timingSafeEqual(Buffer.from(idOf(token)), Buffer.from(idOf(callbackToken)));
+    if (!isRight || settings.gateway.kind !== 'http') throw businessErrors.SMS_NOT_FOUND();
+    if (from !== undefined && text !== undefined) return this.#inbox.receive({ from, text, gatewayId: id });
+    if (id === undefined || status === undefined)
+      throw invalid('from', 'Give from and text, or id and status.');
+    const final = findCallbackStatus(status);
+    if (final !== undefined) await this.#inbox.noteReceipt(id, final);
+  }
+}

@@ -1,0 +1,160 @@
+/** Stores replies, receipts and opt-outs. */
+import { createHash, randomUUID } from 'node:crypto';
+import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';
+import { findOptOut } from './opt-out-replies.js';
+import { OPTIONAL_PRIORITY, SEALED } from './sms-outbox.js';
+import { planReceipts, type Receipt } from './sms-receipts.js';
+
+type Reply = Pick<InboundSms, 'from' | 'text'>;
+
+/** What waits for the running commit to end, and its own commit. */
+interface Batch {
+  readonly statements: Statement[];
+  readonly receipts: Receipt[];
+  readonly committed: Promise<void>;
+}
+
+/** The parts of a long reply wait this long for the others. */
+const PARTS_WAIT_MS = 300_000;
+const GAP = '…';
+
+const ADD = `INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, sealed) VALUES (?, ?, 'received', ?, ?)
+  ON CONFLICT (id) DO NOTHING`;
+const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out, changed_by, wall_ms, sealed)
+  VALUES (?, ?, ?, ?, ?)`;
+const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
+  WHERE number_hash IN (SELECT value FROM json_each(?)) AND +state = 'waiting' AND priority >= ?`;
+
+export const idOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 32);
+
+export class SmsInbox implements InboundSink {
+  onReceived: (() => void) | undefined;
+  onReceipt: (() => void) | undefined;
+  readonly #context: FeatureContext;
+  readonly #normalise: (written: string) => string;
+  #next: Batch | undefined;
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(context: FeatureContext, normalise: (written: string) => string) {
+    this.#context = context;
+    this.#normalise = normalise;
+  }
+
+  async noteReceipt(gatewayId: string, status: string, recipient = ''): Promise<void> {
+    const number = this.#normalise(recipient);
+    const numberHashes = isMobileNumber(number) ? this.#context.dataKey.hashes(number) : [];
+    const batch = this.#getBatch();
+    batch.receipts.push({ gatewayId, status, numberHashes });
+    await batch.committed;
+    this.onReceipt?.();
+  }
+
+  async receive(sms: InboundSms): Promise<void> {
+    await this.#store(sms);
+    this.onReceived?.();
+  }
+
+  async #store({ from, text, gatewayId, part }: InboundSms): Promise<void> {
+    const { store, dataKey } = this.#context;
+    if (part === undefined)
+      return this.#write(this.#planReply(idOf(`in ${gatewayId ?? randomUUID()}`), { from, text }));
+    const reference = [dataKey.hashes(from)[0], part.reference, part.count].join(' ');
+    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ from, text }));
+    await this.#write([
+      [
+        'INSERT OR IGNORE INTO sms_parts VALUES (?, ?, ?, ?)',
+        reference,
+        part.position,
+        this.#nowWallMs(),
+        sealed,
+      ],
+    ]);
+    const rows = await store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
+    if (rows.length >= part.count) await this.#join(reference, rows);
+  }
+
+  /** Stores the long replies whose missing parts have not arrived, with a mark in their place. */
+  async joinOverdue(): Promise<void> {
+    const { store } = this.#context;
+    const sql = 'SELECT DISTINCT reference FROM sms_parts WHERE wall_ms < ? LIMIT 100';
+    for (const row of await store.readReplica([sql, this.#nowWallMs() - PARTS_WAIT_MS])) {
+      const reference = String(row['reference']);
+      const rows = await store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
+      if (rows.length > 0) await this.#join(reference, rows);
+    }
+  }
+
+  /** @param by Null for the patient's own reply. */
+  setOptOut(number: string, isOptedOut: boolean, by: string | null): Promise<void> {
+    return this.#write(this.#planOptOut(number, isOptedOut, by));
+  }
+
+  /** Both nodes may join the same parts, so the ID is derived from them. */
+  #join(reference: string, rows: readonly Row[]): Promise<void> {
+    const parts = new Map(
+      rows.map(({ position, sealed }) => [
+        position,
+        JSON.parse(this.#context.dataKey.decrypt(SEALED, String(sealed))) as Reply,
+      ]),
+    );
+    const count = Number(reference.split(' ').at(-1));
+    const text = Array.from({ length: count }, (_, index) => parts.get(index + 1)?.text ?? GAP).join('');
+    const [{ from } = { from: '' }] = parts.values();
+    const id = idOf(`in ${reference} ${String(Math.min(...rows.map((row) => Number(row['wall_ms']))))}`);
+    return this.#write([
+      ...this.#planReply(id, { from, text }),
+      ['DELETE FROM sms_parts WHERE reference = ?', reference],
+    ]);
+  }
+
+  #planReply(id: string, { from, text }: Reply): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const number = this.#normalise(from);
+    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, text }));
+    const isOptedOut = findOptOut(text)?.isOptedOut;
+    return [
+      [ADD, id, dataKey.hashes(number)[0] ?? '', this.#nowWallMs(), sealed],
+      ...(isOptedOut === undefined ? [] : this.#planOptOut(number, isOptedOut, null)),
+    ];
+  }
+
+  #planOptOut(number: string, isOptedOut: boolean, by: string | null): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const hashes = dataKey.hashes(number);
+    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number }));
+    const change: Statement = [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, this.#nowWallMs(), sealed];
+    // An entry under another data key must not outlive its replacement.
+    const changes = [
+      change,
+      ...hashes.slice(1).map((hash): Statement => ['DELETE FROM sms_opt_outs WHERE number_hash = ?', hash]),
+    ];
+    return isOptedOut ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : changes;
+  }
+
+  #write(statements: readonly Statement[]): Promise<void> {
+    const batch = this.#getBatch();
+    batch.statements.push(...statements);
+    return batch.committed;
+  }
+
+  /** Events that arrive during a commit share the next one, because a broadcast brings a receipt for every part. */
+  #getBatch(): Batch {
+    if (this.#next !== undefined) return this.#next;
+    const statements: Statement[] = [];
+    const receipts: Receipt[] = [];
+    const committed = this.#last.then(() => {
+      this.#next = undefined;
+      return this.#context.store.write([...statements, ...planReceipts(receipts, this.#nowWallMs())]);
+    });
+    this.#last = committed.catch(() => undefined);
+    this.#next = { statements, receipts, committed };
+    return this.#next;
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,227 @@
+/**
+ * The table of outgoing messages. A message is sent only by the process that has read its own claim back from the leader.
+ * A claim that expires makes the outcome unknown; it never makes the message due again.
+ */
+import { randomUUID } from 'node:crypto';
+import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { SmsContent, SubmitResult } from './gateways/sms-gateway.js';
+import { normaliseId } from './match-receipt.js';
+
+export interface OutgoingSms {
+  readonly id: string;
+  readonly content: SmsContent;
+}
+
+export interface Claim {
+  readonly token: string;
+  /** `isOptional` is false for alerts and for what the patient has asked for. */
+  readonly messages: readonly (OutgoingSms & { readonly isOptional: boolean })[];
+}
+
+export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: ContactBar };
+
+export interface Backlog {
+  readonly waiting: number;
+  readonly oldestWallMs: number | null;
+  readonly hasDue: boolean;
+  /** Whether a message or a claim has expired. */
+  readonly hasExpired: boolean;
+}
+
+export const SEALED = 'sms_messages.sealed';
+export const DAY_MS = 86_400_000;
+/** Messages of this priority and later ones are not sent to a number that has opted out. */
+export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
+const UNLIMITED: readonly SmsPurpose[] = ['alert', 'reply', 'test'];
+const CLAIM_MS = 120_000;
+const RETRY_MS = 5000;
+const CLOCK_MARGIN_MS = 100;
+
+const IN_LIST = 'IN (SELECT value FROM json_each(?))';
+const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, state)
+  VALUES (?, ?, ?, ?, ?, ?, ?, CASE
+    WHEN ? AND (SELECT is_opted_out FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC) THEN 'optedOut'
+    WHEN ? <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
+      WHERE number_hash ${IN_LIST} AND created_wall_ms > ? AND purpose NOT ${IN_LIST}
+      AND state IN ('waiting', 'sending', 'sent', 'delivered', 'unknown')) THEN 'limited'
+    ELSE ? END)
+  ON CONFLICT (id) DO NOTHING`;
+/** The limit counts the claims of all nodes in the last second. */
+const CLAIM = `UPDATE sms_messages SET state = 'sending', claim = ?, claimed_wall_ms = ?, attempts = attempts + 1
+  WHERE id IN (SELECT id FROM sms_messages WHERE state = 'waiting' AND due_wall_ms <= ? AND expires_wall_ms > ?
+    ORDER BY priority, created_wall_ms
+    LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))))`;
+// The next two statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
+// one statement for a batch costs much less than one for each message.
+/** The sender knows the outcome better than the expiry of its claim. */
+const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts = given.value ->> 'parts',
+    due_wall_ms = ? + ${String(RETRY_MS)} * MIN(attempts, 12),
+    state = iif(given.value ->> 'state' = 'waiting' AND priority >= ${String(OPTIONAL_PRIORITY)}
+      AND (SELECT is_opted_out FROM sms_opt_outs o WHERE o.number_hash = sms_messages.number_hash),
+      'optedOut', given.value ->> 'state')
+  FROM json_each(?) given
+  WHERE sms_messages.id = given.value ->> 'id' AND claim IS ? AND +state IN ('sending', 'unknown')`;
+const LINK = `INSERT OR IGNORE INTO sms_submissions (message_id, gateway_id, wall_ms)
+  SELECT m.id, given.value ->> 'gatewayId', m.claimed_wall_ms
+  FROM json_each(?) given CROSS JOIN sms_messages m ON m.id = given.value ->> 'id'`;
+const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
+    MAX(state = 'waiting' AND due_wall_ms <= ?) AS has_due,
+    MAX(iif(state = 'waiting', expires_wall_ms, claimed_wall_ms + ${String(CLAIM_MS)}) <= ?) AS has_expired
+  FROM sms_messages WHERE state IN ('waiting', 'sending')`;
+const STATE_AFTER = {
+  sent: 'sent',
+  notSent: 'waiting',
+  refused: 'failed',
+  unknown: 'unknown',
+  barred: 'cancelled',
+} as const;
+
+export class SmsOutbox {
+  readonly #context: FeatureContext;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  /** Adds the messages whose IDs are new. */
+  planQueue(
+    messages: readonly OutgoingSms[],
+    purpose: SmsPurpose,
+    validMs: number,
+    perDay: number,
+  ): readonly Statement[] {
+    const limit = UNLIMITED.includes(purpose) ? null : perDay;
+    return messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' }));
+  }
+
+  /** Records a message that was sent without the queue. It is never retried. */
+  addSent(
+    message: OutgoingSms,
+    purpose: SmsPurpose,
+    result: SubmitResult,
+    startedWallMs: number,
+  ): Promise<void> {
+    const final = result.outcome === 'notSent' ? ({ ...result, outcome: 'refused' } as const) : result;
+    return this.#context.store.write([
+      this.#planAdd(message, { purpose, validMs: 0, limit: null, state: 'sending' }),
+      // The other node may already have stored the receipt, with the time of its own clock.
+      [
+        'UPDATE sms_messages SET claimed_wall_ms = ? WHERE id = ?',
+        startedWallMs - CLOCK_MARGIN_MS,
+        message.id,
+      ],
+      ...this.#planEnd(null, new Map([[message.id, final]])),
+    ]);
+  }
+
+  /** Claims the most urgent messages that are due, within the site's rate. */
+  async claim(countMax: number, perSecond: number): Promise<Claim> {
+    const { store, dataKey } = this.#context;
+    const [token, now] = [randomUUID(), this.#nowWallMs()];
+    // The upper bound keeps a clock that was set back from stopping the queue.
+    await store.write([[CLAIM, token, now, now, now, countMax, perSecond, now - 999, now + 1000]]);
+    const sql =
+      "SELECT id, priority, sealed FROM sms_messages WHERE state = 'sending' AND claim = ? ORDER BY priority, created_wall_ms";
+    const messages = (await store.read([sql, token])).map(({ id, priority, sealed }) => ({
+      id: String(id),
+      isOptional: Number(priority) >= OPTIONAL_PRIORITY,
+      content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent,
+    }));
+    return { token, messages };
+  }
+
+  end({ token }: Claim, results: ReadonlyMap<string, SendResult>): Promise<void> {
+    return this.#context.store.write(this.#planEnd(token, results));
+  }
+
+  cancel(ids: readonly string[]): Promise<void> {
+    const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id ${IN_LIST} AND +state = 'waiting'`;
+    return this.#context.store.write([[sql, JSON.stringify(ids)]]);
+  }
+
+  expire(): Promise<void> {
+    const now = this.#nowWallMs();
+    return this.#context.store.write([
+      ["UPDATE sms_messages SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
+      [
+        `UPDATE sms_messages SET state = 'unknown', problem = 'the sending node stopped before it recorded the outcome'
+          WHERE state = 'sending' AND claimed_wall_ms <= ?`,
+        now - CLAIM_MS,
+      ],
+    ]);
+  }
+
+  async readBacklog(): Promise<Backlog> {
+    const now = this.#nowWallMs();
+    const [row = {}] = await this.#context.store.readReplica([BACKLOG, now, now]);
+    return {
+      waiting: Number(row['waiting']),
+      oldestWallMs: row['oldest'] as number | null,
+      hasDue: row['has_due'] === 1,
+      hasExpired: row['has_expired'] === 1,
+    };
+  }
+
+  #planAdd(
+    { id, content }: OutgoingSms,
+    options: {
+      readonly purpose: SmsPurpose;
+      readonly validMs: number;
+      readonly limit: number | null;
+      readonly state: string;
+    },
+  ): Statement {
+    const { purpose, validMs, limit, state } = options;
+    const { dataKey } = this.#context;
+    const hashes = dataKey.hashes(content.number);
+    const [hash = ''] = hashes;
+    const [priority, now] = [SMS_PURPOSES.indexOf(purpose), this.#nowWallMs()];
+    const row = [
+      id,
+      hash,
+      purpose,
+      priority,
+      now,
+      now + validMs,
+      dataKey.encrypt(SEALED, JSON.stringify(content)),
+    ];
+    const optOut = [priority >= OPTIONAL_PRIORITY, JSON.stringify(hashes)];
+    return [
+      ADD,
+      ...row,
+      ...optOut,
+      limit,
+      JSON.stringify(hashes),
+      now - DAY_MS,
+      JSON.stringify(UNLIMITED),
+      state,
+    ];
+  }
+
+  #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {
+    const now = this.#nowWallMs();
+    const ends = [...results].map(([id, result]) => {
+      const gatewayIds = result.outcome === 'sent' ? result.gatewayIds : [];
+      const problem = result.outcome === 'sent' ? null : result.problem;
+      if (result.outcome === 'barred' && problem === 'doNotContact')
+        return { id, state: 'optedOut', parts: 0, gatewayIds };
+      return { id, state: STATE_AFTER[result.outcome], problem, parts: gatewayIds.length, gatewayIds };
+    });
+    const links = JSON.stringify(
+      ends.flatMap(({ id, gatewayIds }) =>
+        gatewayIds.map((gatewayId) => ({ gatewayId: normaliseId(gatewayId), id })),
+      ),
+    );
+    return [
+      [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts']), token],
+      [LINK, links],
+    ];
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,214 @@
+/** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
+import { randomBytes, X509Certificate } from 'node:crypto';
+import { listVariables } from '#firmware-config/sms/model/sms-text.js';
+import type { SmsSettingsView } from '#cluster/contracts/sms.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import type { SmsGatewaySettings, SmsSettings } from '#firmware-config/schema/sms.js';
+import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
+import { businessErrors } from '../../errors.js';
+
+const KIND = 'sms';
+
+export interface ActiveSettings {
+  readonly version: number;
+  readonly settings: SmsSettings;
+  readonly callbackToken: string;
+}
+
+/** The template of free text. */
+export const TEXT_TEMPLATE = { id: 'text', name: '自由文本 Free text', text: '{text}' };
+
+/** The IDs of the templates of self-service. Without them, it sends free text. */
+export const CODE_TEMPLATE = 'identity-code';
+export const CHANGE_TEMPLATE = 'appointment-change';
+
+const INITIAL: ActiveSettings = {
+  version: 0,
+  callbackToken: '',
+  settings: {
+    isEnabled: false,
+    gateway: { kind: 'smpp', port: 2775 },
+    perSecond: 10,
+    perNumberPerDay: 10,
+    templates: [
+      TEXT_TEMPLATE,
+      {
+        id: 'appointment',
+        name: '就诊提醒 Appointment reminder',
+        text: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
+      },
+    ],
+  },
+};
+
+const REQUIRED: Readonly<Record<SmsGatewaySettings['kind'], readonly (keyof SmsGatewaySettings)[]>> = {
+  smpp: ['host', 'port', 'account', 'secret'],
+  http: ['url'],
+  aliyun: ['account', 'secret'],
+  tencent: ['account', 'secret', 'appId', 'region'],
+};
+const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender'];
+
+const originOf = (url = ''): string => (URL.canParse(url) ? new URL(url).origin : '');
+
+function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
+  return [kind, host, port, originOf(url)].join(' ');
+}
+
+/** Another account or secret at the same provider is another reader, and a request can name another recipient. */
+function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
+  const { hasCountryCode, successText, ...receiver } = gateway;
+  return { ...receiver, reportPortal: reportPortal?.url };
+}
+
+function isCertificate(pem: string): boolean {
+  try {
+    return new X509Certificate(pem).raw.length > 0;
+  } catch {
+    return false;
+  }
+}
+
+/** Checks what the schema cannot express. Settings that are disabled may be incomplete. */
+function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings): readonly Problem[] {
+  const problems: Problem[] = [];
+  const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
+  templates.forEach(({ id, text }, index) => {
+    const [path, variables] = [`templates[${String(index)}].text`, listVariables(text)];
+    if (id === CODE_TEMPLATE && variables.join() !== 'code')
+      add(path, 'has missing or unknown variables', 'Use {code}, and no other variable.');
+    if (id === CHANGE_TEMPLATE && variables.some((name) => !['date', 'time', 'change'].includes(name)))
+      add(path, 'has unknown variables', 'Use no other variables than {date}, {time} and {change}.');
+    if (templates.findIndex((other) => other.id === id) < index)
+      add(`templates[${String(index)}].id`, 'is used twice', 'Choose another ID.');
+  });
+  if (!isEnabled) return problems;
+  const { kind, url, body = '', authorization = '', caCertificate } = gateway;
+  const used = listVariables(`${url ?? ''} ${body} ${authorization}`);
+  const required = [
+    ...REQUIRED[kind],
+    ...(['account', 'secret'] as const).filter((name) => used.includes(name)),
+  ];
+  for (const name of new Set(required.filter((one) => gateway[one] === undefined)))
+    add(`gateway.${name}`, 'is missing', 'This gateway needs it. Enter the value from the provider.');
+  if (url !== undefined && !URL.canParse(url))
+    add('gateway.url', 'is not a valid URL', 'Check the host name and the port.');
+  if (caCertificate !== undefined && !isCertificate(caCertificate))
+    add('gateway.caCertificate', 'cannot be read', 'Paste a certificate in PEM format, or leave it empty.');
+  if (
+    kind === 'http' &&
+    (!used.includes('number') || !used.includes('text') || used.some((name) => !PLACEHOLDERS.includes(name)))
+  )
+    add(
+      'gateway.url',
+      'has missing or unknown placeholders',
+      'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret} and {sender}.',
+    );
+  if ((kind === 'aliyun' || kind === 'tencent') && signature === undefined)
+    add('signature', 'is missing', 'Enter the registered sender name, without brackets.');
+  return problems;
+}
+
+function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): readonly Problem[] {
+  const { url, key, templateId } = reportPortal;
+  if (url !== undefined && key === undefined) {
+    const fix = "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.";
+    return [{ path: 'reportPortal.key', problem: 'is missing', fix }];
+  }
+  const used = listVariables(templates.find(({ id }) => id === templateId)?.text ?? '');
+  const isUsable = used.includes('link') && used.every((name) => name === 'link' || name === 'minutes');
+  if (templateId === undefined || isUsable) return [];
+  const fix = 'Choose a template that uses {link}, and no other variable than {minutes}.';
+  return [{ path: 'reportPortal.templateId', problem: 'cannot be used', fix }];
+}
+
+export class SmsSettingsStore {
+  readonly #versions: ConfigVersionsPort;
+  readonly #dataKey: FeatureContext['dataKey'];
+  active = INITIAL;
+
+  constructor({ store, dataKey }: FeatureContext) {
+    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    this.#dataKey = dataKey;
+  }
+
+  get view(): SmsSettingsView {
+    const { settings } = this.active;
+    const { secret, ...gateway } = settings.gateway;
+    const { key, ...reportPortal } = settings.reportPortal ?? {};
+    return {
+      ...this.active,
+      settings: { ...settings, gateway, reportPortal },
+      hasSecret: secret !== undefined,
+      hasPortalKey: key !== undefined,
+    };
+  }
+
+  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
+  async poll(): Promise<void> {
+    const local = await this.#versions.findActive(KIND);
+    if ((local?.version ?? 0) === this.active.version) return;
+    await this.readAtLeader().catch((error: unknown) => {
+      if (this.active !== INITIAL) throw error;
+      this.#take(local);
+    });
+  }
+
+  async readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(KIND));
+  }
+
+  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
+  async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
+    const rewrite = async (): Promise<string> => {
+      const settings = await this.#complete(input, editedVersion);
+      const { callbackToken } = this.active;
+      return JSON.stringify({
+        settings,
+        callbackToken: callbackToken === '' ? randomBytes(24).toString('hex') : callbackToken,
+      });
+    };
+    await this.#versions.change(KIND, rewrite, by);
+    await this.readAtLeader();
+  }
+
+  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
+  async findNewDestination(input: SmsSettings, editedVersion: number): Promise<string | null> {
+    const settings = await this.#complete(input, editedVersion);
+    const { kind, host, port, url, account } = settings.gateway;
+    const address = kind === 'smpp' ? [host, port].join(':') : originOf(url);
+    const shown = [kind, address, account, originOf(settings.reportPortal?.url)];
+    return describeNewDestination(
+      this.#dataKey,
+      shown,
+      receiverOf(this.active.settings),
+      receiverOf(settings),
+    );
+  }
+
+  /** Validates the input and adds the saved secrets that it keeps. */
+  async #complete(input: SmsSettings, editedVersion: number): Promise<SmsSettings> {
+    await this.readAtLeader();
+    const { version, settings: saved } = this.active;
+    if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
+    // Sending the saved secret to a new address would disclose it.
+    const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
+    const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
+    const settings = {
+      ...input,
+      gateway: { ...(secret !== undefined && { secret }), ...input.gateway },
+      reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
+    };
+    const problems = [...findProblems(settings), ...findPortalProblems(settings)];
+    if (problems.length > 0) throw invalidConfig('SMS', problems);
+    return settings;
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (stored !== undefined && stored.version !== this.active.version)
+      this.active = { ...(JSON.parse(stored.json) as ActiveSettings), version: stored.version };
+  }
+}

@@ -1,0 +1,188 @@
+/**
+ * Starts and ends the surge plan (docs/administrator/surge.md). Both nodes see the load of the whole site and decide on
+ * their own. The store lets only one run be open, and makes the second node's decision a no-op.
+ */
+import { randomUUID } from 'node:crypto';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { LoadContract, Surge, SurgeContract, SurgeStatus } from '#cluster/contracts/surge.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import { businessErrors } from '../../errors.js';
+import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';
+import { ReserveAgents, type Channels } from './reserve-agents.js';
+import { SurgePlanStore } from './surge-plan-store.js';
+
+/** Call control reports every 5 s. */
+const REPORT_VALID_MS = 20_000;
+const LISTED_MAX = 20;
+const DONE = { done: true } as const;
+
+const NEWEST = 'SELECT * FROM surges ORDER BY started_wall_ms DESC LIMIT ?';
+/** The last condition refuses an automatic start that was decided before the newest run was known. */
+const START = `INSERT INTO surges (id, cause, wait_seconds, trunk_percent, started_wall_ms, until_wall_ms, started_by)
+  SELECT ?, ?, ?, ?, MAX(?, COALESCE((SELECT MAX(started_wall_ms) + 1 FROM surges), 0)), ?, ?
+  WHERE NOT EXISTS (SELECT 1 FROM surges WHERE ended_wall_ms IS NULL OR started_wall_ms > ?)
+  ON CONFLICT (id) DO NOTHING`;
+const EXTEND = 'UPDATE surges SET until_wall_ms = MAX(until_wall_ms, ?) WHERE ended_wall_ms IS NULL';
+const END = 'UPDATE surges SET ended_wall_ms = ?, ended_by = ? WHERE ended_wall_ms IS NULL';
+
+function toSurge(row: Row): Surge {
+  return {
+    id: String(row['id']),
+    cause: row['cause'] as Surge['cause'],
+    waitSeconds: Number(row['wait_seconds']),
+    trunkPercent: Number(row['trunk_percent']),
+    startedWallMs: Number(row['started_wall_ms']),
+    untilWallMs: Number(row['until_wall_ms']),
+    endedWallMs: row['ended_wall_ms'] as number | null,
+    startedBy: row['started_by'] as string | null,
+    endedBy: row['ended_by'] as string | null,
+  };
+}
+
+export class SurgeFeature implements Feature {
+  readonly #context: FeatureContext;
+  readonly #plans: SurgePlanStore;
+  readonly #agents: ReserveAgents;
+  #trend: LoadTrend | undefined;
+  #latest: Surge | undefined;
+
+  constructor(context: FeatureContext, channels: Channels) {
+    this.#context = context;
+    this.#plans = new SurgePlanStore(context);
+    this.#agents = new ReserveAgents(context, channels);
+  }
+
+  get alarms(): BusinessStatus['alarms'] {
+    return this.#isRunning ? [{ code: 'surgeRunning', detail: '' }] : [];
+  }
+
+  get callMethods(): Handlers<LoadContract> {
+    return {
+      reportLoad: (report) => {
+        const { plan } = this.#plans.active;
+        this.#trend = followLoad(this.#recentTrend, report, plan, this.#context.clock.monotonicMs());
+        const { trunkIds, callbackAfterSeconds, announcement } = plan;
+        return { measures: this.#isRunning ? { trunkIds, callbackAfterSeconds, announcement } : null };
+      },
+    };
+  }
+
+  get panel(): Handlers<SurgeContract> {
+    const plans = this.#plans;
+    return {
+      surgePlan: async () => {
+        await plans.readAtLeader().catch(() => plans.poll());
+        return plans.active;
+      },
+      putSurgePlan: async ({ plan, version, by }) => {
+        await plans.put(plan as SurgePlan, version, by);
+        // An agent who was added during a surge is notified too.
+        await this.#context.store.write([
+          ["UPDATE surges SET notified = 'none' WHERE ended_wall_ms IS NULL"],
+        ]);
+        return DONE;
+      },
+      surgeStatus: () => this.#readStatus(),
+      startSurge: async ({ minutes, by }) => {
+        const untilWallMs = this.#nowWallMs() + minutes * 60_000;
+        await this.#change([this.#planStart('manual', untilWallMs, by), [EXTEND, untilWallMs]]);
+        return DONE;
+      },
+      endSurge: ({ by }) => this.#change([[END, this.#nowWallMs(), by]]).then(() => DONE),
+    };
+  }
+
+  /** Without work, this is two queries of the local replica. */
+  async tick(): Promise<void> {
+    const { store, isServing, log } = this.#context;
+    if (!isServing()) return;
+    await this.#plans.poll();
+    const [row] = await store.readReplica([NEWEST, 1]);
+    this.#latest = row && toSurge(row);
+    const [trend, now] = [this.#recentTrend, this.#nowWallMs()];
+    const decision = trend && decideSurge(this.#plans.active.plan, this.#latest, trend, now);
+    if (decision !== undefined) {
+      log.info({ ...decision, ...trend?.load }, 'the load starts or ends the surge plan');
+      await this.#change([
+        decision.kind === 'start'
+          ? this.#planStart(decision.cause, now, null)
+          : [`${END} AND until_wall_ms <= ?`, now, null, now],
+      ]);
+    }
+    if (decision !== undefined || (row !== undefined && row['notified'] !== this.#dueNotice))
+      await this.#notify();
+  }
+
+  stop(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  get #isRunning(): boolean {
+    return this.#latest?.endedWallMs === null && this.#context.isServing();
+  }
+
+  get #dueNotice(): 'start' | 'end' {
+    return this.#latest?.endedWallMs === null ? 'start' : 'end';
+  }
+
+  get #recentTrend(): LoadTrend | undefined {
+    const ageMs = this.#context.clock.monotonicMs() - (this.#trend?.untilMs ?? -Infinity);
+    return ageMs <= REPORT_VALID_MS ? this.#trend : undefined;
+  }
+
+  #planStart(cause: Surge['cause'], untilWallMs: number, by: string | null): Statement {
+    const { waitSeconds = 0, trunkPercent = 0 } = this.#recentTrend?.load ?? {};
+    const knownWallMs = by === null ? (this.#latest?.startedWallMs ?? 0) : null;
+    return [
+      START,
+      randomUUID(),
+      cause,
+      waitSeconds,
+      trunkPercent,
+      this.#nowWallMs(),
+      untilWallMs,
+      by,
+      knownWallMs,
+    ];
+  }
+
+  /** @throws SURGE_NOT_SERVING */
+  async #change(statements: readonly Statement[]): Promise<void> {
+    const { store, isServing } = this.#context;
+    if (!isServing()) throw businessErrors.SURGE_NOT_SERVING();
+    await store.write(statements);
+    const [row] = await store.read([NEWEST, 1]);
+    this.#latest = row && toSurge(row);
+  }
+
+  /** Reads from the leader, because an outdated replica could summon the agents to a surge that is over. */
+  async #notify(): Promise<void> {
+    const { store } = this.#context;
+    const [row] = await store.read([NEWEST, 1]);
+    this.#latest = row && toSurge(row);
+    const notice = this.#dueNotice;
+    if (row === undefined || row['notified'] === notice) return;
+    await this.#plans.readAtLeader();
+    const [id, { plan }] = [String(row['id']), this.#plans.active];
+    if (notice === 'start') await this.#agents.summon(id, plan);
+    else if (row['notified'] === 'start') await this.#agents.dismiss(id, plan);
+    await store.write([["UPDATE surges SET notified = ? WHERE id = ? AND notified <> 'end'", notice, id]]);
+  }
+
+  async #readStatus(): Promise<SurgeStatus> {
+    const surges = (await this.#context.store.readLatest([NEWEST, LISTED_MAX])).map(toSurge);
+    const [newest] = surges;
+    return {
+      load: this.#recentTrend?.load ?? null,
+      surges,
+      agents: newest === undefined ? [] : await this.#agents.describe(newest.id, this.#plans.active.plan),
+    };
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,118 @@
+/** Reads the CDRs: it stores the results of keypad surveys, and creates the SMS links for sampled calls. */
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { SurveyChannel } from '#firmware-config/schema/survey-types.js';
+import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+import type { SurveyLinks } from './survey-links.js';
+import { BATCH, findSampled, textOrNull, type Contact, type SurveyResponses } from './survey-responses.js';
+
+const MINUTE_MS = 60_000;
+/** A link is created only for a call that has ended within this time. */
+const RECENT_MS = 30 * MINUTE_MS;
+const CALL_MS_MAX = 120 * MINUTE_MS;
+
+const PATIENT = `COALESCE((SELECT patient_ref FROM call_patients WHERE call_id = calls.call_id),
+  (SELECT patient_ref FROM his_identity_checks WHERE call_id = calls.call_id AND patient_ref IS NOT NULL)) AS patient_ref`;
+const IS_NEW = 'NOT EXISTS (SELECT 1 FROM survey_responses WHERE contact_id = calls.call_id)';
+
+const KEYPAD_SURVEYS = `SELECT calls.call_id, caller, agent, survey.wall_ms, survey.detail, ${PATIENT},
+    json_extract(survey.detail, '$.department') AS department
+  FROM call_steps survey INDEXED BY call_steps_survey JOIN calls ON calls.call_id = survey.call_id
+  WHERE survey.kind = 'surveyExit' AND survey.wall_ms > ? AND calls.revision > 0 AND ${IS_NEW}
+    AND json_extract(survey.detail, '$.exit') NOT IN ('emergency', 'fault')
+  LIMIT ${String(BATCH)}`;
+
+/** An emergency phrase during the conversation also excludes a call, unless it was marked as a false alarm. */
+const SERVED_CALLS = `SELECT call_id, caller, agent, department, ${PATIENT} FROM calls
+  WHERE opened_wall_ms > ? AND ended_wall_ms > ? AND direction = 'inbound' AND end_reason = 'completed'
+    AND is_emergency = 0 AND agent IS NOT NULL AND department IS NOT NULL AND ${IS_NEW}
+    AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = calls.call_id AND kind IN ('surveyStarted', 'surveyExit'))
+    AND NOT EXISTS (SELECT 1 FROM trigger_log WHERE call_id = calls.call_id AND outcome = 'alerted' AND undone_wall_ms IS NULL)`;
+
+export class CallSurveys {
+  readonly #context: FeatureContext;
+  readonly #responses: SurveyResponses;
+  readonly #links: SurveyLinks;
+  readonly #numberPlan: NumberPlanSource;
+  /** The recent calls that were sampled, but get no link because of their number. */
+  #skipped = new Set<string>();
+
+  constructor(context: FeatureContext, responses: SurveyResponses, links: SurveyLinks) {
+    this.#context = context;
+    this.#responses = responses;
+    this.#links = links;
+    this.#numberPlan = new NumberPlanSource(context.store);
+  }
+
+  /** Stores the keypad surveys that have ended within the given time. */
+  async storeKeypadSurveys(withinMs: number): Promise<void> {
+    const { store, clock } = this.#context;
+    const rows = await store.readReplica([KEYPAD_SURVEYS, Math.floor(clock.wallMs()) - withinMs]);
+    if (rows.length > 0) await store.write(rows.flatMap((row) => this.#planKeypadSurvey(row)));
+  }
+
+  async createLinks(settings: SurveySettings): Promise<void> {
+    if (!settings.rules.some(({ channel, percent }) => channel === 'sms' && percent > 0)) return;
+    const { store, clock } = this.#context;
+    const sinceWallMs = Math.floor(clock.wallMs()) - RECENT_MS;
+    const rows = await store.readReplica([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
+    const ids = rows.map((row) => String(row['call_id']));
+    this.#skipped = new Set(ids.filter((id) => this.#skipped.has(id)));
+    const sampled = rows.filter((row) => {
+      const contactId = String(row['call_id']);
+      const contact = { contactId, channel: 'sms', department: String(row['department']) } as const;
+      return !this.#skipped.has(contactId) && findSampled(settings, contact) !== undefined;
+    });
+    if (sampled.length === 0) return;
+    await this.#numberPlan.poll();
+    const offers = new Map<string, readonly Statement[]>();
+    for (const row of sampled.slice(0, BATCH)) {
+      const contact = this.#contactOf(row, 'sms');
+      // The next tick decides about a second call from the same number, when the first one's survey is stored.
+      if (offers.has(contact.phone)) continue;
+      const isMobile = this.#isMobile(contact.phone);
+      const questionnaire = isMobile ? await this.#responses.findQuestionnaire(contact) : undefined;
+      if (questionnaire === undefined) this.#skipped.add(contact.contactId);
+      else offers.set(contact.phone, this.#links.planOffer(contact, questionnaire, settings.links.validDays));
+    }
+    if (offers.size > 0) await store.write([...offers.values()].flat());
+  }
+
+  #planKeypadSurvey(row: Row): readonly Statement[] {
+    const contact = this.#contactOf(row, 'call');
+    const wallMs = Number(row['wall_ms']);
+    const detail = JSON.parse(String(row['detail'])) as Readonly<Record<string, string>>;
+    const { questionnaire = '', answers = '' } = detail;
+    const offer = this.#responses.planOffer(contact, questionnaire, wallMs);
+    if (answers === '') return [offer];
+    const given = [...new URLSearchParams(answers)].map(([id, value]) => ({
+      question: { id, kind: 'rating' } as const,
+      value,
+    }));
+    return [offer, this.#responses.planAnswer(contact, given, wallMs)];
+  }
+
+  /** Accepts national numbers. Only in China does the number itself show whether it is a mobile. */
+  #isMobile(written: string): boolean {
+    const plan = this.#numberPlan.current;
+    if (plan === undefined) return false;
+    const number = normaliseNumber(written, plan) ?? '';
+    return plan.countryCode === '86'
+      ? /^\+861[3-9]\d{9}$/.test(number)
+      : number.startsWith(`+${plan.countryCode}`);
+  }
+
+  #contactOf(row: Row, channel: SurveyChannel): Contact {
+    return {
+      contactId: String(row['call_id']),
+      channel,
+      department: String(row['department']),
+      agent: textOrNull(row['agent']),
+      patientRef: textOrNull(row['patient_ref']),
+      phone: showNumber(this.#context.dataKey, 'calls.caller', String(row['caller'])),
+    };
+  }
+}

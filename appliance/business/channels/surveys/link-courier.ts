@@ -1,0 +1,108 @@
+/**
+ * Sends new links by SMS, after publishing them at the outside service if there is one, and fetches the answers. Each
+ * step is safe to repeat, so every serving node does this without a claim.
+ */
+import { localTimeIn, type LocalTime } from '#cluster/base/business-hours.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { SmsFeature } from '../sms/sms-feature.js';
+import { exchange, withoutTrailingSlash } from './outside-service.js';
+import type { SurveyLinks } from './survey-links.js';
+import type { ActiveSurveySettings } from './survey-settings.js';
+
+const MINUTE_MS = 60_000;
+const FETCH_INTERVAL_MS = 30_000;
+/** Bounds one run, even if the service keeps returning answers. */
+const FETCH_ROUNDS_MAX = 20;
+const STALLED_MS = 10 * MINUTE_MS;
+
+export class LinkCourier {
+  readonly #context: FeatureContext;
+  readonly #links: SurveyLinks;
+  readonly #sms: Pick<SmsFeature, 'queue'>;
+  #localTimeOf: ((wallMs: number) => LocalTime) | undefined;
+  #fetchedWallMs = -Infinity;
+  #fetchProblem: string | null = null;
+  #workedMs: number;
+  contactedWallMs: number | null = null;
+  problem: string | null = null;
+
+  constructor(context: FeatureContext, links: SurveyLinks, sms: Pick<SmsFeature, 'queue'>) {
+    this.#context = context;
+    this.#links = links;
+    this.#sms = sms;
+    this.#workedMs = context.clock.monotonicMs();
+  }
+
+  get isStalled(): boolean {
+    return this.problem !== null && this.#context.clock.monotonicMs() - this.#workedMs >= STALLED_MS;
+  }
+
+  /** Never rejects; a failure is kept in `problem`. */
+  async run(active: ActiveSurveySettings): Promise<void> {
+    const { clock, log } = this.#context;
+    const sendProblem = await this.#send(active).then(() => null, describeErrorChain);
+    if (Math.abs(clock.wallMs() - this.#fetchedWallMs) >= FETCH_INTERVAL_MS) {
+      this.#fetchedWallMs = clock.wallMs();
+      this.#fetchProblem = await this.#fetch(active).then(() => null, describeErrorChain);
+    }
+    const problem = sendProblem ?? this.#fetchProblem;
+    if (problem === null) this.#workedMs = clock.monotonicMs();
+    else if (this.problem === null) log.warn({ problem }, 'cannot send survey links or fetch their answers');
+    this.problem = problem;
+  }
+
+  async #send(active: ActiveSurveySettings): Promise<void> {
+    const { isOutside, url, templateId, fromHour, toHour } = active.settings.links;
+    const { clock, timeZone } = this.#context;
+    if (url === undefined) return;
+    const { minutes } = (this.#localTimeOf ??= localTimeIn(timeZone))(clock.wallMs());
+    const links = minutes >= fromHour * 60 && minutes < toHour * 60 ? await this.#links.listUnsent() : [];
+    if (links.length === 0) return;
+    if (isOutside) {
+      await exchange(this.#context.connector, active, links, []);
+      this.contactedWallMs = clock.wallMs();
+    }
+    const messages = links.map(({ contactId, phone, token }) => {
+      const link = `${withoutTrailingSlash(url)}/s/${token}`;
+      const text = `感谢您的来电，请评价本次服务 ${link} 退订回TD`;
+      return {
+        key: `survey ${contactId}`,
+        number: phone,
+        ...(templateId !== undefined && { templateId }),
+        values: Object.entries({ link, token, text }).map(([name, value]) => ({ name, value })),
+      };
+    });
+    // A message that waits for the gateway must not be sent during the night.
+    await this.#sms.queue({ purpose: 'survey', validMs: (toHour * 60 - minutes) * MINUTE_MS, messages });
+    await this.#links.markSent(links, isOutside);
+  }
+
+  async #fetch(active: ActiveSurveySettings): Promise<void> {
+    if (!active.settings.links.isOutside || !(await this.#links.hasOutsideLinks())) return;
+    let received: readonly string[] = [];
+    for (let round = 0; round < FETCH_ROUNDS_MAX; round += 1) {
+      const answers = await exchange(this.#context.connector, active, [], received);
+      this.contactedWallMs = this.#context.clock.wallMs();
+      if (answers.length === 0) return;
+      await this.#store(active, answers);
+      received = answers.map(({ tokenHash }) => tokenHash);
+    }
+  }
+
+  /** The service is not trusted: an answer counts only if it is valid for a link of this site. */
+  async #store({ answerKeys }: ActiveSurveySettings, answers: FetchedAnswers['answers']): Promise<void> {
+    const { store, log } = this.#context;
+    const sealed = new Map(answers.map((answer) => [answer.tokenHash, answer.sealed]));
+    const statements = (await this.#links.findByHashes([...sealed.keys()])).flatMap((link) => {
+      const tokenHash = hashToken(link.token);
+      const values = answerKeys && findSealedAnswers(answerKeys, tokenHash, sealed.get(tokenHash) ?? '');
+      const statement = this.#links.planAnswer(link, values ?? []);
+      return statement === undefined ? [] : [statement];
+    });
+    if (statements.length > 0) await store.write(statements);
+    const count = answers.length - statements.length;
+    if (count > 0) log.warn({ count }, 'discarded survey answers that are invalid or have no link');
+  }
+}

@@ -1,0 +1,149 @@
+/** Creates survey links, and accepts one answer for each. Links are found by the hash of their token. */
+import { randomBytes } from 'node:crypto';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/surveys/answers.js';
+import type { SurveyPage } from '#cluster/surveys/form.js';
+import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
+import type { Question, Questionnaire } from '#firmware-config/schema/surveys.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { BATCH, DAY_MS, type Contact, type SurveyResponses } from './survey-responses.js';
+
+/** The content of `survey_links.sealed`. It has its own copy of the questions, which later edits do not change. */
+interface Sealed {
+  readonly token: string;
+  readonly phone: string;
+  readonly questions: readonly Question[];
+}
+
+export interface Link extends Sealed {
+  readonly contactId: string;
+  readonly expiresWallMs: number;
+  readonly isAnswered: boolean;
+}
+
+const FIELD = 'survey_links.sealed';
+const HOUR_MS = 3_600_000;
+/** An outside service keeps an answer for this long after its link has expired. */
+const FETCHED_LATE_MS = 30 * DAY_MS;
+const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms
+  FROM survey_links link JOIN survey_responses USING (contact_id)`;
+const IS_UNSENT = "state = 'new' AND expires_wall_ms > ?";
+
+/** Copies only the fields that a patient sees. */
+export function formQuestionsOf({ questions }: Link): readonly FormQuestion[] {
+  return questions.map(({ kind, texts: { zh, en } }) => ({ kind, texts: { zh, en } }));
+}
+
+export class SurveyLinks {
+  readonly #context: FeatureContext;
+  readonly #responses: SurveyResponses;
+
+  constructor(context: FeatureContext, responses: SurveyResponses) {
+    this.#context = context;
+    this.#responses = responses;
+  }
+
+  /** Plans a survey with its link, unless the contact has had a survey. */
+  planOffer(contact: Contact, { id, questions }: Questionnaire, validDays: number): readonly Statement[] {
+    const { dataKey, clock } = this.#context;
+    const token = randomBytes(16).toString('base64url');
+    const link: Statement = [
+      `INSERT INTO survey_links (contact_id, token_hash, state, expires_wall_ms, sealed) SELECT ?1, ?2, ?3, ?4, ?5
+        WHERE NOT EXISTS (SELECT 1 FROM survey_responses WHERE contact_id = ?1) ON CONFLICT DO NOTHING`,
+      contact.contactId,
+      hashToken(token),
+      contact.channel === 'sms' ? 'new' : 'sent',
+      Math.floor((clock.wallMs() + validDays * DAY_MS) / HOUR_MS) * HOUR_MS,
+      dataKey.encrypt(FIELD, JSON.stringify({ token, phone: contact.phone, questions } satisfies Sealed)),
+    ];
+    return [link, this.#responses.planOffer(contact, id, clock.wallMs())];
+  }
+
+  /** Returns undefined if the values are not valid answers. */
+  planAnswer(link: Link, values: readonly string[]): Statement | undefined {
+    const valid = findValidAnswers(link.questions, values);
+    if (valid === undefined) return undefined;
+    const answers = link.questions.map((question, at) => ({ question, value: valid[at] ?? '' }));
+    return this.#responses.planAnswer(link, answers, this.#context.clock.wallMs());
+  }
+
+  async findOfContact(contactId: string): Promise<Link | undefined> {
+    const rows = await this.#context.store.readLatest([`${LINKS} WHERE contact_id = ?`, contactId]);
+    return this.#linksOf(rows)[0];
+  }
+
+  /** Reads from the leader, because an outside service deletes the answer to a link that is not found. */
+  async findByHashes(tokenHashes: readonly string[]): Promise<readonly Link[]> {
+    const sql = `${LINKS} WHERE token_hash IN (SELECT value FROM json_each(?))`;
+    return this.#linksOf(await this.#context.store.read([sql, JSON.stringify(tokenHashes)]));
+  }
+
+  /** @param values The submitted form; undefined to show it. */
+  async visit(token: string, values?: readonly string[]): Promise<SurveyPage> {
+    const { store, clock, isServing } = this.#context;
+    if (!TOKEN_PATTERN.test(token)) return { state: 'closed' };
+    if (!isServing()) return { state: 'unavailable' };
+    const [link] = await this.findByHashes([hashToken(token)]);
+    if (link === undefined || link.expiresWallMs <= clock.wallMs()) return { state: 'closed' };
+    if (link.isAnswered) return { state: 'used' };
+    const questions = formQuestionsOf(link);
+    if (values === undefined) return { state: 'open', questions };
+    const answer = this.planAnswer(link, values);
+    if (answer === undefined) return { state: 'incomplete', questions };
+    await store.write([answer]);
+    return { state: 'thanks' };
+  }
+
+  async listUnsent(): Promise<readonly Link[]> {
+    const sql = `${LINKS} WHERE ${IS_UNSENT} ORDER BY expires_wall_ms LIMIT ${String(BATCH)}`;
+    return this.#linksOf(await this.#context.store.readReplica([sql, this.#nowWallMs]));
+  }
+
+  async countUnsent(): Promise<number> {
+    const sql = `SELECT COUNT(*) AS count FROM survey_links WHERE ${IS_UNSENT}`;
+    const [row] = await this.#context.store.readReplica([sql, this.#nowWallMs]);
+    return Number(row?.['count']);
+  }
+
+  markSent(links: readonly Link[], isOutside: boolean): Promise<void> {
+    const sql =
+      "UPDATE survey_links SET state = 'sent', is_outside = ? WHERE contact_id IN (SELECT value FROM json_each(?))";
+    const ids = JSON.stringify(links.map(({ contactId }) => contactId));
+    return this.#context.store.write([[sql, Number(isOutside), ids]]);
+  }
+
+  /** Whether the outside service may have an answer. */
+  async hasOutsideLinks(): Promise<boolean> {
+    const sql = "SELECT 1 FROM survey_links WHERE state = 'sent' AND is_outside LIMIT 1";
+    return (await this.#context.store.readReplica([sql])).length > 0;
+  }
+
+  /** Deletes the expired links. A survey whose link was never sent does not count as offered. */
+  async deleteExpired(): Promise<void> {
+    const { store } = this.#context;
+    const isExpired = `expires_wall_ms + is_outside * ${String(FETCHED_LATE_MS)} < ?`;
+    const expired = `SELECT contact_id FROM survey_links WHERE ${isExpired}`;
+    const nowWallMs = this.#nowWallMs;
+    if ((await store.readReplica([`${expired} LIMIT 1`, nowWallMs])).length === 0) return;
+    await store.write([
+      [
+        `DELETE FROM survey_responses WHERE score IS NULL AND contact_id IN (${expired} AND state = 'new')`,
+        nowWallMs,
+      ],
+      [`DELETE FROM survey_links WHERE ${isExpired}`, nowWallMs],
+    ]);
+  }
+
+  get #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+
+  #linksOf(rows: readonly Row[]): readonly Link[] {
+    return rows.map((row) => ({
+      ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, String(row['sealed']))) as Sealed),
+      contactId: String(row['contact_id']),
+      expiresWallMs: Number(row['expires_wall_ms']),
+      isAnswered: typeof row['answered_wall_ms'] === 'number',
+    }));
+  }
+}

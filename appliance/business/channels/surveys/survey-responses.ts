@@ -1,0 +1,192 @@
+/**
+ * Decides which contacts are surveyed, and stores the surveys and their answers. Every write is conditional, so it takes
+ * effect once however many nodes send it.
+ */
+import { createHash } from 'node:crypto';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { planOpenTicket, type NewTicket } from '#cluster/tickets/open-ticket.js';
+import { loadSla } from '#cluster/tickets/sla.js';
+import { surveyTicketId, type SurveyChannel } from '#firmware-config/schema/survey-types.js';
+import type { Question, Questionnaire, SurveySettings } from '#firmware-config/schema/surveys.js';
+import type { FeatureContext } from '../../base/feature.js';
+
+export interface Contact {
+  readonly contactId: string;
+  readonly channel: SurveyChannel;
+  readonly department: string;
+  readonly agent: string | null;
+  readonly patientRef: string | null;
+  /** Empty if unknown. */
+  readonly phone: string;
+}
+
+export interface Answer {
+  readonly question: Pick<Question, 'id' | 'kind'>;
+  /** Empty if the question was skipped. */
+  readonly value: string;
+}
+
+/** The content of `survey_responses.sealed`. */
+interface Personal {
+  readonly phone: string;
+  readonly comment?: string;
+}
+
+/** Kept small because a write blocks all others. The rest follows in the next tick. */
+export const BATCH = 50;
+export const DAY_MS = 86_400_000;
+/** After this time only the scores remain. It is also the longest `repeatAfterDays`. */
+const PERSONAL_DATA_MS = 180 * DAY_MS;
+const FIELD = 'survey_responses.sealed';
+
+export const textOrNull = (value: Row[string]): string | null => (typeof value === 'string' ? value : null);
+
+/** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */
+export function findSampled(
+  { rules, questionnaires }: SurveySettings,
+  { contactId, channel, department }: Pick<Contact, 'contactId' | 'channel' | 'department'>,
+): Questionnaire | undefined {
+  const ofChannel = rules.filter((rule) => rule.channel === channel);
+  const rule =
+    ofChannel.find(({ departmentId }) => departmentId === department) ??
+    ofChannel.find(({ departmentId }) => departmentId === undefined);
+  const draw = createHash('sha256').update(`${channel} ${contactId}`).digest().readUInt32BE() % 100;
+  return draw < (rule?.percent ?? 0)
+    ? questionnaires.find(({ id }) => id === rule?.questionnaireId)
+    : undefined;
+}
+
+function describeAnswers(questions: readonly Question[], json: string): readonly string[] {
+  const values = JSON.parse(json) as Readonly<Record<string, number>>;
+  return questions.flatMap(({ id, kind, texts }) => {
+    const value = values[id];
+    if (value === undefined) return [];
+    const yesOrNo = value === 1 ? '是 Yes' : '否 No';
+    return `${texts.zh} ${texts.en} ${kind === 'yesNo' ? yesOrNo : `${String(value)}/5`}`;
+  });
+}
+
+export class SurveyResponses {
+  readonly #context: FeatureContext;
+  readonly #settings: () => SurveySettings;
+
+  constructor(context: FeatureContext, settings: () => SurveySettings) {
+    this.#context = context;
+    this.#settings = settings;
+  }
+
+  /** Like `findSampled`, but leaves out a number that was asked recently. */
+  async findQuestionnaire(
+    contact: Omit<Contact, 'agent' | 'patientRef'>,
+  ): Promise<Questionnaire | undefined> {
+    const { store, dataKey, clock } = this.#context;
+    const settings = this.#settings();
+    const questionnaire = findSampled(settings, contact);
+    const hashes = partyHashes(dataKey, contact.phone);
+    if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0)
+      return questionnaire;
+    const recent = await store.readReplica([
+      `SELECT 1 FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
+        AND offered_wall_ms > ? AND contact_id <> ? LIMIT 1`,
+      ...hashes,
+      Math.floor(clock.wallMs()) - settings.repeatAfterDays * DAY_MS,
+      contact.contactId,
+    ]);
+    return recent.length === 0 ? questionnaire : undefined;
+  }
+
+  planOffer(contact: Contact, questionnaireId: string, wallMs: number): Statement {
+    const { dataKey } = this.#context;
+    const { contactId, channel, department, agent, patientRef, phone } = contact;
+    return [
+      `INSERT INTO survey_responses
+        (contact_id, channel, department, agent, questionnaire_id, offered_wall_ms, phone_hash, patient_ref, sealed)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
+      contactId,
+      channel,
+      department,
+      agent,
+      questionnaireId,
+      Math.floor(wallMs),
+      partyHashes(dataKey, phone)[0] ?? null,
+      patientRef,
+      dataKey.encrypt(FIELD, JSON.stringify({ phone } satisfies Personal)),
+    ];
+  }
+
+  /** Only the first answer to a survey is stored. */
+  planAnswer(
+    { contactId, phone }: Pick<Contact, 'contactId' | 'phone'>,
+    answers: readonly Answer[],
+    wallMs: number,
+  ): Statement {
+    const given = answers.filter(({ value }) => value !== '');
+    const numbers = given.filter(({ question }) => question.kind !== 'comment');
+    const comments = given.filter(({ question }) => question.kind === 'comment');
+    const comment = comments.map(({ value }) => value).join('\n');
+    const score = Number(answers[0]?.value);
+    return [
+      `UPDATE survey_responses SET answered_wall_ms = ?, score = ?, answers = ?, ticket = ?, sealed = ?
+        WHERE contact_id = ? AND answered_wall_ms IS NULL`,
+      Math.floor(wallMs),
+      score,
+      JSON.stringify(Object.fromEntries(numbers.map(({ question, value }) => [question.id, Number(value)]))),
+      score <= this.#settings().lowScoreMax ? 'due' : null,
+      this.#context.dataKey.encrypt(FIELD, JSON.stringify({ phone, comment } satisfies Personal)),
+      contactId,
+    ];
+  }
+
+  /** Opens a ticket for each low score. */
+  async openTickets(): Promise<void> {
+    const { store, dataKey, timeZone } = this.#context;
+    const rows = await store.readReplica([
+      `SELECT * FROM survey_responses WHERE ticket = 'due' LIMIT ?`,
+      BATCH,
+    ]);
+    if (rows.length === 0) return;
+    const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+    await store.write(
+      rows.flatMap((row): Statement[] => [
+        planOpenTicket(dataKey, findDueTimes, this.#ticketOf(row)),
+        ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", String(row['contact_id'])],
+      ]),
+    );
+  }
+
+  /** Erases the numbers, patient references and comments of old surveys. */
+  async erasePersonalData(): Promise<void> {
+    const { store, clock } = this.#context;
+    const old =
+      'SELECT contact_id FROM survey_responses WHERE sealed IS NOT NULL AND offered_wall_ms < ? LIMIT 2000';
+    const beforeWallMs = Math.floor(clock.wallMs()) - PERSONAL_DATA_MS;
+    if ((await store.readReplica([old, beforeWallMs])).length === 0) return;
+    const erase = 'UPDATE survey_responses SET sealed = NULL, phone_hash = NULL, patient_ref = NULL';
+    await store.write([[`${erase} WHERE contact_id IN (${old})`, beforeWallMs]]);
+  }
+
+  #ticketOf(row: Row): NewTicket {
+    const { dataKey, clock } = this.#context;
+    const { questionnaires, ticketDepartmentId } = this.#settings();
+    const contactId = String(row['contact_id']);
+    const sealed = textOrNull(row['sealed']);
+    const { phone, comment = '' } =
+      sealed === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, sealed)) as Personal);
+    const questions = questionnaires.find(({ id }) => id === row['questionnaire_id'])?.questions ?? [];
+    return {
+      ticketId: surveyTicketId(contactId),
+      type: 'complaint',
+      priority: row['score'] === 1 ? 'high' : 'normal',
+      department: ticketDepartmentId ?? String(row['department']),
+      channel: row['channel'] === 'chat' ? 'chatSurvey' : 'callSurvey',
+      contactId,
+      patientRef: textOrNull(row['patient_ref']) ?? undefined,
+      phone,
+      subject: `满意度低分 Low survey score: ${String(row['score'])}/5`,
+      description: [...describeAnswers(questions, String(row['answers'])), comment].join('\n').trim(),
+      createdBy: '',
+      createdWallMs: clock.wallMs(),
+    };
+  }
+}

@@ -1,0 +1,166 @@
+/** Keeps the survey settings, which are versioned and encrypted in the store, and follows changes to them. */
+import { X509Certificate } from 'node:crypto';
+import type { SurveySettingsView } from '#cluster/contracts/surveys.js';
+import { trustsNewCa } from '#cluster/outbound/new-ca.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import { createAnswerKeys, type AnswerKeys } from '#cluster/surveys/answers.js';
+import { DEFAULT_SURVEY_SETTINGS } from '#firmware-config/defaults/default-surveys.js';
+import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { businessErrors } from '../../errors.js';
+
+const KIND = 'surveys';
+
+export interface ActiveSurveySettings {
+  readonly version: number;
+  readonly settings: SurveySettings;
+  /** Created when the settings are first saved. */
+  readonly answerKeys?: AnswerKeys;
+}
+
+function isCertificate(pem: string): boolean {
+  try {
+    return new X509Certificate(pem).raw.length > 0;
+  } catch {
+    return false;
+  }
+}
+
+function isRepeated<Item>(items: readonly Item[], at: number, keyOf: (item: Item) => string): boolean {
+  const keys = items.map(keyOf);
+  return keys.indexOf(keys[at] ?? '') < at;
+}
+
+function* findQuestionnaireProblems({ questionnaires, rules }: SurveySettings): Generator<Problem> {
+  const idOf = ({ id }: { readonly id: string }): string => id;
+  for (const [at, { id, questions }] of questionnaires.entries()) {
+    const path = `questionnaires[${String(at)}]`;
+    if (
+      isRepeated(questionnaires, at, idOf) ||
+      questions.some((_, index) => isRepeated(questions, index, idOf))
+    )
+      yield {
+        path: `${path}.id`,
+        problem: 'or one of its question IDs is used twice',
+        fix: 'Choose another ID.',
+      };
+    if (questions[0]?.kind !== 'rating')
+      yield {
+        path: `${path}.questions[0].kind`,
+        problem: 'is not a rating',
+        fix: 'Make the first question a rating. Its answer is the score.',
+      };
+    const isByKeypad = rules.some((rule) => rule.channel === 'call' && rule.questionnaireId === id);
+    if (isByKeypad && questions[0]?.promptId === undefined)
+      yield {
+        path: `${path}.questions[0].promptId`,
+        problem: 'is missing',
+        fix: 'A keypad survey uses this questionnaire. Choose a prompt for its first question.',
+      };
+  }
+}
+
+function* findRuleProblems({ questionnaires, rules }: SurveySettings): Generator<Problem> {
+  for (const [at, { questionnaireId }] of rules.entries()) {
+    const path = `rules[${String(at)}]`;
+    if (questionnaires.every(({ id }) => id !== questionnaireId))
+      yield {
+        path: `${path}.questionnaireId`,
+        problem: 'does not exist',
+        fix: 'Choose an existing questionnaire.',
+      };
+    if (isRepeated(rules, at, ({ channel, departmentId = '' }) => `${channel} ${departmentId}`))
+      yield {
+        path: `${path}.departmentId`,
+        problem: 'is used twice',
+        fix: 'Keep one rule for each channel and department.',
+      };
+  }
+}
+
+function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem> {
+  const { isOutside, url, key, caCertificate, fromHour, toHour } = links;
+  const isUsed = isOutside || rules.some(({ channel, percent }) => channel === 'sms' && percent > 0);
+  if (url === undefined ? isUsed : !URL.canParse(url))
+    yield {
+      path: 'links.url',
+      problem: 'is missing or invalid',
+      fix: 'Enter the address that patients open, such as https://survey.example.org/hospital.',
+    };
+  else if (isOutside && url?.startsWith('https:') !== true)
+    yield {
+      path: 'links.url',
+      problem: 'is not encrypted',
+      fix: 'Use an https address for an outside service.',
+    };
+  if (isOutside && key === undefined)
+    yield {
+      path: 'links.key',
+      problem: 'is missing',
+      fix: 'Enter the access key of the survey service. Enter it again when the address changes.',
+    };
+  if (caCertificate !== undefined && !isCertificate(caCertificate))
+    yield {
+      path: 'links.caCertificate',
+      problem: 'cannot be read',
+      fix: 'Paste a certificate in PEM format, or leave it empty.',
+    };
+  if (fromHour >= toHour)
+    yield { path: 'links.toHour', problem: 'is too early', fix: 'Enter an hour after the start of sending.' };
+}
+
+export class SurveySettingsStore {
+  readonly #versions: ConfigVersionsPort;
+  active: ActiveSurveySettings = { version: 0, settings: DEFAULT_SURVEY_SETTINGS };
+
+  constructor({ store, dataKey }: FeatureContext) {
+    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+  }
+
+  get view(): SurveySettingsView {
+    const { version, settings } = this.active;
+    const { key, ...links } = settings.links;
+    return { version, settings: { ...settings, links }, hasKey: key !== undefined };
+  }
+
+  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
+  async poll(): Promise<void> {
+    const local = await this.#versions.findActive(KIND);
+    if ((local?.version ?? 0) === this.active.version) return;
+    await this.readAtLeader().catch((error: unknown) => {
+      if (this.active.version !== 0) throw error;
+      this.#take(local);
+    });
+  }
+
+  async readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(KIND));
+  }
+
+  /** @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED */
+  async put(input: SurveySettings, editedVersion: number, by: string): Promise<void> {
+    const rewrite = async (): Promise<string> => {
+      await this.readAtLeader();
+      const { version, settings: saved, answerKeys = createAnswerKeys() } = this.active;
+      if (version !== editedVersion) throw businessErrors.SURVEY_SETTINGS_CHANGED();
+      // Sending the saved key to a new address would disclose it.
+      const isSamePeer = input.links.url === saved.links.url && !trustsNewCa(saved.links, input.links);
+      const key = isSamePeer ? saved.links.key : undefined;
+      const settings = { ...input, links: { ...(key !== undefined && { key }), ...input.links } };
+      const problems = [findQuestionnaireProblems, findRuleProblems, findLinkProblems].flatMap((find) => [
+        ...find(settings),
+      ]);
+      if (problems.length > 0) throw invalidConfig('survey', problems);
+      return JSON.stringify({ settings, answerKeys });
+    };
+    await this.#versions.change(KIND, rewrite, by);
+    await this.readAtLeader();
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (stored !== undefined && stored.version !== this.active.version)
+      this.active = { ...(JSON.parse(stored.json) as ActiveSurveySettings), version: stored.version };
+  }
+}

@@ -1,0 +1,156 @@
+/** Satisfaction surveys (docs/developer/surveys.md). */
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { PublicContract } from '#cluster/contracts/chat.js';
+import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import type { CallSurveyContract, SurveyContract } from '#cluster/contracts/surveys.js';
+import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/surveys/form.js';
+import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import type { SmsFeature } from '../sms/sms-feature.js';
+import { CallSurveys } from './call-surveys.js';
+import { LinkCourier } from './link-courier.js';
+import { exchange } from './outside-service.js';
+import { SurveyLinks } from './survey-links.js';
+import { DAY_MS, SurveyResponses, type Contact } from './survey-responses.js';
+import { SurveySettingsStore } from './survey-settings.js';
+
+const UPKEEP_INTERVAL_MS = 10 * 60_000;
+/** A CDR can reach the store this late from the journal of a node that was down. */
+const CDR_LATE_MS = 7 * DAY_MS;
+
+export class SurveysFeature implements Feature {
+  readonly #context: FeatureContext;
+  readonly #settings: SurveySettingsStore;
+  readonly #responses: SurveyResponses;
+  readonly #links: SurveyLinks;
+  readonly #calls: CallSurveys;
+  readonly #courier: LinkCourier;
+  readonly #delivery: BackgroundTask;
+  #upkeepWallMs = -Infinity;
+
+  constructor(context: FeatureContext, sms: Pick<SmsFeature, 'queue'>) {
+    this.#context = context;
+    this.#settings = new SurveySettingsStore(context);
+    this.#responses = new SurveyResponses(context, () => this.#settings.active.settings);
+    this.#links = new SurveyLinks(context, this.#responses);
+    this.#calls = new CallSurveys(context, this.#responses, this.#links);
+    this.#courier = new LinkCourier(context, this.#links, sms);
+    this.#delivery = new BackgroundTask('send survey links', context.log, async () => {
+      if (context.isServing()) await this.#courier.run(this.#settings.active);
+    });
+  }
+
+  get alarms(): BusinessStatus['alarms'] {
+    const { isStalled, problem } = this.#courier;
+    return isStalled && this.#context.isServing()
+      ? [{ code: 'surveyLinksStalled', detail: problem ?? '' }]
+      : [];
+  }
+
+  get calls(): Handlers<CallSurveyContract> {
+    return {
+      planCallSurvey: async ({ callId: contactId, departmentId: department, number: phone }) => {
+        const contact = { contactId, channel: 'call', department, phone } as const;
+        const found = this.#context.isServing()
+          ? await this.#responses.findQuestionnaire(contact)
+          : undefined;
+        if (found === undefined) return { survey: null };
+        const questions = found.questions.flatMap(({ id, kind, promptId }) =>
+          kind === 'comment' || promptId === undefined ? [] : { id, kind, promptId },
+        );
+        return { survey: { questionnaireId: found.id, questions } };
+      },
+    };
+  }
+
+  get panel(): Handlers<SurveyContract> {
+    const store = this.#settings;
+    const refresh = (): Promise<void> => store.readAtLeader().catch(() => store.poll());
+    return {
+      surveySettings: () => refresh().then(() => store.view),
+      putSurveySettings: ({ settings, version, by }) =>
+        store.put(settings as SurveySettings, version, by).then(() => store.view),
+      surveyLinkStatus: async () => {
+        const { contactedWallMs, problem } = this.#courier;
+        return { waiting: await this.#links.countUnsent(), contactedWallMs, problem };
+      },
+      testSurveyService: async () => {
+        await refresh();
+        return {
+          problem: await exchange(this.#context.connector, store.active, [], []).then(
+            () => null,
+            describeErrorChain,
+          ),
+        };
+      },
+    };
+  }
+
+  /**
+   * Returns the path of the rating form on the public listener, or undefined if the chat is not rated. Safe to repeat.
+   * @throws The errors of the store.
+   */
+  async inviteChat(chat: Conversation): Promise<string | undefined> {
+    const { id: contactId, department, agent, patientRef, phone, emergencyWallMs, language } = chat;
+    if (emergencyWallMs !== null || department === null || agent === null || !this.#context.isServing())
+      return undefined;
+    let link = await this.#links.findOfContact(contactId);
+    if (link === undefined) {
+      const contact: Contact = {
+        contactId,
+        channel: 'chat',
+        department,
+        agent,
+        patientRef,
+        phone: phone ?? '',
+      };
+      const questionnaire = await this.#responses.findQuestionnaire(contact);
+      if (questionnaire === undefined) return undefined;
+      const { validDays } = this.#settings.active.settings.links;
+      await this.#context.store.write(this.#links.planOffer(contact, questionnaire, validDays));
+      // Another node's token may have been stored first.
+      link = await this.#links.findOfContact(contactId);
+    }
+    return link && `/s/${link.token}?lang=${language}`;
+  }
+
+  /** Serves the form for the public listener. Never rejects. */
+  async surveyPage({
+    method,
+    path,
+    body,
+    acceptLanguage,
+  }: ParamsOf<PublicContract['surveyPage']>): Promise<FormResponse> {
+    const values = method === 'POST' ? readFormValues(body) : undefined;
+    const token = path.slice('/s/'.length);
+    const page = await this.#links.visit(token, values).catch(() => ({ state: 'unavailable' }) as const);
+    return renderSurveyPage(page, { language: acceptLanguage, values: values ?? [] });
+  }
+
+  async tick(): Promise<void> {
+    const { isServing, dataKey, clock } = this.#context;
+    if (!dataKey.isLoaded) return;
+    await this.#settings.poll();
+    if (!isServing()) return;
+    const { version, settings } = this.#settings.active;
+    const isUpkeepDue = Math.abs(clock.wallMs() - this.#upkeepWallMs) >= UPKEEP_INTERVAL_MS;
+    // The default settings have no survey after calls.
+    if (version > 0) {
+      await this.#calls.storeKeypadSurveys(isUpkeepDue ? CDR_LATE_MS : UPKEEP_INTERVAL_MS);
+      await this.#calls.createLinks(settings);
+      this.#delivery.wake();
+    }
+    await this.#responses.openTickets();
+    if (!isUpkeepDue) return;
+    this.#upkeepWallMs = clock.wallMs();
+    await this.#links.deleteExpired();
+    await this.#responses.erasePersonalData();
+  }
+
+  stop(): Promise<void> {
+    return this.#delivery.settle();
+  }
+}

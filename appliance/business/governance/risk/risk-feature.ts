@@ -1,0 +1,198 @@
+/**
+ * Applies the risk rules to new records, opens cases and deletes old data (docs/developer/risk.md). Every serving node
+ * does all of it. Each write is conditional, so it takes effect once.
+ */
+import { createHash } from 'node:crypto';
+import { detect, MINUTE_MS, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
+import { numberKeys } from '#cluster/risk/numbers.js';
+import { readAppliedPacks, type AppliedPack } from '#cluster/risk/packs.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
+import { loadSla } from '#cluster/tickets/sla.js';
+import { RISK_DEPARTMENT, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+/** A record that reaches the store this late can still trigger a rule. */
+const LATE_MS = 10 * MINUTE_MS;
+/** Kept small because a write blocks all others. The rest follows in the next tick. */
+const BATCH = 100;
+/** Forged caller IDs must not bury the staff in tickets. Further events are only listed. */
+const CASES_PER_RULE_AND_DAY = 20;
+const KEPT_DAYS = { events: 180, failedLogins: 8, removedNumbers: 400 };
+const EXPIRED_ROWS_MAX = 5000;
+
+const MISSING_CASES = `FROM risk_events WHERE wall_ms > ?2 AND has_case
+  AND NOT EXISTS (SELECT 1 FROM tickets WHERE ticket_id = 'risk-' || event_id)`;
+const markOf = (table: string, time = 'wall_ms', value = time): string =>
+  `(SELECT COUNT(*) || ' ' || TOTAL(${value} % 1000000) FROM ${table} WHERE ${time} > ?1)`;
+/** Each mark changes when its table gets a recent row, so an idle site runs no other query. */
+const MARKS = `SELECT ${markOf('calls', 'opened_wall_ms', 'COALESCE(ended_wall_ms, opened_wall_ms)')} AS calls,
+  ${markOf('his_identity_checks')} || ${markOf('call_patients')} AS patients, ${markOf('sip_login_failures')} AS logins,
+  ${markOf('audit_entries')} AS audit, EXISTS (SELECT 1 ${MISSING_CASES}) AS cases`;
+/** A patient may be stored before the call is. */
+const MARKS_OF: Readonly<Partial<Record<string, readonly string[]>>> = {
+  callFlood: ['calls'],
+  manyPatients: ['calls', 'patients'],
+  failedIdentity: ['calls', 'patients'],
+  tollFraud: ['calls'],
+  sipGuessing: ['logins'],
+  recordAccess: ['audit'],
+  refusedAccess: ['audit'],
+} satisfies Record<Detector, readonly string[]>;
+
+/** A rule keeps its events from one pack to the next, but each pack in shadow mode has its own. */
+const OF_RULE = 'rule_id = ?1 AND is_shadow = ?2 AND (NOT is_shadow OR pack_id = ?3)';
+const QUIET = `SELECT subject, MAX(until_wall_ms) AS until FROM risk_events WHERE ${OF_RULE} AND until_wall_ms > ?4 GROUP BY subject`;
+const ADD_EVENT = `INSERT INTO risk_events (rule_id, is_shadow, pack_id, wall_ms, subject, event_id, rule, number_key, number,
+    count, until_wall_ms, changed_wall_ms, has_case)
+  SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?4, ?12 AND (SELECT COUNT(*) FROM risk_events
+    WHERE wall_ms > ?4 - ${String(DAY_MS)} AND rule_id = ?1 AND has_case) < ${String(CASES_PER_RULE_AND_DAY)}
+  WHERE NOT EXISTS (SELECT 1 FROM risk_events WHERE ${OF_RULE} AND until_wall_ms > ?4 AND subject = ?5)
+  ON CONFLICT DO NOTHING`;
+const CASES = `SELECT *, (SELECT name FROM accounts WHERE account_id = subject) AS account ${MISSING_CASES} LIMIT ?1`;
+
+/** Returns the key, table, change and condition of the rows that have expired. */
+function expiredRows(nowWallMs: number): readonly (readonly [string, string, string, Statement])[] {
+  const before = (days: number): number => nowWallMs - days * DAY_MS;
+  const remove = "UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL";
+  return [
+    ['rowid', 'risk_events', 'DELETE FROM risk_events', ['wall_ms < ?', before(KEPT_DAYS.events)]],
+    [
+      'rowid',
+      'sip_login_failures',
+      'DELETE FROM sip_login_failures',
+      ['wall_ms < ?', before(KEPT_DAYS.failedLogins)],
+    ],
+    ['number_key', 'risk_numbers', remove, ['expires_wall_ms <= ?', nowWallMs]],
+    [
+      'number_key',
+      'risk_numbers',
+      'DELETE FROM risk_numbers',
+      ['list IS NULL AND changed_wall_ms < ?', before(KEPT_DAYS.removedNumbers)],
+    ],
+  ];
+}
+
+export class RiskFeature implements Feature {
+  readonly #context: FeatureContext;
+  readonly #numberPlan: NumberPlanSource;
+  readonly #read: DetectionSource['read'];
+  #marks: Row = {};
+  #cleanUpDueMs: number;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+    this.#numberPlan = new NumberPlanSource(context.store);
+    this.#read = (statement) => context.store.readReplica(statement);
+    this.#cleanUpDueMs = context.clock.monotonicMs() + LATE_MS;
+  }
+
+  async tick(): Promise<void> {
+    const { isServing, dataKey, clock } = this.#context;
+    if (!isServing() || !dataKey.isLoaded) return;
+    const nowWallMs = Math.floor(clock.wallMs());
+    const [marks = {}] = await this.#read([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
+    const changed = Object.keys(marks).filter(
+      (name) => name !== 'cases' && marks[name] !== this.#marks[name],
+    );
+    const added = changed.length === 0 ? 0 : await this.#applyRules(changed, nowWallMs);
+    this.#marks = added < BATCH ? marks : {};
+    if (added > 0 || marks['cases'] === 1) await this.#openCases(nowWallMs);
+    if (clock.monotonicMs() >= this.#cleanUpDueMs) await this.#cleanUp(nowWallMs);
+  }
+
+  stop(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  /** @returns The number of events written. */
+  async #applyRules(changed: readonly string[], nowWallMs: number): Promise<number> {
+    const { store, dataKey, log } = this.#context;
+    await this.#numberPlan.poll();
+    const numberPlan = this.#numberPlan.current;
+    if (numberPlan === undefined) return 0;
+    const statements: Statement[] = [];
+    for (const applied of await readAppliedPacks(this.#read)) {
+      const fromWallMs = Math.max(nowWallMs - LATE_MS, applied.sinceWallMs);
+      for (const rule of applied.pack.rules) {
+        if (MARKS_OF[rule.detector]?.some((name) => changed.includes(name)) !== true) continue;
+        const quiet = await this.#read([QUIET, rule.id, applied.isShadow, applied.packId, fromWallMs]);
+        const quietUntil = new Map(quiet.map((row) => [String(row['subject']), Number(row['until'])]));
+        const period = { fromWallMs, nowWallMs, quietUntil };
+        const { hits } = await detect({ read: this.#read, dataKey, numberPlan }, rule, period);
+        if (hits.length > 0)
+          log.info(
+            { rule: rule.id, isShadow: applied.isShadow, hits: hits.length },
+            'a risk rule was triggered',
+          );
+        statements.push(
+          ...hits.slice(0, BATCH - statements.length).map((hit) => this.#planEvent(applied, rule, hit)),
+        );
+      }
+    }
+    if (statements.length > 0) await store.write(statements);
+    return statements.length;
+  }
+
+  #planEvent(
+    { packId, isShadow }: AppliedPack,
+    rule: RiskRule,
+    { subject, wallMs, number, count }: Hit,
+  ): Statement {
+    const { dataKey } = this.#context;
+    const identity = [rule.id, isShadow, packId, wallMs, subject] as const;
+    return [
+      ADD_EVENT,
+      ...identity,
+      createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 24),
+      JSON.stringify(rule),
+      number && (numberKeys(dataKey, number)[0] ?? null),
+      number && dataKey.encrypt('risk_events.number', number),
+      count,
+      wallMs + rule.durationMinutes * MINUTE_MS,
+      rule.opensCase === true && !isShadow,
+    ];
+  }
+
+  async #openCases(nowWallMs: number): Promise<void> {
+    const { store, dataKey, timeZone } = this.#context;
+    const events = await store.read([CASES, BATCH, nowWallMs - DAY_MS]);
+    if (events.length === 0) return;
+    const findDueTimes = await loadSla(this.#read, timeZone);
+    const statements = events.map((row) => {
+      const { names, windowMinutes } = JSON.parse(String(row['rule'])) as RiskRule;
+      const { number, account, subject } = row;
+      const [count, minutes] = [String(row['count']), String(windowMinutes)];
+      const who = typeof number === 'string' ? '' : `: ${String(account ?? subject)}`;
+      return planOpenTicket(dataKey, findDueTimes, {
+        ticketId: `risk-${String(row['event_id'])}`,
+        type: 'riskCase',
+        priority: 'high',
+        department: RISK_DEPARTMENT,
+        channel: 'risk',
+        phone: typeof number === 'string' ? showNumber(dataKey, 'risk_events.number', number) : '',
+        subject: `${names.zh} ${names.en}${who}`,
+        description: `${minutes} 分钟内计数达到 ${count}，详见“风险防控”页面。\nCounted ${count} within ${minutes} minutes. See the Fraud and risk page.`,
+        createdBy: '',
+        createdWallMs: Number(row['wall_ms']),
+      });
+    });
+    await store.write(statements);
+  }
+
+  /** Writes nothing unless a row has expired. Continues in the next tick while there is more. */
+  async #cleanUp(nowWallMs: number): Promise<void> {
+    const { store, clock } = this.#context;
+    for (const [key, table, change, [condition, ...values]] of expiredRows(nowWallMs)) {
+      const select = `SELECT ${key} FROM ${table} WHERE ${condition} LIMIT ?`;
+      if ((await this.#read([select, ...values, 1])).length === 0) continue;
+      await store.write([[`${change} WHERE ${key} IN (${select})`, ...values, EXPIRED_ROWS_MAX]]);
+      return;
+    }
+    this.#cleanUpDueMs = clock.monotonicMs() + HOUR_MS;
+  }
+}

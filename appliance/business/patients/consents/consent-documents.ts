@@ -1,0 +1,218 @@
+/**
+ * Signs the pending documents and hands them to the HIS outbox. Any serving node claims a document for a while, and one
+ * that fails is due again later. A PDF is stored only when it has a valid time stamp.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { deflateSync, inflateSync } from 'node:zlib';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { ConsentDocument, SignedPdf } from '#cluster/contracts/consents.js';
+import type { Row } from '#cluster/store/store-port.js';
+import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { HisFeature } from '../his/his-feature.js';
+import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';
+import { planComplete, type ConsentStore } from './consent-store.js';
+import { consentErrors } from './errors.js';
+import type { Failure, SignJob } from './signer/jobs.js';
+import { runSigner } from './signer/run-signer.js';
+
+export interface DocumentKey {
+  readonly id: string;
+  readonly kind: DocumentKind;
+}
+
+interface Parts {
+  readonly consents: ConsentStore;
+  readonly settings: ConsentSettingsStore;
+  readonly his: Pick<HisFeature, 'takesConsents' | 'writeConsent'>;
+}
+
+const FIELD = 'consent_documents.sealed';
+const SIGN_MS = 70_000;
+const LEASE_MS = SIGN_MS + 20_000;
+const RETRY_MS = { first: 10_000, max: 300_000 };
+const ALARM_AFTER_MS = 10 * 60_000;
+const BATCH = 20;
+const THIS_ONE = 'consent_id = ? AND kind = ?';
+const OPEN = 'FROM consent_documents INDEXED BY consent_documents_open WHERE write_id IS NULL';
+const PENDING = `${OPEN} AND signed_wall_ms IS NULL`;
+
+const keyOf = (row: Row): DocumentKey => ({
+  id: String(row['consent_id']),
+  kind: row['kind'] as DocumentKind,
+});
+export const sha256Of = (base64: string): string =>
+  createHash('sha256').update(base64, 'base64').digest('hex');
+
+export class ConsentDocuments {
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+  readonly #worker: BackgroundTask;
+  /** The version of the settings whose PIN or password was refused. This process does not try it again. */
+  #denied: { readonly version: number; readonly failure: Failure } | undefined;
+  #isStopped = false;
+  alarms: BusinessStatus['alarms'] = [];
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.#context = context;
+    this.#parts = parts;
+    this.#worker = new BackgroundTask('sign consent forms', context.log, async () => {
+      await this.#signDue();
+      await this.#writeToHis();
+    });
+  }
+
+  /** Without work this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { store, isServing } = this.#context;
+    const sql = `SELECT MIN(created_wall_ms) AS oldest, MIN(due_wall_ms) AS due, MAX(problem) AS problem,
+      EXISTS (SELECT 1 ${OPEN} AND signed_wall_ms IS NOT NULL) AS is_unwritten ${PENDING}`;
+    const [row] = isServing() ? await store.readReplica([sql]) : [];
+    const nowWallMs = this.#nowWallMs;
+    const isLate = nowWallMs - Number(row?.['oldest'] ?? nowWallMs) >= ALARM_AFTER_MS;
+    this.alarms = isLate
+      ? [{ code: 'consentsPending', detail: (row?.['problem'] as string | null) ?? '' }]
+      : [];
+    const isDue = Number(row?.['due'] ?? Infinity) <= nowWallMs;
+    if (isDue || (row?.['is_unwritten'] === 1 && this.#parts.his.takesConsents)) this.wake();
+  }
+
+  wake(): void {
+    this.#worker.wake();
+  }
+
+  /** A document that is interrupted is signed again when its claim has expired. */
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    return this.#worker.settle();
+  }
+
+  async list(id: string): Promise<readonly ConsentDocument[]> {
+    const sql = `SELECT kind, signed_wall_ms, sha256, problem, iif(write_id IS NULL, 'notQueued',
+      COALESCE((SELECT state FROM his_outbox WHERE id = write_id), 'finished')) AS emr
+      FROM consent_documents WHERE consent_id = ? ORDER BY kind`;
+    return (await this.#context.store.readLatest([sql, id])).map((row) => ({
+      kind: row['kind'] as DocumentKind,
+      signedWallMs: row['signed_wall_ms'] as number | null,
+      sha256: row['sha256'] as string | null,
+      problem: row['problem'] as string | null,
+      emr: String(row['emr']),
+    }));
+  }
+
+  /** @throws CONSENT_NOT_FOUND */
+  async read({ id, kind }: DocumentKey): Promise<SignedPdf> {
+    const { store, dataKey } = this.#context;
+    const [row] = await store.readLatest([
+      `SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`,
+      id,
+      kind,
+    ]);
+    if (typeof row?.['sealed'] !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
+    const compressed = Buffer.from(dataKey.decrypt(FIELD, row['sealed']), 'base64');
+    return JSON.parse(inflateSync(compressed).toString()) as SignedPdf;
+  }
+
+  async findByHash(sha256: string): Promise<DocumentKey | undefined> {
+    const sql = 'SELECT consent_id, kind FROM consent_documents WHERE sha256 = ?';
+    const [row] = await this.#context.store.readLatest([sql, sha256]);
+    return row && keyOf(row);
+  }
+
+  /** Never rejects. */
+  async sign(
+    config: ActiveConfig,
+    job: Pick<SignJob, 'document' | 'isRetry'>,
+    deadlineMs: number,
+  ): Promise<SignedPdf | Failure> {
+    const { connector, clock, timeZone } = this.#context;
+    const { policy, onRefused } = connector.options;
+    if (this.#denied?.version === config.version) return this.#denied.failure;
+    const result = await runSigner(
+      { ...job, job: 'sign', config, policy, timeZone, nowWallMs: this.#nowWallMs },
+      clock,
+      deadlineMs,
+    );
+    if ('problem' in result && result.refusal !== undefined) onRefused?.(result.refusal);
+    if ('problem' in result && result.isDenied) this.#denied = { version: config.version, failure: result };
+    return result;
+  }
+
+  get #mayWork(): boolean {
+    return !this.#isStopped && this.#context.isServing();
+  }
+
+  async #signDue(): Promise<void> {
+    const sql = `SELECT consent_id, kind, claim, attempts ${PENDING} AND due_wall_ms <= ? ORDER BY due_wall_ms, kind LIMIT ?`;
+    for (const row of await this.#context.store.read([sql, this.#nowWallMs, BATCH]))
+      if (this.#mayWork) await this.#attempt(keyOf(row), String(row['claim']), Number(row['attempts']));
+  }
+
+  async #attempt({ id, kind }: DocumentKey, readClaim: string, attempts: number): Promise<void> {
+    const { store, dataKey, log } = this.#context;
+    const { consents, settings } = this.#parts;
+    const claim = randomUUID();
+    const update = (columns: string): string =>
+      `UPDATE consent_documents SET ${columns} WHERE ${THIS_ONE} AND claim = ? AND signed_wall_ms IS NULL`;
+    await store.write([
+      [
+        update('claim = ?, due_wall_ms = ?, attempts = attempts + 1'),
+        claim,
+        this.#nowWallMs + LEASE_MS,
+        id,
+        kind,
+        readClaim,
+      ],
+    ]);
+    const [row] = await store.read([`SELECT claim FROM consent_documents WHERE ${THIS_ONE}`, id, kind]);
+    if (row?.['claim'] !== claim) return;
+    const document = { kind, consent: await consents.get(id) };
+    const result = await this.sign(await settings.get(), { document, isRetry: attempts > 0 }, SIGN_MS);
+    if ('problem' in result) {
+      const { problem } = result;
+      if (attempts === 0) log.warn({ consent: id, problem }, 'cannot sign a consent form; it stays pending');
+      const dueWallMs = this.#nowWallMs + Math.min(RETRY_MS.first * 2 ** attempts, RETRY_MS.max);
+      await store.write([[update('due_wall_ms = ?, problem = ?'), dueWallMs, problem, id, kind, claim]]);
+      return;
+    }
+    const sealed = dataKey.encrypt(FIELD, deflateSync(JSON.stringify(result)).toString('base64'));
+    const signed = [result.verification.timeStampWallMs, sha256Of(result.pdf), sealed];
+    await store.write([
+      [update('signed_wall_ms = ?, sha256 = ?, sealed = ?, problem = NULL'), ...signed, id, kind, claim],
+      planComplete(id, this.#nowWallMs),
+    ]);
+  }
+
+  /** The write's ID is derived from the document, so this needs no claim. */
+  async #writeToHis(): Promise<void> {
+    const { store } = this.#context;
+    const { consents, his } = this.#parts;
+    if (!his.takesConsents) return;
+    const sql = `SELECT consent_id, kind ${OPEN} AND signed_wall_ms IS NOT NULL ORDER BY signed_wall_ms LIMIT ?`;
+    for (const row of await store.read([sql, BATCH])) {
+      if (!this.#mayWork) return;
+      const { id, kind } = keyOf(row);
+      const [consent, { verification }] = await Promise.all([consents.get(id), this.read({ id, kind })]);
+      const { titles, signature, patientRef, callId, clinician } = consent;
+      const isDemo = consent.isDemo || verification.isDemo;
+      const title = `${isDemo ? '[DEMO] ' : ''}${kind === 'withdrawal' ? '撤回 Withdrawal: ' : ''}${titles[signature?.language ?? 'zh']}`;
+      const writeId = await his.writeConsent(patientRef, {
+        id,
+        kind,
+        consentKind: consent.kind,
+        title,
+        callId,
+        author: clinician.name,
+        signedWallMs: verification.timeStampWallMs ?? 0,
+        isWithdrawn: consent.state === 'withdrawn',
+        isDemo,
+      });
+      await store.write([[`UPDATE consent_documents SET write_id = ? WHERE ${THIS_ONE}`, writeId, id, kind]]);
+    }
+  }
+
+  get #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

@@ -1,0 +1,133 @@
+/** Keeps the signing settings, which are versioned and encrypted in the store, and follows changes to them. */
+import type { ConsentSettingsView } from '#cluster/contracts/consents.js';
+import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import { SIGNING_SECRETS } from '#firmware-config/schema/consent-types.js';
+import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
+import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { consentErrors } from './errors.js';
+import type { SigningConfig } from './signer/jobs.js';
+import { parseCertificates } from './signer/signing-key.js';
+
+type Field = keyof ConsentSettings;
+export type ActiveConfig = SigningConfig & { readonly version: number };
+
+const KIND = 'consents';
+
+const REQUIRED: Readonly<Record<ConsentSettings['provider'], readonly Field[]>> = {
+  demo: [],
+  pkcs11: ['module', 'tokenLabel', 'keyLabel', 'pin', 'certificates', 'timeStampUrl', 'trustedRoots'],
+  remote: ['serviceUrl', 'credentialId', 'timeStampUrl', 'trustedRoots'],
+};
+
+/** A saved secret is dropped when one of these fields changes, because it would be disclosed to the new destination. */
+const DESTINATIONS: Readonly<Record<(typeof SIGNING_SECRETS)[number], readonly Field[]>> = {
+  pin: ['provider', 'module', 'tokenLabel', 'serviceUrl'],
+  password: ['serviceUrl'],
+  timeStampPassword: ['timeStampUrl'],
+};
+
+function isReadable(pem: string): boolean {
+  try {
+    return parseCertificates(pem).length > 0;
+  } catch {
+    return false;
+  }
+}
+
+function* findProblems(settings: ConsentSettings): Generator<Problem> {
+  const { provider, publicUrl, serviceUrl, timeStampUrl, trustedRoots } = settings;
+  for (const path of REQUIRED[provider])
+    if (settings[path] === undefined)
+      yield { path, problem: 'is missing', fix: 'Fill in this field for the chosen provider.' };
+  for (const path of ['certificates', 'trustedRoots', 'caCertificate'] as const) {
+    const pem = settings[path];
+    if (pem !== undefined && !isReadable(pem))
+      yield { path, problem: 'cannot be read', fix: 'Paste one or more certificates in PEM format.' };
+  }
+  for (const [path, url] of Object.entries({ publicUrl, serviceUrl, timeStampUrl })) {
+    // A time stamp is signed, and its request has only a hash.
+    const needsTls = path === 'timeStampUrl' ? settings.timeStampUsername !== undefined : provider !== 'demo';
+    if (url === undefined) continue;
+    if (!URL.canParse(url) || (needsTls && !/^(?:https:|http:\/\/127\.0\.0\.1[:/])/.test(url)))
+      yield { path, problem: 'is invalid or not encrypted', fix: 'Enter a valid https address.' };
+  }
+  if (provider === 'demo' && timeStampUrl !== undefined && trustedRoots === undefined)
+    yield {
+      path: 'trustedRoots',
+      problem: 'is missing',
+      fix: 'Paste the root certificate of the time-stamp service.',
+    };
+}
+
+export class ConsentSettingsStore {
+  readonly #versions: ConfigVersionsPort;
+  /** Undefined until the settings are saved for the first time. */
+  active: ActiveConfig | undefined;
+
+  constructor({ store, dataKey }: FeatureContext) {
+    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+  }
+
+  get view(): ConsentSettingsView {
+    if (this.active === undefined) return { version: 0, settings: null, secretNames: [] };
+    const { version, settings } = this.active;
+    const secretNames: readonly string[] = SIGNING_SECRETS.filter((name) => name in settings);
+    const shown = Object.entries(settings).filter(([name]) => !secretNames.includes(name));
+    return { version, settings: Object.fromEntries(shown) as ConsentSettings, secretNames };
+  }
+
+  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
+  async poll(): Promise<void> {
+    const local = await this.#versions.findActive(KIND);
+    if (local?.version === this.active?.version) return;
+    await this.#readAtLeader().catch((error: unknown) => {
+      if (this.active !== undefined) throw error;
+      this.#take(local);
+    });
+  }
+
+  refresh(): Promise<void> {
+    return this.#readAtLeader().catch(() => this.poll());
+  }
+
+  /** @throws CONSENT_NOT_SET_UP */
+  async get(): Promise<ActiveConfig> {
+    await this.poll();
+    if (this.active === undefined) throw consentErrors.CONSENT_NOT_SET_UP();
+    return this.active;
+  }
+
+  /** @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED */
+  async put(input: ConsentSettings, editedVersion: number, by: string): Promise<void> {
+    const rewrite = async (): Promise<string> => {
+      await this.#readAtLeader();
+      const { version = 0, settings: saved = input, demoCa = createDemoSigningCa() } = this.active ?? {};
+      if (version !== editedVersion) throw consentErrors.CONSENT_SETTINGS_CHANGED();
+      const kept = SIGNING_SECRETS.filter((name) =>
+        DESTINATIONS[name].every((field) => input[field] === saved[field]),
+      );
+      const settings = { ...Object.fromEntries(kept.map((name) => [name, saved[name]])), ...input };
+      const problems = [...findProblems(settings)];
+      for (const path of trustsNewCa(saved, input) ? kept : [])
+        if (saved[path] !== undefined && input[path] === undefined)
+          problems.push({ path, problem: 'is missing', fix: NEW_CA_FIX });
+      if (problems.length > 0) throw invalidConfig('signing', problems);
+      return JSON.stringify({ settings, demoCa } satisfies SigningConfig);
+    };
+    await this.#versions.change(KIND, rewrite, by);
+    await this.#readAtLeader();
+  }
+
+  async #readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(KIND));
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (stored !== undefined && stored.version !== this.active?.version)
+      this.active = { ...(JSON.parse(stored.json) as SigningConfig), version: stored.version };
+  }
+}

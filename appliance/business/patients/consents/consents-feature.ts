@@ -1,0 +1,202 @@
+/** Consent forms with electronic signatures (docs/developer/consents.md). */
+import { randomUUID } from 'node:crypto';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { Consent, ConsentPageContract, ConsentsContract } from '#cluster/contracts/consents.js';
+import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import type { HisFeature } from '../his/his-feature.js';
+import { OneTimeCodes } from '../../channels/sms/one-time-codes.js';
+import type { SmsFeature } from '../../channels/sms/sms-feature.js';
+import { ConsentDocuments, sha256Of } from './consent-documents.js';
+import { ConsentLinks } from './consent-links.js';
+import { ConsentSettingsStore } from './consent-settings.js';
+import { ConsentStore, summaryOf } from './consent-store.js';
+import { consentErrors } from './errors.js';
+import { PatientVisits } from './patient-visits.js';
+import { runSigner } from './signer/run-signer.js';
+
+const HOUR_MS = 3_600_000;
+/** Less than the panel's deadline. */
+const CHECK_MS = 9000;
+const CHECKS_MAX = 2;
+
+export class ConsentsFeature implements Feature {
+  readonly documents: ConsentDocuments;
+  readonly publicMethods: Handlers<ConsentPageContract>;
+  readonly #context: FeatureContext;
+  readonly #his: HisFeature;
+  readonly #codes: OneTimeCodes;
+  readonly #settings: ConsentSettingsStore;
+  readonly #consents: ConsentStore;
+  readonly #links: ConsentLinks;
+  #checks = 0;
+  #upkeepMs = -Infinity;
+
+  constructor(context: FeatureContext, sms: SmsFeature, his: HisFeature) {
+    const [settings, consents] = [new ConsentSettingsStore(context), new ConsentStore(context)];
+    this.#context = context;
+    this.#his = his;
+    this.#settings = settings;
+    this.#consents = consents;
+    this.#codes = new OneTimeCodes(context, sms, his.panel.patientCards);
+    this.#links = new ConsentLinks(context, sms, this.#codes);
+    this.documents = new ConsentDocuments(context, { consents, settings, his });
+    const visits = new PatientVisits(context, {
+      consents,
+      settings,
+      links: this.#links,
+      documents: this.documents,
+    });
+    this.publicMethods = { consentPage: (request) => visits.serve(request) };
+  }
+
+  get alarms(): BusinessStatus['alarms'] {
+    return this.documents.alarms;
+  }
+
+  get panel(): Handlers<ConsentsContract> {
+    const [settings, consents, documents] = [this.#settings, this.#consents, this.documents];
+    return {
+      consentSettings: () => settings.refresh().then(() => settings.view),
+      putConsentSettings: ({ settings: input, version, by }) =>
+        settings.put(input as ConsentSettings, version, by).then(() => settings.view),
+      testConsentSigning: async () => {
+        const config = await settings.refresh().then(() => settings.get());
+        const result = await this.#limitChecks(() => documents.sign(config, { isRetry: true }, CHECK_MS));
+        return { problem: 'problem' in result ? result.problem : null };
+      },
+      sendConsent: (request) => this.#send(request).then(summaryOf),
+      consents: async ({ patientRef, ...filter }) => {
+        const card =
+          patientRef === undefined
+            ? undefined
+            : await this.#his.panel.patientCard({ patientRef, refresh: false });
+        return {
+          consents: await consents.list({ ...filter, patientRefs: card && [card.ref, ...card.mergedRefs] }),
+        };
+      },
+      consent: async ({ id }) => ({ consent: await consents.get(id), documents: await documents.list(id) }),
+      changeConsent: (request) => this.#change(request).then(summaryOf),
+      consentPdf: (key) => documents.read(key),
+      verifyConsentPdf: ({ pdf }) => this.#limitChecks(() => this.#verify(pdf)),
+    };
+  }
+
+  /** Until signing is set up, this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { isServing, dataKey, clock } = this.#context;
+    if (!dataKey.isLoaded) return;
+    await this.#settings.poll();
+    if (this.#settings.active === undefined) return;
+    await this.documents.tick();
+    if (!isServing() || clock.monotonicMs() - this.#upkeepMs < HOUR_MS) return;
+    this.#upkeepMs = clock.monotonicMs();
+    await this.#consents.deleteExpired();
+  }
+
+  stop(): Promise<void> {
+    return this.documents.stop();
+  }
+
+  async #send(request: ParamsOf<ConsentsContract['sendConsent']>): Promise<Consent> {
+    const { template, details, patientRef, callId = null, callerNumber = '', sender, clinician } = request;
+    this.#requireServing();
+    const { settings } = await this.#settings.get();
+    const { ref, patient } = await this.#his.panel.patientCard({ patientRef, refresh: false });
+    const { id, name = '', birthDate = '' } = patient;
+    const wallMs = Math.floor(this.#context.clock.wallMs());
+    const consent: Consent = {
+      id: randomUUID(),
+      state: 'sent',
+      patientRef: ref,
+      callId,
+      createdWallMs: wallMs,
+      expiresWallMs: wallMs + settings.validHours * HOUR_MS,
+      titles: template.titles,
+      patientName: name,
+      sender,
+      clinician,
+      isDemo: settings.provider === 'demo',
+      kind: template.kind,
+      templateId: template.id,
+      templateVersion: template.version,
+      hospital: settings.hospital,
+      texts: template.texts,
+      details,
+      patient: { id, name, birthDate },
+      phone: await this.#chooseNumber(patient, callerNumber),
+      signature: null,
+      events: [{ kind: 'sent', wallMs, staff: sender }],
+    };
+    await this.#links.send(consent, settings, [this.#consents.planAdd(consent)]);
+    return consent;
+  }
+
+  async #change({ id, ...change }: ParamsOf<ConsentsContract['changeConsent']>): Promise<Consent> {
+    this.#requireServing();
+    if (change.kind !== 'resent') {
+      const changed = await this.#consents.change(id, change);
+      this.documents.wake();
+      return changed;
+    }
+    const [{ settings }, known] = await Promise.all([this.#settings.get(), this.#consents.get(id)]);
+    // The number may have been corrected in the HIS.
+    const { patient } = await this.#his.panel.patientCard({ patientRef: known.patientRef, refresh: false });
+    const phone = await this.#chooseNumber(patient, known.phone);
+    const expiresWallMs = Math.floor(this.#context.clock.wallMs()) + settings.validHours * HOUR_MS;
+    const consent = await this.#consents.change(id, change, { phone, expiresWallMs });
+    await this.#links.send(consent, settings);
+    return consent;
+  }
+
+  /** @throws CONSENT_DECEASED, CONSENT_NO_MOBILE */
+  async #chooseNumber(
+    {
+      phones = [],
+      isDeceased,
+    }: { readonly phones?: readonly string[] | undefined; readonly isDeceased?: boolean | undefined },
+    preferred: string,
+  ): Promise<string> {
+    if (isDeceased === true) throw consentErrors.CONSENT_DECEASED();
+    const [wanted, ...mobiles] = await Promise.all(
+      [preferred, ...phones].map((one) => this.#codes.findMobileNumber(one)),
+    );
+    const number = (mobiles.includes(wanted) ? wanted : undefined) ?? mobiles.find(Boolean);
+    if (number === undefined) throw consentErrors.CONSENT_NO_MOBILE();
+    return number;
+  }
+
+  async #verify(pdf: string): Promise<ResultOf<ConsentsContract['verifyConsentPdf']>> {
+    await this.#settings.poll();
+    const { settings, demoCa } = this.#settings.active ?? {};
+    const key = await this.documents.findByHash(sha256Of(pdf));
+    // The settings may no longer list the CA that has signed an old document.
+    const earlier = key && (await this.documents.read(key));
+    const roots = [settings?.trustedRoots, demoCa?.root, earlier?.roots].join('\n');
+    const verification = await runSigner({ job: 'verify', pdf, roots }, this.#context.clock, CHECK_MS);
+    if ('problem' in verification)
+      throw consentErrors.CONSENT_CHECK_FAILED({ problem: verification.problem });
+    if (key === undefined) return { verification, issued: null };
+    const { state, isDemo } = await this.#consents.get(key.id);
+    return {
+      verification: { ...verification, isDemo: verification.isDemo || isDemo },
+      issued: { ...key, state },
+    };
+  }
+
+  /** Each check is a process of its own. */
+  async #limitChecks<Result>(check: () => Promise<Result>): Promise<Result> {
+    if (this.#checks >= CHECKS_MAX) throw consentErrors.CONSENT_BUSY();
+    this.#checks += 1;
+    try {
+      return await check();
+    } finally {
+      this.#checks -= 1;
+    }
+  }
+
+  #requireServing(): void {
+    if (!this.#context.isServing()) throw consentErrors.CONSENT_NOT_SERVING();
+  }
+}

@@ -1,0 +1,20 @@
+/** Creates the adapter for each kind of interface. An adapter's code is loaded when it is first needed. */
+import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { AdapterContext, HisAdapter } from './his-adapter.js';
+
+/** Opens no connection. */
+export async function createAdapter(config: InterfaceConfig, context: AdapterContext): Promise<HisAdapter> {
+  switch (config.kind) {
+    case 'hl7':
+      return (await import('./hl7/hl7-adapter.js')).createHl7Adapter(config, context);
+
+    case 'http':
+      return new (await import('./http/json-adapter.js')).JsonAdapter(config, context.connector);
+
+    case 'fhir':
+      return new (await import('./fhir/fhir-adapter.js')).FhirAdapter(config, context);
+
+    case 'soap':
+      return (await import('./soap/soap-adapter.js')).createSoapAdapter(config, context);
+  }
+}

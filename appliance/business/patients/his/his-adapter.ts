@@ -1,0 +1,242 @@
+/**
+ * The interface between the business process and the protocol adapters. An adapter translates and transports. It has no
+ * retries, deadlines, cache or storage of its own.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Identity, InputCount, ReviewReason } from '#cluster/contracts/his-review.js';
+import type {
+  Appointment,
+  CallNote,
+  ConsentRecord,
+  Medication,
+  Patient,
+  Report,
+  Slot,
+} from '#cluster/contracts/patient.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+
+/**
+ * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
+ * - `notSent`: the request certainly had no effect: no connection, a failed login, or "try again later".
+ * - `unknown`: the request may have reached the HIS, and no valid response arrived.
+ */
+export type HisFailure = 'refused' | 'notSent' | 'unknown';
+
+/** Any other error from an adapter counts as `unknown`. */
+export class HisError extends Error {
+  override readonly name = 'HisError';
+  readonly failure: HisFailure;
+
+  /** @param message Is logged and shown in alarms, so it must not quote the HIS's response or any patient data. */
+  constructor(failure: HisFailure, message: string) {
+    super(message);
+    this.failure = failure;
+  }
+}
+
+/** It is not certain which patient a message or a response is about. The interface itself is healthy. */
+export class IdentityError extends HisError {
+  readonly reason: ReviewReason;
+  /** Private, so that a logged error has no patient data. */
+  readonly #patients: { readonly stated: Identity; readonly stored: Identity } | undefined;
+
+  constructor(reason: ReviewReason, message: string, patients?: IdentityError['patients']) {
+    super('refused', message);
+    this.reason = reason;
+    this.#patients = patients;
+  }
+
+  get patients(): { readonly stated: Identity; readonly stored: Identity } | undefined {
+    return this.#patients;
+  }
+}
+
+/** It is not certain which of a patient's appointments or values an HL7 message is about. */
+export class UnmatchedError extends IdentityError {
+  readonly location: string;
+
+  constructor(location: string, message: string) {
+    super('invalid', message);
+    this.location = location;
+  }
+}
+
+/** What a message says about a patient. An absent field keeps its stored value. An empty string or list clears it. */
+export interface StatedPatient extends Patient, Pick<Identity, 'authority'> {
+  /** PID-3.5. One authority may number outpatients and inpatients separately. */
+  readonly idType?: string;
+  /** The kinds of number that the message states. Without it, `phones` replaces the home and mobile numbers. */
+  readonly phonesByKind?: Readonly<Partial<Record<'home' | 'work', readonly string[]>>>;
+  readonly clearsSex?: true;
+}
+
+/** One version of a report or of one of its observations. patients/report-history.ts orders them. */
+export interface ResultVersion {
+  readonly status: Report['status'];
+  /** Orders the version as if it had this status, as for a final value in a corrected report. */
+  readonly ranksAs?: Report['status'];
+  readonly issuedWallMs?: number;
+  readonly observedWallMs?: number;
+  /** Absent if only the status has changed. */
+  readonly text?: string;
+}
+
+export interface Observation extends ResultVersion {
+  readonly id: string;
+  readonly label: string;
+  /** Only for values without OBX-4: how many the message has, and how many of them are not void. */
+  readonly unnumbered?: { readonly count: number; readonly validCount: number };
+}
+
+/** With `observations`, `text` has only the comments on the whole report. */
+export interface StatedReport extends Report, ResultVersion {
+  readonly observations?: readonly Observation[];
+}
+
+/** Counts an authority, or a value that cannot be used, for the interface page. `name` is stored in clear. */
+export type Tally = (kind: InputCount['kind'], name?: string) => void;
+
+/** One outbound operation. */
+export interface Exchange {
+  /** Aborted at the deadline. The adapter then closes its connection and rejects at once, as `notSent` if it can. */
+  readonly signal: AbortSignal;
+  /**
+   * Adds to the encrypted message log. Call it before sending, and call the returned function with the response. Leave
+   * out credentials.
+   * @param type Such as `QBP^Q22` or `GET Patient`. Stored in clear.
+   */
+  trace(type: string, request: string): (response: string) => void;
+}
+
+export interface WriteExchange extends Exchange {
+  /** 20 hexadecimal digits that are the same in every attempt of this write. Use it as MSH-10 or as an identifier. */
+  readonly writeId: string;
+}
+
+export interface SlotQuery {
+  readonly departmentCode?: string;
+  readonly fromWallMs: number;
+  readonly toWallMs: number;
+}
+
+/** An operation that the protocol or the configuration does not support is absent. Each rejects with `HisError`. */
+export interface HisAdapter {
+  /**
+   * Checks the outbound connection without changing anything in the HIS. Absent if the interface only receives.
+   * @returns What answered, such as the server's name and version.
+   */
+  test?(exchange: Exchange): Promise<string>;
+
+  /** @param number In national format as a HIS stores it, such as `13800138000` or `01065123456`. */
+  findPatients?(number: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
+  /** Returns all appointments from today on. A future one that the index has and the result lacks is removed. */
+  listAppointments?(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]>;
+  listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
+  listMedication?(patient: Patient, exchange: Exchange): Promise<readonly Medication[]>;
+  listSlots?(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]>;
+
+  /** A write resolves only when the HIS has confirmed that it took effect. An accept acknowledgement is not enough. */
+  book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;
+  confirm?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
+  cancel?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
+  sendCallNote?(patient: Patient, note: CallNote, exchange: WriteExchange): Promise<void>;
+  /** @param pdf In base64. */
+  sendConsent?(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void>;
+
+  /** Sends a request of an `http` interface. */
+  request?(
+    requestId: string,
+    values: Readonly<Record<string, string>>,
+    exchange: Exchange | WriteExchange,
+  ): Promise<Readonly<Record<string, string>>>;
+
+  /**
+   * Starts to accept inbound messages on all local addresses, which include the service addresses. Not called for a
+   * config that is only being tested.
+   * @throws If the port is in use. The call is repeated later.
+   */
+  listen?(sink: InboundSink): Promise<void>;
+  /** Closes the listener and all connections. */
+  close?(): Promise<void>;
+}
+
+/** An absent field keeps its stored value. An empty string or list clears it. */
+export type HisEvent =
+  | {
+      readonly kind: 'patient';
+      readonly patient: StatedPatient;
+      /** A secondary source, such as a laboratory, may have an old copy. It only fills the fields that the index lacks. */
+      readonly isSecondary?: boolean;
+      /**
+       * How many of name, sex, date of birth and ID number the event may change. `one` needs another of them to agree.
+       * Default: `all`, or `none` for a secondary source.
+       */
+      readonly corrects?: 'all' | 'one' | 'none';
+    }
+  /** The record `mergedId` is a duplicate of `patientId`, which survives. */
+  | { readonly kind: 'merge'; readonly patientId: string; readonly mergedId: string }
+  | {
+      readonly kind: 'appointment';
+      readonly patientId: string;
+      /** A cancellation may lack the time. */
+      readonly appointment: Pick<Appointment, 'id'> & Partial<Appointment>;
+      /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
+      readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
+    }
+  | { readonly kind: 'report'; readonly patientId: string; readonly report: StatedReport }
+  | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };
+
+export interface InboundMessage {
+  /** Identifies the message within the interface, such as MSH-3, MSH-4 and MSH-10 joined. */
+  readonly messageId: string;
+  /** Such as `ADT^A08`. Stored in clear. */
+  readonly type: string;
+  /** When the HIS recorded the event. An event does not overwrite a newer one. Default: now. */
+  readonly eventWallMs?: number;
+  /** Applied in order, in one transaction. May be empty. */
+  readonly events: readonly HisEvent[];
+  /** The decoded message, for the message log. */
+  readonly text: string;
+}
+
+export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
+  /** Must not quote patient data. */
+  readonly problem: string;
+  /** Absent for a problem of the connection, which is only logged. */
+  readonly review?: {
+    readonly messageId: string;
+    readonly reason: ReviewReason;
+    readonly patients?: IdentityError['patients'];
+    /** The HL7 message as it arrived, if it is complete. */
+    readonly bytes?: Buffer | undefined;
+    /** For a message from a file, which a replay must not date later. */
+    readonly exportedWallMs?: number;
+  };
+}
+
+export interface InboundSink {
+  /**
+   * Resolves once the message is in the store; acknowledge it only then. Concurrent calls share a transaction and are
+   * applied in the order of the calls. A duplicate, which has the ID and the text of an earlier message, has no effect.
+   * @throws IdentityError if the message contradicts the index. Nothing of it is stored.
+   * @throws If the store is unavailable. Tell the sender to try again.
+   */
+  accept(message: InboundMessage): Promise<'stored' | 'duplicate'>;
+  /**
+   * Counts and logs a message that the adapter has refused, and resolves once it is in the review list.
+   * @throws If it has `review` and the store is unavailable.
+   */
+  refuse(message: RefusedMessage): Promise<void>;
+}
+
+export interface AdapterContext {
+  /** Where an inbound interface listens. Default: every address. */
+  readonly listenAddress?: string | undefined;
+  /** The hospital's IANA time zone, for times that have no offset. */
+  readonly timeZone: string;
+  readonly connector: Connector;
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly tally?: Tally;
+}

@@ -1,0 +1,306 @@
+/** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
+import type { BusinessContract, BusinessStatus, InterfaceList } from '#cluster/contracts/business.js';
+import type { ChatContract } from '#cluster/contracts/chat.js';
+import type { CampaignsContract } from '#cluster/contracts/campaigns.js';
+import type { ConsentsContract } from '#cluster/contracts/consents.js';
+import type { Handlers } from '#cluster/base/contract.js';
+import type { ConversationsContract } from '#cluster/contracts/conversations.js';
+import type { ConsentRecord } from '#cluster/contracts/patient.js';
+import type { SmsContract } from '#cluster/contracts/sms.js';
+import type { SurgeContract } from '#cluster/contracts/surge.js';
+import type { SurveyContract } from '#cluster/contracts/surveys.js';
+import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import { BackgroundTask } from '../../base/background-task.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
+import { businessErrors } from '../../errors.js';
+import type { PatientMessages } from '../../channels/sms/patient-messages.js';
+import type { BulkParts } from './bulk/bulk-load.js';
+import type { InboundMessage } from './his-adapter.js';
+import { decideAlarms, describeInterface } from './his-status.js';
+import { InterfaceConfigs } from './interfaces/interface-configs.js';
+import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interface-links.js';
+import { MessageLog } from './interfaces/message-log.js';
+import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
+import { WriteOutbox, type ReadConsentPdf } from './outbox/write-outbox.js';
+import { IndexConflicts } from './patients/index-conflicts.js';
+import { IndexIngest } from './patients/index-ingest.js';
+import { IndexKeys } from './patients/index-keys.js';
+import { IndexWriter } from './patients/index-writer.js';
+import { OutreachIndex } from './patients/outreach-index.js';
+import { PatientCards } from './patients/patient-cards.js';
+import { PatientDirectory } from './patients/patient-directory.js';
+import { deleteExpired } from './retention.js';
+import { InputCounts } from './review/input-counts.js';
+import { ReviewList } from './review/review-list.js';
+import { IdentityChecks } from './self-service/identity-checks.js';
+import { SelfService, type SendReportLink } from './self-service/self-service.js';
+
+export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
+
+interface Parts {
+  readonly patientMessages: PatientMessages;
+  readonly sendReportLink: SendReportLink;
+  readonly readConsentPdf: ReadConsentPdf;
+}
+
+const UPKEEP_INTERVAL_MS = 60_000;
+const DONE = { done: true } as const;
+
+export class HisFeature implements Feature {
+  readonly selfService: SelfService;
+  readonly outreach: OutreachIndex;
+  readonly #context: FeatureContext;
+  readonly #configs: InterfaceConfigs;
+  readonly #keys: IndexKeys;
+  readonly #ingest: IndexIngest;
+  readonly #reviews: ReviewList;
+  readonly #counts: InputCounts;
+  readonly #bulk: BulkParts;
+  readonly #messages: MessageLog;
+  readonly #links: InterfaceLinks;
+  readonly #table: OutboxStore;
+  readonly #outbox: WriteOutbox;
+  readonly #cards: PatientCards;
+  readonly #join: BackgroundTask;
+  readonly #upkeep: BackgroundTask;
+  readonly #numberPlan: NumberPlanSource;
+  #backlog: Backlog = { byInterface: new Map(), hasWork: false };
+  #patientCount = 0;
+  #doubtCount = 0;
+  #upkeepMs = -Infinity;
+  #isStopped = false;
+
+  constructor(
+    context: FeatureContext,
+    options: HisOptions,
+    { patientMessages, sendReportLink, readConsentPdf }: Parts,
+  ) {
+    this.#context = context;
+    this.#configs = new InterfaceConfigs(context);
+    this.#numberPlan = new NumberPlanSource(context.store);
+    const keys = new IndexKeys(() => {
+      const { active } = this.#configs;
+      const numberPlan = this.#numberPlan.current;
+      return active && numberPlan && { indexKey: active.indexKey, numberPlan };
+    });
+    const writer = new IndexWriter(context, keys, () =>
+      (this.#configs.active?.interfaces ?? []).flatMap((one) =>
+        one.kind === 'hl7' ? (one.assigningAuthority ?? []) : [],
+      ),
+    );
+    const messages = new MessageLog(context);
+    const counts = new InputCounts(context);
+    const ingest = new IndexIngest(context, { keys, writer, counts });
+    const reviews = new ReviewList(context, { keys, ingest, messages, configs: this.#configs });
+    const links = new InterfaceLinks(context, {
+      ...options,
+      messages,
+      reviews,
+      counts,
+      storeInbound: (interfaceId, message) => this.#storeInbound(interfaceId, message),
+    });
+    const directory = new PatientDirectory(context, { keys, writer, ingest, reviews, links });
+    const identity = new IdentityChecks(context, { keys, directory, patientMessages });
+    const table = new OutboxStore(context);
+    const outbox = new WriteOutbox(context, {
+      table,
+      keys,
+      writer,
+      links,
+      directory,
+      patientMessages,
+      readConsentPdf,
+    });
+    this.#keys = keys;
+    this.#ingest = ingest;
+    this.#reviews = reviews;
+    this.#counts = counts;
+    this.#bulk = { configs: this.#configs, keys, ingest, reviews, counts, directory };
+    this.#messages = messages;
+    this.#links = links;
+    this.#table = table;
+    this.#outbox = outbox;
+    this.#cards = new PatientCards(context, { keys, directory, identity });
+    this.selfService = new SelfService(context, {
+      keys,
+      links,
+      directory,
+      identity,
+      outbox,
+      sendReportLink,
+    });
+    this.outreach = new OutreachIndex(context, {
+      keys,
+      conflicts: new IndexConflicts(context, keys),
+      directory,
+      outbox,
+      poll: () => Promise.all([this.#configs.poll(), this.#numberPlan.poll()]),
+      findBookingInterface: () => this.#enabled.find(({ uses }) => uses.includes('booking'))?.id,
+    });
+    this.#join = new BackgroundTask('join the patient data of both sites', context.log, () =>
+      this.outreach.catchUp(),
+    );
+    this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
+      await outbox.reconcileRecent();
+      await deleteExpired(context);
+    });
+  }
+
+  get status(): Omit<BusinessStatus, 'nodeId'> {
+    const { isServing, clock } = this.#context;
+    const configs = this.#configs.active?.interfaces ?? [];
+    return {
+      interfaces: configs.map((config) => describeInterface(config, this.#links, this.#backlog)),
+      patientCount: this.#patientCount,
+      alarms: isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [],
+    };
+  }
+
+  get panel(): Omit<
+    Handlers<BusinessContract>,
+    | 'status'
+    | keyof SmsContract
+    | keyof SurgeContract
+    | keyof ConversationsContract
+    | keyof ChatContract
+    | keyof SurveyContract
+    | keyof CampaignsContract
+    | keyof ConsentsContract
+  > {
+    const [configs, links, messages, table, cards] = [
+      this.#configs,
+      this.#links,
+      this.#messages,
+      this.#table,
+      this.#cards,
+    ];
+    return {
+      ...this.#reviews.handlers,
+      inputCounts: async () => ({ counts: await this.#counts.list() }),
+      loadSlice: async (request) =>
+        (await import('./bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
+      interfaces: async () => {
+        await configs.readAtLeader().catch(() => configs.poll());
+        return configs.list();
+      },
+      checkInterface: async ({ config, version }) => ({
+        newDestination: await configs.findNewDestination(config, version),
+      }),
+      putInterface: ({ config, version, by }) => this.#afterChange(configs.put(config, version, by)),
+      removeInterface: ({ id, by }) => this.#afterChange(configs.remove(id, by)),
+      testInterface: async ({ config }) => links.test(await configs.complete(config)),
+      testInterfaces: async () => {
+        await configs.poll();
+        return { tests: await Promise.all(this.#enabled.map((config) => links.test(config))) };
+      },
+      messages: async (filter) => ({ messages: await messages.list(filter) }),
+      messageContent: ({ id }) => messages.getContent(id),
+      outbox: async (filter) => ({ entries: await table.list(filter) }),
+      replay: ({ id }) => this.#decide(id, 'waiting'),
+      discard: ({ id }) => this.#decide(id, 'discarded'),
+      patientCards: (query) => cards.find(query),
+      patientCard: ({ patientRef, refresh }) => cards.get(patientRef, refresh),
+      readReport: ({ patientRef, ref }) => cards.getReport(patientRef, ref),
+      writeCallNote: async ({ requestKey, patientRef, note }) => {
+        const config = this.#enabled.find(({ uses }) => uses.includes('callNotes'));
+        if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'call notes' });
+        const { patient } = await cards.getPatient(patientRef);
+        const id = this.#outbox.idOf(`note ${requestKey}`);
+        const write = { kind: 'callNote', patient, note } as const;
+        return this.#outbox.enqueue({ id, interfaceId: config.id, callId: note.callId, target: id, write });
+      },
+    };
+  }
+
+  get takesConsents(): boolean {
+    return this.#enabled.some(({ uses }) => uses.includes('consents'));
+  }
+
+  /**
+   * Stores a signed document in the outbox, and returns the ID of the write. Safe to repeat.
+   * @throws HIS_NO_INTERFACE, HIS_NOT_FOUND
+   */
+  async writeConsent(patientRef: string, record: ConsentRecord): Promise<string> {
+    const config = this.#enabled.find(({ uses }) => uses.includes('consents'));
+    if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'consent forms' });
+    const { patient } = await this.#cards.getPatient(patientRef);
+    const id = this.#outbox.idOf(`${record.kind} ${record.id}`);
+    const write = { kind: 'consent', patient, record } as const;
+    await this.#outbox.enqueue({
+      id,
+      interfaceId: config.id,
+      callId: record.callId ?? '',
+      target: id,
+      write,
+    });
+    return id;
+  }
+
+  /** Without interfaces this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { store, isServing, clock } = this.#context;
+    try {
+      await Promise.all([this.#configs.poll(), this.#numberPlan.poll()]);
+    } finally {
+      await this.#applyConfigs();
+    }
+    if (this.#configs.active === undefined) return;
+    for (const link of this.#links.all) void link.probe();
+    this.#backlog = await this.#table.readBacklog();
+    // Patients are hardly ever deleted, and COUNT(*) would read the whole table.
+    const [row] = await store.readReplica([
+      'SELECT MAX(rowid) AS count, EXISTS (SELECT 1 FROM his_conflicts) AS has_conflicts FROM his_patients',
+    ]);
+    this.#patientCount = Number(row?.['count']);
+    if (!isServing()) return;
+    if (row?.['has_conflicts'] === 1) this.#join.wake();
+    this.#doubtCount = await this.#reviews.table.countDoubts();
+    void this.#counts.flush();
+    if (this.#backlog.hasWork) this.#outbox.wake();
+    if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
+    this.#upkeepMs = clock.monotonicMs();
+    this.#upkeep.wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#outbox.stop();
+    await this.#applyConfigs();
+    await this.#ingest.settle();
+    await this.#counts.flush();
+    await this.#messages.settle();
+  }
+
+  get #enabled(): readonly InterfaceConfig[] {
+    return this.#configs.active?.interfaces.filter(({ isEnabled }) => isEnabled) ?? [];
+  }
+
+  /** A node that is not serving closes its listeners, so that the HIS keeps its messages or tries another address. */
+  #applyConfigs(): Promise<void> {
+    const isRunning = !this.#isStopped && this.#context.isServing() && this.#keys.isReady;
+    return this.#links.apply(isRunning ? this.#enabled : []);
+  }
+
+  async #afterChange(change: Promise<void>): Promise<InterfaceList> {
+    await change;
+    await this.#numberPlan.poll();
+    await this.#applyConfigs();
+    return this.#configs.list();
+  }
+
+  async #decide(id: string, state: 'waiting' | 'discarded'): Promise<typeof DONE> {
+    await this.#table.decide(id, state);
+    this.#outbox.wake();
+    this.#backlog = await this.#table.readBacklog();
+    return DONE;
+  }
+
+  async #storeInbound(interfaceId: string, message: InboundMessage): Promise<'stored' | 'duplicate'> {
+    const { messageId, type, text, events, eventWallMs } = message;
+    const digest = this.#keys.hash('message', interfaceId, messageId, text);
+    const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
+    const statements = [this.#messages.planInsert(digest, entry)];
+    return this.#ingest.submit({ interfaceId, digest, events, eventWallMs, statements });
+  }
+}

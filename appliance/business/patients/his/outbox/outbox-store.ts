@@ -1,0 +1,251 @@
+/**
+ * The table of writes to hospital systems. A write is sent only by the process that has read its own claim back from the
+ * leader. A claim that expires makes the outcome unknown; it never makes the write due again.
+ */
+import { randomUUID } from 'node:crypto';
+import type { InterfaceStatus, OutboxEntry, WriteState } from '#cluster/contracts/business.js';
+import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { businessErrors } from '../../../errors.js';
+import type { HisFailure } from '../his-adapter.js';
+
+export type Values = Readonly<Record<string, string>>;
+
+export type Write =
+  | {
+      readonly kind: 'confirm' | 'cancel';
+      readonly patient: Patient;
+      readonly appointment: Appointment;
+      /** The patient is not notified by SMS. */
+      readonly isSilent?: boolean;
+    }
+  | { readonly kind: 'book'; readonly patient: Patient; readonly slot: Slot }
+  | { readonly kind: 'callNote'; readonly patient: Patient; readonly note: CallNote }
+  /** `pdf` is added for each attempt, which keeps the rows small. */
+  | {
+      readonly kind: 'consent';
+      readonly patient: Patient;
+      readonly record: ConsentRecord;
+      readonly pdf?: string;
+    }
+  | { readonly kind: 'http'; readonly requestId: string; readonly values: Values };
+
+export interface NewWrite {
+  readonly id: string;
+  readonly interfaceId: string;
+  readonly callId: string;
+  /** A hash of what the write changes. A write is not added while another with the same target is unresolved. */
+  readonly target: string;
+  readonly write: Write;
+}
+
+export interface StoredWrite {
+  readonly entry: OutboxEntry;
+  readonly write: Write;
+  readonly claim: string;
+  readonly failure: HisFailure | null;
+  /** The results of an HTTP request. */
+  readonly values: Values;
+}
+
+export interface Ending {
+  readonly state: WriteState;
+  readonly failure?: HisFailure;
+  readonly problem?: string;
+  readonly dueWallMs?: number;
+  readonly values?: Values;
+}
+
+export interface Backlog {
+  readonly byInterface: ReadonlyMap<string, InterfaceStatus['backlog']>;
+  /** Whether a write is due, or a claim has expired. */
+  readonly hasWork: boolean;
+}
+
+const FIELD = 'his_outbox.sealed';
+const LIST_MAX = 200;
+/**
+ * The writes that prevent another for a target; the parameters are the target and the time. A change that has just been
+ * confirmed counts too, because the other request may have read the appointment before. A slot may be booked again.
+ */
+const BLOCKING = `target = ? AND (state IN ('waiting', 'sending', 'unknown')
+  OR (state = 'done' AND kind <> 'book' AND due_wall_ms > ?))`;
+const OPEN = "state IN ('waiting', 'sending', 'unknown', 'dead')";
+
+const ADD = `INSERT INTO his_outbox
+    (id, interface_id, kind, call_id, target, state, claim, attempts, created_wall_ms, due_wall_ms, sealed)
+  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM his_outbox WHERE ${BLOCKING})
+  ON CONFLICT (id) DO NOTHING`;
+const ADDED = `SELECT * FROM his_outbox WHERE id = ? OR (${BLOCKING}) ORDER BY id = ? DESC LIMIT 1`;
+const CLAIM = `UPDATE his_outbox SET state = 'sending', claim = ?, interface_id = ?, attempts = attempts + 1, due_wall_ms = ?
+  WHERE id = ? AND state = 'waiting' AND claim = ?`;
+/** The sender knows the outcome better than the expiry of its claim. */
+const END = `UPDATE his_outbox SET state = ?, failure = ?, problem = ?, due_wall_ms = COALESCE(?, due_wall_ms), result = ?
+  WHERE id = ? AND claim = ? AND state IN ('sending', 'unknown')`;
+const EXPIRE = `UPDATE his_outbox SET state = 'unknown', failure = 'unknown',
+  problem = 'the sending node stopped before it recorded the outcome' WHERE state = 'sending' AND due_wall_ms <= ?`;
+const BACKLOG = `SELECT interface_id, SUM(is_active) AS waiting, SUM(NOT is_active) AS dead,
+    MIN(iif(is_active, created_wall_ms, NULL)) AS oldest, MAX(is_active AND due_wall_ms <= ?) AS has_work
+  FROM (SELECT *, state IN ('waiting', 'sending') AS is_active FROM his_outbox WHERE ${OPEN}) GROUP BY interface_id`;
+
+function entryOf(row: Row): OutboxEntry {
+  return {
+    id: String(row['id']),
+    interfaceId: String(row['interface_id']),
+    kind: row['kind'] as OutboxEntry['kind'],
+    callId: String(row['call_id']),
+    state: row['state'] as WriteState,
+    attempts: Number(row['attempts']),
+    createdWallMs: Number(row['created_wall_ms']),
+    dueWallMs: Number(row['due_wall_ms']),
+    problem: row['problem'] as string | null,
+  };
+}
+
+export class OutboxStore {
+  readonly #context: FeatureContext;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  async find(id: string): Promise<StoredWrite | undefined> {
+    const [row] = await this.#context.store.read(['SELECT * FROM his_outbox WHERE id = ?', id]);
+    return row && this.#open(row);
+  }
+
+  /**
+   * Adds a write unless its ID exists or its target is unresolved.
+   * @param leaseMs If given, the write is claimed at once for this long. Otherwise it waits for the worker.
+   * @returns The new write or the one that prevented it, and whether this call holds the claim.
+   */
+  async add(
+    { id, interfaceId, callId, target, write }: NewWrite,
+    leaseMs?: number,
+  ): Promise<{ readonly stored: StoredWrite | undefined; readonly isClaimed: boolean }> {
+    const { store, dataKey } = this.#context;
+    const claim = randomUUID();
+    const nowWallMs = this.#nowWallMs();
+    const [state, attempts] = leaseMs === undefined ? ['waiting', 0] : ['sending', 1];
+    const sealed = dataKey.encrypt(FIELD, JSON.stringify(write));
+    const dueWallMs = nowWallMs + (leaseMs ?? 0);
+    await store.write([
+      [
+        ADD,
+        id,
+        interfaceId,
+        write.kind,
+        callId,
+        target,
+        state,
+        claim,
+        attempts,
+        nowWallMs,
+        dueWallMs,
+        sealed,
+        target,
+        nowWallMs,
+      ],
+    ]);
+    const [row] = await store.read([ADDED, id, target, nowWallMs, id]);
+    return { stored: row && this.#open(row), isClaimed: row?.['claim'] === claim };
+  }
+
+  /** @returns Undefined if another process was faster. */
+  async claim(waiting: StoredWrite, interfaceId: string, leaseMs: number): Promise<StoredWrite | undefined> {
+    const claim = randomUUID();
+    const { id } = waiting.entry;
+    await this.#context.store.write([
+      [CLAIM, claim, interfaceId, this.#nowWallMs() + leaseMs, id, waiting.claim],
+    ]);
+    const stored = await this.find(id);
+    return stored?.claim === claim ? stored : undefined;
+  }
+
+  /** Records the outcome of an attempt, together with its effects on the patient index. */
+  end({ entry, claim }: StoredWrite, ending: Ending, effects: readonly Statement[]): Promise<void> {
+    const { store, dataKey } = this.#context;
+    const { state, failure = null, problem = null, dueWallMs = null, values } = ending;
+    const result = values === undefined ? null : dataKey.encrypt(FIELD, JSON.stringify(values));
+    return store.write([[END, state, failure, problem, dueWallMs, result, entry.id, claim], ...effects]);
+  }
+
+  async expireClaims(): Promise<void> {
+    const { store } = this.#context;
+    const nowWallMs = this.#nowWallMs();
+    const sql = "SELECT 1 FROM his_outbox WHERE state = 'sending' AND due_wall_ms <= ? LIMIT 1";
+    if ((await store.read([sql, nowWallMs])).length > 0) await store.write([[EXPIRE, nowWallMs]]);
+  }
+
+  /** Returns the waiting writes that are due, oldest first. */
+  async listDue(): Promise<readonly StoredWrite[]> {
+    const sql =
+      "SELECT * FROM his_outbox WHERE state = 'waiting' AND due_wall_ms <= ? ORDER BY created_wall_ms LIMIT ?";
+    return (await this.#context.store.read([sql, this.#nowWallMs(), LIST_MAX])).map((row) => this.#open(row));
+  }
+
+  /** Returns the changes to appointments whose outcome became unknown after a time. */
+  async listUnknown(sinceWallMs: number): Promise<readonly StoredWrite[]> {
+    const sql = `SELECT * FROM his_outbox WHERE state = 'unknown' AND due_wall_ms > ?
+      AND kind IN ('confirm', 'cancel', 'book') ORDER BY due_wall_ms DESC LIMIT 20`;
+    return (await this.#context.store.read([sql, sinceWallMs])).map((row) => this.#open(row));
+  }
+
+  async list(filter: {
+    readonly interfaceId?: string;
+    readonly callId?: string;
+  }): Promise<readonly OutboxEntry[]> {
+    const { interfaceId = null, callId } = filter;
+    const [condition, ...values] = callId === undefined ? [OPEN] : ['call_id = ?', callId];
+    const sql = `SELECT id, interface_id, kind, call_id, state, attempts, created_wall_ms, due_wall_ms, problem
+      FROM his_outbox WHERE ${condition} AND interface_id = COALESCE(?, interface_id) ORDER BY created_wall_ms DESC LIMIT ?`;
+    return (await this.#context.store.readLatest([sql, ...values, interfaceId, LIST_MAX])).map(entryOf);
+  }
+
+  async readBacklog(): Promise<Backlog> {
+    const { store, isServing } = this.#context;
+    const statement: Statement = [BACKLOG, this.#nowWallMs()];
+    const rows = await (isServing() ? store.read(statement) : store.readReplica(statement));
+    const backlogOf = (row: Row): InterfaceStatus['backlog'] => ({
+      waiting: Number(row['waiting']),
+      dead: Number(row['dead']),
+      oldestWallMs: row['oldest'] as number | null,
+    });
+    return {
+      byInterface: new Map(rows.map((row) => [String(row['interface_id']), backlogOf(row)])),
+      hasWork: rows.some((row) => row['has_work'] === 1),
+    };
+  }
+
+  /**
+   * Applies an operator's decision to a waiting write or a dead letter. Replacing the claim makes the statement safe to
+   * repeat: it cannot hit the write again after that has been sent.
+   * @throws HIS_NOT_FOUND
+   */
+  async decide(id: string, state: 'waiting' | 'discarded'): Promise<void> {
+    const stored = await this.find(id);
+    if (stored === undefined || !['waiting', 'dead', 'unknown'].includes(stored.entry.state))
+      throw businessErrors.HIS_NOT_FOUND({ what: 'waiting write or dead letter' });
+    const sql =
+      'UPDATE his_outbox SET state = ?, claim = ?, due_wall_ms = ? WHERE id = ? AND claim = ? AND state = ?';
+    await this.#context.store.write([
+      [sql, state, randomUUID(), this.#nowWallMs(), id, stored.claim, stored.entry.state],
+    ]);
+  }
+
+  #open(row: Row): StoredWrite {
+    const decrypt = (sealed: string): unknown => JSON.parse(this.#context.dataKey.decrypt(FIELD, sealed));
+    return {
+      entry: entryOf(row),
+      write: decrypt(String(row['sealed'])) as Write,
+      claim: String(row['claim']),
+      failure: row['failure'] as HisFailure | null,
+      values: typeof row['result'] === 'string' ? (decrypt(row['result']) as Values) : {},
+    };
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

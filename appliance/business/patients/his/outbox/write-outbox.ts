@@ -1,0 +1,293 @@
+/**
+ * Sends writes to hospital systems. A caller's write is sent at once and never retried, because the caller is offered an
+ * agent instead. A document or the answer to a reminder is retried until it is a day old. No write is repeated after an
+ * unknown outcome, unless an operator replays it.
+ */
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { OutboxEntry } from '#cluster/contracts/business.js';
+import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
+import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import { BackgroundTask } from '../../../base/background-task.js';
+import { Deadline } from '../../../base/deadline.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { businessErrors } from '../../../errors.js';
+import type { PatientMessages } from '../../../channels/sms/patient-messages.js';
+import { HisError, type HisAdapter, type HisEvent, type WriteExchange } from '../his-adapter.js';
+import type { InterfaceLink } from '../interfaces/interface-link.js';
+import type { InterfaceLinks } from '../interfaces/interface-links.js';
+import type { IndexKeys } from '../patients/index-keys.js';
+import { DAY_MS, type IndexWriter } from '../patients/index-writer.js';
+import type { PatientDirectory } from '../patients/patient-directory.js';
+import type { Ending, NewWrite, OutboxStore, StoredWrite, Values, Write } from './outbox-store.js';
+
+export type Outcome =
+  | { readonly outcome: 'done'; readonly values: Values }
+  | { readonly outcome: 'refused' | 'unknown' | 'unavailable' };
+
+/** Returns the PDF in base64. */
+export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
+
+interface Parts {
+  readonly readConsentPdf: ReadConsentPdf;
+  readonly patientMessages: PatientMessages;
+  readonly table: OutboxStore;
+  readonly keys: IndexKeys;
+  readonly writer: IndexWriter;
+  readonly links: InterfaceLinks;
+  readonly directory: PatientDirectory;
+}
+
+interface Confirmation {
+  readonly events: readonly HisEvent[];
+  readonly values?: Values;
+}
+
+/** Added to the interface's deadline. It covers a leader election before and after the request. */
+const LEASE_MARGIN_MS = 15_000;
+const FOLLOW_INTERVAL_MS = 500;
+/** A write is not started with less time than this, because the caller could not be told the result. */
+const SEND_MS_MIN = 200;
+const RETRY_MS = { first: 5000, max: 300_000 };
+const RECORD_ATTEMPTS = 12;
+const RECONCILE_WINDOW_MS = 3_600_000;
+const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = {
+  callNote: 'callNotes',
+  consent: 'consents',
+};
+
+async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchange): Promise<Confirmation> {
+  const supported = <T>(started: Promise<T> | undefined): Promise<T> =>
+    started ?? Promise.reject(new HisError('refused', `the interface does not support "${write.kind}"`));
+  if (write.kind === 'http')
+    return {
+      events: [],
+      values: await supported(adapter.request?.(write.requestId, write.values, exchange)),
+    };
+  const { patient } = write;
+  const changed = (appointment: Appointment): Confirmation => ({
+    events: [{ kind: 'appointment', patientId: patient.id, appointment }],
+  });
+  switch (write.kind) {
+    case 'book':
+      return changed(await supported(adapter.book?.(patient, write.slot, exchange)));
+    case 'confirm':
+      await supported(adapter.confirm?.(patient, write.appointment, exchange));
+      return changed({ ...write.appointment, status: 'confirmed' });
+    case 'cancel':
+      await supported(adapter.cancel?.(patient, write.appointment, exchange));
+      return changed({ ...write.appointment, status: 'cancelled' });
+    case 'callNote':
+      await supported(adapter.sendCallNote?.(patient, write.note, exchange));
+      return { events: [] };
+    case 'consent':
+      await supported(adapter.sendConsent?.(patient, write.record, write.pdf ?? '', exchange));
+      return { events: [] };
+  }
+}
+
+/** Returns whether an appointment that the HIS has reported shows that the write took effect. */
+function showsEffect(write: Write, { id, status, startWallMs, department }: Appointment): boolean {
+  if (write.kind === 'book')
+    return (
+      (status === 'booked' || status === 'confirmed') &&
+      startWallMs === write.slot.startWallMs &&
+      department?.code === write.slot.department?.code
+    );
+  if (write.kind !== 'confirm' && write.kind !== 'cancel') return false;
+  return id === write.appointment.id && status === (write.kind === 'cancel' ? 'cancelled' : 'confirmed');
+}
+
+function decideEnding(error: unknown, entry: OutboxEntry, isForCaller: boolean, nowWallMs: number): Ending {
+  const failure = error instanceof HisError ? error.failure : 'unknown';
+  const reason = { failure, problem: describeErrorChain(error) };
+  if (failure === 'unknown') return { ...reason, state: 'unknown' };
+  if (isForCaller) return { ...reason, state: 'failed' };
+  if (failure === 'refused' || nowWallMs - entry.createdWallMs > DAY_MS) return { ...reason, state: 'dead' };
+  const pauseMs = Math.min(RETRY_MS.first * 2 ** (entry.attempts - 1), RETRY_MS.max);
+  return { ...reason, state: 'waiting', dueWallMs: nowWallMs + pauseMs };
+}
+
+/** Undefined while the outcome is open. */
+function findOutcome(
+  state: Ending['state'],
+  failure: string | null | undefined,
+  values: Values = {},
+): Outcome | undefined {
+  if (state === 'done') return { outcome: 'done', values };
+  if (state === 'failed' || state === 'dead')
+    return { outcome: failure === 'refused' ? 'refused' : 'unavailable' };
+  return undefined;
+}
+
+export class WriteOutbox {
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+  readonly #worker: BackgroundTask;
+  readonly #attempts = new Set<Promise<unknown>>();
+  #isStopping = false;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.#context = context;
+    this.#parts = parts;
+    this.#worker = new BackgroundTask('send the waiting writes', context.log, () => this.#sendDue());
+  }
+
+  /** Returns the ID of the write with this idempotency key. */
+  idOf(requestKey: string): string {
+    return Buffer.from(this.#parts.keys.hash('write', requestKey), 'base64url').toString('hex').slice(0, 20);
+  }
+
+  /** Returns the outcome of a write that this or another node has begun, or undefined if there is none. */
+  async findEarlier(id: string, deadline: Deadline): Promise<Outcome | undefined> {
+    const stored = await this.#parts.table.find(id);
+    return stored && this.#follow(stored, deadline);
+  }
+
+  /** Sends a caller's write, unless it or an unresolved write with the same target has been sent before. */
+  async sendNow(
+    link: InterfaceLink,
+    write: Omit<NewWrite, 'interfaceId'>,
+    deadline: Deadline,
+  ): Promise<Outcome> {
+    if (this.#isStopping) return { outcome: 'unavailable' };
+    const { config } = link;
+    const leaseMs = config.deadlineMs + LEASE_MARGIN_MS;
+    const { stored, isClaimed } = await this.#parts.table.add({ ...write, interfaceId: config.id }, leaseMs);
+    if (stored === undefined) return { outcome: 'unknown' };
+    if (!isClaimed) return this.#follow(stored, deadline);
+    const { state, failure, values } = await this.#attempt(link, stored, deadline);
+    return findOutcome(state, failure, values) ?? { outcome: 'unknown' };
+  }
+
+  /** Stores a write for the worker. */
+  async enqueue(write: NewWrite): Promise<OutboxEntry> {
+    const { stored } = await this.#parts.table.add(write);
+    if (stored === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'write' });
+    this.wake();
+    return stored.entry;
+  }
+
+  wake(): void {
+    this.#worker.wake();
+  }
+
+  /** Resolves the recent dead letters whose effect the HIS has reported since. */
+  async reconcileRecent(): Promise<void> {
+    const { clock } = this.#context;
+    for (const stored of await this.#parts.table.listUnknown(
+      Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS,
+    ))
+      await this.#reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
+  }
+
+  /** Starts no further write, and waits until the outcomes of those in progress are recorded. */
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    await this.#worker.settle();
+    while (this.#attempts.size > 0) await Promise.allSettled(this.#attempts);
+  }
+
+  async #sendDue(): Promise<void> {
+    const { table, links, readConsentPdf } = this.#parts;
+    await table.expireClaims();
+    for (const waiting of await table.listDue()) {
+      const { kind, interfaceId } = waiting.entry;
+      // A write follows its use to the interface that has replaced the original one.
+      const link = kind === 'http' ? links.find(interfaceId) : links.findFor(USES[kind] ?? 'booking');
+      if (this.#isStopping || link?.isReadyForWrites !== true) continue;
+      const { write: stored } = waiting;
+      const write =
+        stored.kind === 'consent' ? { ...stored, pdf: await readConsentPdf(stored.record) } : stored;
+      const claimed = await table.claim(waiting, link.config.id, link.config.deadlineMs + LEASE_MARGIN_MS);
+      if (claimed !== undefined) await this.#attempt(link, { ...claimed, write }, undefined);
+    }
+  }
+
+  /** @param deadline That of the waiting caller, if there is one. */
+  async #attempt(link: InterfaceLink, claimed: StoredWrite, deadline: Deadline | undefined): Promise<Ending> {
+    const { clock, log } = this.#context;
+    const { entry, write } = claimed;
+    const sent =
+      deadline !== undefined && deadline.leftMs < SEND_MS_MIN
+        ? Promise.reject(new HisError('notSent', 'the store was too slow to send the request in time'))
+        : link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id }));
+    const ended = sent.then(
+      ({ events, values = {} }): [Ending, readonly HisEvent[]] => [{ state: 'done', values }, events],
+      (error: unknown): [Ending, readonly HisEvent[]] => [
+        decideEnding(error, entry, deadline !== undefined, Math.floor(clock.wallMs())),
+        [],
+      ],
+    );
+    const recorded = ended.then(([ending, events]) => this.#record(claimed, ending, events));
+    this.#attempts.add(recorded);
+    void recorded.finally(() => this.#attempts.delete(recorded));
+    const [ending] = await ended;
+    if (ending.state === 'unknown' || ending.state === 'dead')
+      log.warn({ writeId: entry.id, kind: entry.kind, state: ending.state }, 'a write became a dead letter');
+    // The caller learns what the HIS has answered even if the store is slow to record it.
+    await (deadline?.less(SEND_MS_MIN).race(recorded, undefined) ?? recorded);
+    return ending;
+  }
+
+  /** Never rejects. If the outcome cannot be recorded, the claim expires and the write becomes a dead letter. */
+  async #record(claimed: StoredWrite, ending: Ending, events: readonly HisEvent[]): Promise<void> {
+    const { table, writer } = this.#parts;
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        if (ending.state === 'done') await this.#notify(claimed);
+        await table.end(claimed, ending, writer.planAnswer(events));
+        return;
+      } catch (error) {
+        if (attempt >= RECORD_ATTEMPTS || !isOperatingError(error) || !error.retryable) {
+          const fields = { err: error, writeId: claimed.entry.id, state: ending.state };
+          this.#context.log.error(fields, 'cannot record the outcome of a write');
+          return;
+        }
+        await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
+      }
+    }
+  }
+
+  /** Call it before the write is marked as done, so that a node that fails in between loses no notice. */
+  async #notify({ entry, write }: StoredWrite): Promise<void> {
+    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return;
+    if (write.kind !== 'book' && write.isSilent === true) return;
+    const { startWallMs } = write.kind === 'book' ? write.slot : write.appointment;
+    await this.#parts.patientMessages.sendChange(
+      write.patient.phones ?? [],
+      `change ${entry.id}`,
+      write.kind,
+      startWallMs,
+    );
+  }
+
+  /** Waits for the process that holds the claim. That process may be dead, so the HIS's own data counts as well. */
+  async #follow(first: StoredWrite, deadline: Deadline): Promise<Outcome> {
+    let stored: StoredWrite | undefined = first;
+    while (stored !== undefined) {
+      const { entry, failure, values }: StoredWrite = stored;
+      const outcome = findOutcome(entry.state, failure, values);
+      if (outcome !== undefined) return outcome;
+      if (await this.#reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS)))
+        return { outcome: 'done', values };
+      if (entry.state !== 'sending' || deadline.leftMs < FOLLOW_INTERVAL_MS) break;
+      await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
+      stored = await this.#parts.table.find(entry.id);
+    }
+    return { outcome: 'unknown' };
+  }
+
+  /** Marks a write as done if the patient's appointments show its effect. */
+  async #reconcile(stored: StoredWrite, deadline: Deadline): Promise<boolean> {
+    const { table, keys, directory } = this.#parts;
+    const { write } = stored;
+    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return false;
+    const patient = await directory.latest.find(keys.patientRef(write.patient.id));
+    if (patient === undefined) return false;
+    const { items } = await directory.listItems(patient, 'appointment', deadline);
+    if (!items.some(({ item }) => showsEffect(write, item))) return false;
+    await this.#notify(stored);
+    await table.end(stored, { state: 'done' }, []);
+    return true;
+  }
+}

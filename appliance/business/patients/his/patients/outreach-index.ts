@@ -1,0 +1,182 @@
+/** The patient index and the outbox as campaigns use them. */
+import { foldKeyword } from '#cluster/base/written-text.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
+import { Deadline } from '../../../base/deadline.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import type { WriteOutbox } from '../outbox/write-outbox.js';
+import { isOpen } from '../records.js';
+import type { IndexConflicts } from './index-conflicts.js';
+import type { IndexKeys } from './index-keys.js';
+import type { IndexedPatient, PatientPage } from './index-reader.js';
+import { DAY_MS } from './index-writer.js';
+import type { PatientDirectory } from './patient-directory.js';
+
+/** Identifies the appointment that a reminder announces. */
+export interface AppointmentLink {
+  readonly patientId: string;
+  readonly id: string;
+  readonly startWallMs: number;
+}
+
+export interface PatientSchedule extends IndexedPatient {
+  readonly appointments: readonly Appointment[];
+}
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly conflicts: IndexConflicts;
+  readonly directory: PatientDirectory;
+  readonly outbox: WriteOutbox;
+  /** Reads the interfaces and the number plan from the store. */
+  readonly poll: () => Promise<unknown>;
+  readonly findBookingInterface: () => string | undefined;
+}
+
+const QUERY_MS = 5000;
+const WITH_APPOINTMENTS = `SELECT DISTINCT patient_ref FROM his_items i INDEXED BY his_items_appointments
+  WHERE kind = 'appointment' AND day BETWEEN ? AND ? AND (day > ? OR changed_wall_ms >= ?
+    OR (SELECT changed_wall_ms FROM his_patients WHERE ref = i.patient_ref) >= ?)`;
+
+/** The patients with the given refs or phone keys. A death may have been recorded before a merge, on either record. */
+const VITAL_STATES = `SELECT asked.key, p.fields ->> 'name' AS name,
+    (SELECT json_group_array(m.fields ->> 'isDeceased') FROM his_patients m WHERE m.ref = p.ref OR (m.merged_into = p.ref
+      AND MAX(m.merged_wall_ms, m.fields ->> 'vitalWallMs') >= IFNULL(p.fields ->> 'vitalWallMs', 0))) AS is_deceased
+  FROM (SELECT value AS key, value AS ref FROM json_each(?)
+    UNION SELECT key, ref FROM his_lookup WHERE key IN (SELECT value FROM json_each(?))) asked
+  CROSS JOIN his_patients own ON own.ref = asked.ref
+  CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref)`;
+
+const dayOf = (wallMs: number): number => Math.floor(wallMs / DAY_MS);
+
+export class OutreachIndex {
+  readonly keys: IndexKeys;
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.keys = parts.keys;
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /** Returns whether an interface has been configured. The other members need one. */
+  async isReady(): Promise<boolean> {
+    if (!this.keys.isReady) await this.#parts.poll();
+    return this.keys.isReady;
+  }
+
+  /** Resolves once the index shows the deaths and cancellations that a DR merge has brought. */
+  async catchUp(): Promise<void> {
+    if (await this.isReady()) await this.#parts.conflicts.joinAll();
+  }
+
+  /**
+   * Returns for each addressee whether the HIS has reported the death. Families share numbers, so without a known ref
+   * this is true only if all patients with that number and name have died or, if none has the name, all with the number.
+   */
+  async areDeceased(
+    addressees: readonly {
+      readonly number: string;
+      readonly ref: string | undefined;
+      readonly name: string | undefined;
+    }[],
+  ): Promise<readonly boolean[]> {
+    if (!(await this.isReady())) return addressees.map(() => false);
+    const { store, dataKey } = this.#context;
+    const open = (sealed: unknown): unknown =>
+      typeof sealed === 'string' ? JSON.parse(dataKey.decrypt('his_patients.fields', sealed)) : '';
+    const phoneKeys = addressees.map(({ number }) => this.keys.findPhoneKey(number));
+    const refs = addressees.flatMap(({ ref }) => ref ?? []);
+    const rows = await store.read([VITAL_STATES, JSON.stringify(refs), JSON.stringify(phoneKeys)]);
+    return addressees.map(({ ref, name }, index) => {
+      const holders = rows.filter(({ key }) => key === phoneKeys[index]);
+      const named = holders.filter(
+        (row) => name !== undefined && foldKeyword(String(open(row['name']))) === foldKeyword(name),
+      );
+      const meant = [rows.filter(({ key }) => key === ref), named, holders].find(({ length }) => length > 0);
+      return (
+        meant?.every((row) =>
+          (JSON.parse(String(row['is_deceased'])) as unknown[]).map(open).includes(true),
+        ) ?? false
+      );
+    });
+  }
+
+  /** Follows merges. */
+  async findSchedule(ref: string): Promise<PatientSchedule | undefined> {
+    const { latest } = this.#parts.directory;
+    const indexed = await latest.find(ref);
+    if (indexed === undefined) return undefined;
+    const items = await latest.listItems(indexed, 'appointment');
+    return { ...indexed, appointments: items.map(({ item }) => item) };
+  }
+
+  /**
+   * Returns the refs of the patients who have an appointment on the UTC days that a period touches.
+   * @param known The end and the time of an earlier query. Its patients are left out unless they have changed since.
+   */
+  async listWithAppointments(
+    period: { readonly fromWallMs: number; readonly toWallMs: number },
+    known = { toWallMs: 0, wallMs: 0 },
+  ): Promise<readonly string[]> {
+    const days = [period.fromWallMs, period.toWallMs, known.toWallMs].map(dayOf);
+    const rows = await this.#context.store.readLatest([
+      WITH_APPOINTMENTS,
+      ...days,
+      known.wallMs,
+      known.wallMs,
+    ]);
+    return rows.map((row) => String(row['patient_ref']));
+  }
+
+  findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
+    return this.#parts.directory.latest.findEach(refs);
+  }
+
+  /** See `IndexReader.scan`. It asks the leader, because a broadcast would never reach a patient that a replica lacks. */
+  scan(afterRef: string, count: number, seenSinceWallMs?: number): Promise<PatientPage> {
+    const sinceDay = seenSinceWallMs === undefined ? null : dayOf(seenSinceWallMs);
+    return this.#parts.directory.latest.scan(afterRef, count, sinceDay);
+  }
+
+  /**
+   * Stores a patient's answer to a reminder in the outbox. Safe to repeat with the same key.
+   * @returns The ID of the write, or an empty string if the HIS already has that status. Undefined if no interface is
+   *   used for booking, if the appointment is unknown, closed or moved, or if the number is not the patient's.
+   */
+  async writeAnswer(answer: {
+    readonly key: string;
+    readonly callId: string;
+    readonly kind: 'confirm' | 'cancel';
+    readonly number: string;
+    readonly link: AppointmentLink;
+  }): Promise<string | undefined> {
+    const { keys, outbox, findBookingInterface } = this.#parts;
+    const { key, callId, kind, number, link } = answer;
+    const interfaceId = (await this.isReady()) ? findBookingInterface() : undefined;
+    if (interfaceId === undefined) return undefined;
+    const schedule = await this.#fetchSchedule(link, number);
+    const appointment = schedule?.appointments.find(({ id }) => id === link.id);
+    if (schedule === undefined || appointment?.startWallMs !== link.startWallMs) return undefined;
+    // Only a call to a registered number verifies the patient, and an uploaded list may name any number.
+    if (!keys.isRegistered(number, schedule.patient.phones)) return undefined;
+    if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
+    if (!isOpen(appointment)) return undefined;
+    const target = keys.hash('target', kind, schedule.ref, appointment.id);
+    const write = { kind, patient: schedule.patient, appointment, isSilent: kind === 'confirm' };
+    return (await outbox.enqueue({ id: outbox.idOf(key), interfaceId, callId, target, write })).id;
+  }
+
+  /** Asks the HIS if the index lacks the appointment, as it does for a CSV file at a site without a feed. */
+  async #fetchSchedule(link: AppointmentLink, number: string): Promise<PatientSchedule | undefined> {
+    const { keys, directory } = this.#parts;
+    const ref = keys.patientRef(link.patientId);
+    const known = await this.findSchedule(ref);
+    if (known?.appointments.some(({ id }) => id === link.id) === true) return known;
+    const deadline = new Deadline(this.#context.clock, QUERY_MS);
+    await directory.findByNumber(number, deadline);
+    const indexed = await directory.latest.find(ref);
+    if (indexed !== undefined) await directory.listItems(indexed, 'appointment', deadline);
+    return this.findSchedule(ref);
+  }
+}

@@ -1,0 +1,63 @@
+/** Counts the authorities and the unusable values that each interface sends. A crash loses the last few seconds. */
+import type { InputCount } from '#cluster/contracts/his-review.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import type { Tally } from '../his-adapter.js';
+
+/** Limits the rows of a sender that puts a different value into the authority of each message. */
+const NAMES_MAX = 200;
+const NAME_LENGTH_MAX = 256;
+const DAY_MS = 86_400_000;
+
+const ADD = `INSERT INTO his_input_counts (interface_id, day, kind, name, count, wall_ms) VALUES (?, ?, ?, ?, ?, ?)
+  ON CONFLICT DO UPDATE SET count = count + excluded.count, wall_ms = excluded.wall_ms`;
+const LIST = `SELECT interface_id AS interfaceId, kind, name, SUM(count) AS count, MAX(wall_ms) AS lastWallMs
+  FROM his_input_counts GROUP BY 1, 2, 3 ORDER BY 1, 2, 4 DESC, 3`;
+
+export class InputCounts {
+  readonly #context: FeatureContext;
+  /** What has not been written yet. */
+  readonly #counters = new Map<
+    string,
+    Pick<InputCount, 'interfaceId' | 'kind' | 'name'> & { count: number }
+  >();
+  #flushing: Promise<unknown> = Promise.resolve();
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  tallyOf(interfaceId: string): Tally {
+    return (kind, written = '') => {
+      const name = written.slice(0, NAME_LENGTH_MAX);
+      const key = `${interfaceId} ${kind} ${name}`;
+      const counter = this.#counters.get(key) ?? { interfaceId, kind, name, count: 0 };
+      counter.count += 1;
+      if (name === '' || this.#counters.size < NAMES_MAX) this.#counters.set(key, counter);
+    };
+  }
+
+  /** Never rejects: counts that could not be written wait for the next call. */
+  async flush(): Promise<void> {
+    this.#flushing = this.#flushing.then(() => this.#write()).catch(() => undefined);
+    await this.#flushing;
+  }
+
+  async list(): Promise<readonly InputCount[]> {
+    await this.flush();
+    return (await this.#context.store.readLatest([LIST])) as unknown as readonly InputCount[];
+  }
+
+  async #write(): Promise<void> {
+    const { store, clock, isServing } = this.#context;
+    const due = [...this.#counters.values()]
+      .filter(({ count }) => count > 0)
+      .map((one) => [one, one.count] as const);
+    if (due.length === 0 || !isServing()) return;
+    const wallMs = Math.floor(clock.wallMs());
+    const day = Math.floor(wallMs / DAY_MS);
+    await store.write(
+      due.map(([{ interfaceId, kind, name }, count]) => [ADD, interfaceId, day, kind, name, count, wallMs]),
+    );
+    for (const [counter, count] of due) counter.count -= count;
+  }
+}

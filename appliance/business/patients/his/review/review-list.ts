@@ -1,0 +1,208 @@
+/** Keeps the messages that were put on no card, and carries out a reviewer's decision about them. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import type { HisReviewContract } from '#cluster/contracts/his-review.js';
+import { Hl7Error } from '#cluster/hl7/message.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { businessErrors } from '../../../errors.js';
+import { IdentityError, type HisEvent, type RefusedMessage } from '../his-adapter.js';
+import { describeRefusal } from '../hl7/refusals.js';
+import type { InterfaceConfigs } from '../interfaces/interface-configs.js';
+import type { MessageLog } from '../interfaces/message-log.js';
+import type { IndexIngest, Submission } from '../patients/index-ingest.js';
+import type { IndexKeys } from '../patients/index-keys.js';
+import { patientIdOf, type IndexChange } from '../patients/index-writer.js';
+import { planClose, ReviewStore, type HeldMessage } from './review-store.js';
+
+type Decision = ParamsOf<HisReviewContract['resolveReview']>;
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly ingest: IndexIngest;
+  readonly messages: MessageLog;
+  readonly configs: InterfaceConfigs;
+}
+
+const FIXES = {
+  patientId: "Enter the hospital's ID of the right patient.",
+  resend: 'Discard the message, and have it sent again.',
+  cause: 'Correct the cause that the list shows, or open the message again to resolve it.',
+  replay: 'A message with several patients can only be replayed.',
+};
+
+function stillRefused(problem: string, fix: keyof typeof FIXES): Error {
+  const path = fix === 'patientId' ? fix : '';
+  return businessErrors.HIS_STILL_REFUSED({ problem, problems: [{ path, problem, fix: FIXES[fix] }] });
+}
+
+/** The message may correct nothing, so that a mistyped ID is noticed. */
+function reassign(event: HisEvent, patientId: string): HisEvent {
+  if (event.kind !== 'patient') return { ...event, patientId };
+  const { authority, idType, ...patient } = event.patient;
+  return { ...event, patient: { ...patient, id: patientId }, corrects: 'none' };
+}
+
+export class ReviewList {
+  readonly table: ReviewStore;
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.table = new ReviewStore(context);
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  get handlers(): Omit<Handlers<HisReviewContract>, 'inputCounts'> {
+    const { store, clock } = this.#context;
+    return {
+      reviews: () => this.table.list(),
+      reviewContent: async ({ id }) => (await this.table.get(id)).content,
+      resolveReview: (decision) => this.#resolve(decision),
+      discardReview: async ({ id }) => {
+        await this.table.get(id);
+        await store.write([planClose(id, clock.wallMs())]);
+        return { done: true };
+      },
+    };
+  }
+
+  /** Keeps a message that an adapter has refused. */
+  async hold(interfaceId: string, { type, text, problem, review }: RefusedMessage): Promise<void> {
+    if (review === undefined) return;
+    const { messageId, reason, patients, bytes } = review;
+    const id = this.#parts.keys.hash('message', interfaceId, messageId, text);
+    const source = bytes && (await this.table.putParts(id, bytes));
+    await this.#put({
+      id,
+      interfaceId,
+      type,
+      reason,
+      problem,
+      wallMs: this.#context.clock.wallMs(),
+      content: { text, ...patients },
+      source: source && { ...source, exportedWallMs: review.exportedWallMs },
+    });
+  }
+
+  /**
+   * Stores a change that has no sender to refuse it to, or keeps it for review if it contradicts the index.
+   * @returns Why it was not stored, if it was not.
+   */
+  async submitOrHold(
+    type: string,
+    submission: Omit<Submission, 'digest'>,
+  ): Promise<IdentityError | undefined> {
+    const { keys, ingest } = this.#parts;
+    const { interfaceId, events, eventWallMs } = submission;
+    const text = JSON.stringify(events);
+    const digest = keys.hash('events', interfaceId, text);
+    try {
+      await ingest.submit({ ...submission, digest });
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof IdentityError)) throw error;
+      await this.#put({
+        id: digest,
+        interfaceId,
+        type,
+        reason: error.reason,
+        problem: error.message,
+        wallMs: this.#context.clock.wallMs(),
+        content: { text, ...error.patients },
+        source: { events, eventWallMs },
+      });
+      return error;
+    }
+  }
+
+  /** Shares the transactions of the index, so that a flood of refusals costs no more than a feed does. */
+  async #put(held: HeldMessage): Promise<void> {
+    await this.#parts.ingest.submit({
+      interfaceId: held.interfaceId,
+      events: [],
+      statements: [this.table.planPut(held)],
+    });
+  }
+
+  async #resolve(decision: Decision): Promise<{ readonly patientRefs: readonly string[] }> {
+    const { keys, ingest, messages, configs } = this.#parts;
+    const held = await this.table.get(decision.id);
+    const {
+      id: digest,
+      interfaceId,
+      type,
+      content: { text },
+    } = held;
+    // The authority may just have been chosen on the other node.
+    await configs.readAtLeader();
+    try {
+      const { verdict, ...change } = await this.#decide(held, decision);
+      const entry = {
+        interfaceId,
+        direction: 'in',
+        type,
+        outcome: 'ok',
+        content: { request: text },
+      } as const;
+      const submission = { ...change, interfaceId, digest, statements: [messages.planInsert(digest, entry)] };
+      await ingest.submit(submission).catch((error: unknown) => {
+        // A verdict covers only the card that the reviewer saw. The card or the settings may have changed since.
+        const isAsSeen =
+          error instanceof IdentityError && isDeepStrictEqual(error.patients?.stored, held.content.stored);
+        if (verdict === undefined || !isAsSeen) throw error;
+        return ingest.submit({ ...submission, verdict });
+      });
+      return { patientRefs: [...new Set(change.events.map((event) => keys.patientRef(patientIdOf(event))))] };
+    } catch (error) {
+      if (!(error instanceof IdentityError || error instanceof Hl7Error)) throw error;
+      const { reason, patients, error: located } = describeRefusal(error);
+      const problem = (held.source !== undefined && 'hl7' in held.source ? located : error).message;
+      if (decision.action !== 'assign')
+        await this.#put({ ...held, reason, problem, content: { text, ...patients } });
+      throw stillRefused(
+        problem,
+        decision.action === 'assign' && error instanceof IdentityError ? 'patientId' : 'cause',
+      );
+    }
+  }
+
+  async #decide(held: HeldMessage, { action, patientId = '' }: Decision): Promise<IndexChange> {
+    const change = await this.#read(held, action === 'assign' ? patientId : undefined);
+    if (action === 'replay') return change;
+    // The reviewer has compared only one patient.
+    const isMerge = change.events.some(({ kind }) => kind === 'merge');
+    if (
+      change.events.filter(({ kind }) => kind === 'patient').length >
+      (isMerge && action === 'confirm' ? 2 : 1)
+    )
+      throw stillRefused('it names several patients', 'replay');
+    if (action !== 'assign') return { ...change, verdict: action };
+    const ref = this.#parts.keys.patientRef(patientId);
+    if (
+      (await this.#context.store.read(['SELECT 1 AS found FROM his_patients WHERE ref = ?', ref])).length ===
+      0
+    )
+      throw stillRefused('the index has no patient with this ID', 'patientId');
+    return { ...change, events: change.events.map((event) => reassign(event, patientId)) };
+  }
+
+  /** The message keeps its own time, so that it does not overwrite what has arrived since. */
+  async #read(
+    { id: heldId, source, interfaceId, wallMs }: HeldMessage,
+    patientId: string | undefined,
+  ): Promise<IndexChange> {
+    if (source === undefined) throw stillRefused('it was not kept whole', 'resend');
+    if ('events' in source) return { eventWallMs: wallMs, ...source };
+    const config = this.#parts.configs.active?.interfaces.find(({ id }) => id === interfaceId);
+    if (config?.kind !== 'hl7') throw stillRefused('its interface has been deleted', 'resend');
+    const bytes = await this.table.findBytes(heldId, source);
+    if (bytes === undefined) throw stillRefused('it was not kept whole', 'resend');
+    const { readAgain } = await import('../hl7/receiver.js');
+    return readAgain(bytes, config, {
+      timeZone: this.#context.timeZone,
+      wallMs: source.exportedWallMs ?? wallMs,
+      patientId,
+    });
+  }
+}

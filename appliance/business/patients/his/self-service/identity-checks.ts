@@ -1,0 +1,258 @@
+/**
+ * Decides a caller's identity level. Each attempt is a row in the store, so the limits hold across calls and nodes, and a
+ * successful check survives a takeover. Without a writable store no check succeeds.
+ */
+import type { IdentityLevel, IdentityResult, Unproven } from '#cluster/contracts/business.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import type { Deadline } from '../../../base/deadline.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { CODE_VALID_MS } from '../../../channels/sms/one-time-codes.js';
+import type { PatientMessages } from '../../../channels/sms/patient-messages.js';
+import type { IndexKeys } from '../patients/index-keys.js';
+import type { IndexedPatient, IndexReader } from '../patients/index-reader.js';
+import type { FoundPatients, PatientDirectory } from '../patients/patient-directory.js';
+
+export interface IdentityClaim {
+  readonly callId: string;
+  readonly requestKey: string;
+  readonly number: string;
+  readonly proof: 'birthDate' | 'idDigits';
+  readonly digits: string;
+  readonly callerNumber?: string;
+}
+
+export interface IdentifiedPatient extends IndexedPatient {
+  readonly level: IdentityLevel;
+}
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly directory: PatientDirectory;
+  readonly patientMessages: PatientMessages;
+}
+
+interface CheckRow {
+  readonly id: string;
+  readonly number_key: string;
+  /** Null also in a check that release 1.0 has passed. */
+  readonly level: IdentityLevel | null;
+  readonly claimed_ref: string | null;
+  readonly code_wall_ms: number | null;
+  readonly code_guesses: number;
+  readonly code_request: string | null;
+}
+
+const FAILURES_PER_CALL = 3;
+const FAILURES_PER_NUMBER = 6;
+const NUMBER_WINDOW_MS = 24 * 3_600_000;
+const ID_DIGITS = 6;
+const CODE_GUESSES = 3;
+const NEEDS_CODE = { outcome: 'needsCode' } as const;
+
+/** The parameters are the call ID, the number's key and the start of the window. */
+const ATTEMPTS_LEFT = `MIN(
+  ${String(FAILURES_PER_CALL)} - (SELECT COUNT(*) FROM his_identity_checks WHERE call_id = ? AND is_failure),
+  ${String(FAILURES_PER_NUMBER)} - (SELECT COUNT(*) FROM his_identity_checks
+    WHERE number_key = ? AND wall_ms > ? AND is_failure))`;
+/** One statement checks the limits and counts the attempt, so parallel calls gain no attempts. */
+const RECORD = `INSERT INTO his_identity_checks
+  (id, call_id, number_key, wall_ms, outcome, is_failure, patient_ref, level, claimed_ref, code_wall_ms)
+  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ${ATTEMPTS_LEFT} > 0 ON CONFLICT (id) DO NOTHING`;
+const RESULT = `SELECT outcome, patient_ref, ${ATTEMPTS_LEFT} AS attempts_left FROM his_identity_checks WHERE id = ?`;
+/** A later failed check, such as one for a relative, ends the earlier verification. */
+const LAST_OF_CALL = 'SELECT * FROM his_identity_checks WHERE call_id = ? ORDER BY rowid DESC LIMIT 1';
+const START_CODE = 'UPDATE his_identity_checks SET code_wall_ms = COALESCE(code_wall_ms, ?) WHERE id = ?';
+const USE_CODE = `UPDATE his_identity_checks SET level = 'verified', patient_ref = claimed_ref, is_failure = 0, code_request = ?
+  WHERE id = ? AND ? AND code_request IS NULL AND code_guesses < ${String(CODE_GUESSES)}`;
+const COUNT_GUESS = 'UPDATE his_identity_checks SET code_guesses = code_guesses + 1 WHERE id = ?';
+
+const smsKeyOf = (checkId: string): string => `ivr code ${checkId}`;
+
+function isProven({ birthDate = '', idNumber = '' }: Patient, { proof, digits }: IdentityClaim): boolean {
+  if (proof === 'birthDate') return /^\d{8}$/.test(digits) && birthDate.replaceAll('-', '') === digits;
+  return digits.length === ID_DIGITS && idNumber.replace(/x$/i, '').slice(-ID_DIGITS) === digits;
+}
+
+async function findIdentified(
+  check: CheckRow | undefined,
+  index: IndexReader,
+): Promise<IdentifiedPatient | undefined> {
+  const { level = null, claimed_ref: ref = null } = check ?? {};
+  if (level === null || ref === null) return undefined;
+  const patient = await index.find(ref);
+  return patient && { ...patient, level };
+}
+
+export class IdentityChecks {
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /**
+   * @param holdsNumber The patient has already entered a code that was sent to `claim.number`.
+   * @param deadline For asking the HIS.
+   */
+  async verify(claim: IdentityClaim, holdsNumber: boolean, deadline: Deadline): Promise<IdentityResult> {
+    const { store, clock, log } = this.#context;
+    const { keys, patientMessages } = this.#parts;
+    const { callId, requestKey, number, proof, digits } = claim;
+    const found = await this.#findMatches(claim, deadline);
+    const claimed = found.patients.length === 1 ? found.patients[0] : undefined;
+    const outcome = this.#decide(claim, holdsNumber, found);
+    const level = outcome === 'matched' || outcome === 'verified' ? outcome : null;
+    // The digits are part of the ID, so that a repeated key cannot be used for a free guess.
+    const id = keys.hash('identityCheck', callId, requestKey, number, proof, digits);
+    const numberKey = keys.findPhoneKey(number) ?? id;
+    const nowWallMs = Math.floor(clock.wallMs());
+    const limits = [callId, numberKey, nowWallMs - NUMBER_WINDOW_MS];
+    const ref = claimed?.ref ?? null;
+    // A miss counts even while the HIS is down, because the index would have confirmed a correct guess. Right details
+    // count until their code is entered, or the lockout would show which details are right.
+    const isFailure = level === null && outcome !== 'ambiguous';
+    const codeWallMs = outcome === 'needsCode' ? nowWallMs : null;
+    await store.write([
+      [
+        RECORD,
+        id,
+        callId,
+        numberKey,
+        nowWallMs,
+        outcome,
+        isFailure,
+        level && ref,
+        level,
+        ref,
+        codeWallMs,
+        ...limits,
+      ],
+    ]);
+    const [row] = await store.read([RESULT, ...limits, id]);
+    if (row === undefined) return { outcome: 'locked' };
+    const stored = row['outcome'] as typeof outcome;
+    if (stored === 'matched' || stored === 'verified')
+      return { outcome: stored, patientRef: String(row['patient_ref']) };
+    if (stored === 'needsCode') {
+      if (!patientMessages.canSendCodes) return this.#refuse(callId, 'callerCodeNotSent');
+      // Not awaited, so that the timing does not show whether the details are right.
+      if (claimed !== undefined)
+        this.#sendCode(id, numberKey, claimed).catch((error: unknown) => {
+          log.warn({ err: error, callId }, 'failed to send a one-time code');
+        });
+    }
+    if (stored !== 'mismatch') return { outcome: stored };
+    const attemptsLeft = Number(row['attempts_left']);
+    return attemptsLeft > 0 ? { outcome: stored, attemptsLeft } : { outcome: 'locked' };
+  }
+
+  /** Returns the patient for whom self-service may act at this level. A caller who is only matched is sent a code. */
+  async require(callId: string, needed: IdentityLevel): Promise<IdentifiedPatient | Unproven> {
+    const { store, clock } = this.#context;
+    const { directory, patientMessages } = this.#parts;
+    const check = await this.#findLast(callId);
+    const patient = await findIdentified(check, directory.latest);
+    if (check === undefined || patient === undefined) return this.#refuse(callId, 'callerNotIdentified');
+    if (patient.level === 'verified' || needed === 'matched') return patient;
+    await store.write([[START_CODE, Math.floor(clock.wallMs()), check.id]]);
+    const isSent =
+      patientMessages.canSendCodes && (await this.#sendCode(check.id, check.number_key, patient));
+    return isSent ? NEEDS_CODE : this.#refuse(callId, 'callerCodeNotSent');
+  }
+
+  async enterCode(
+    callId: string,
+    requestKey: string,
+    code: string,
+  ): Promise<{ readonly outcome: 'verified' | 'wrong' | 'notVerified' }> {
+    const { store, clock } = this.#context;
+    const check = await this.#findLast(callId);
+    if (check === undefined || clock.wallMs() > (check.code_wall_ms ?? 0) + CODE_VALID_MS)
+      return this.#refuse(callId, 'callerCodeFailed');
+    const isRight =
+      (await this.#parts.patientMessages.wasCodeSent(smsKeyOf(check.id))) && code === this.#codeOf(check.id);
+    await store.write([
+      [USE_CODE, requestKey, check.id, isRight],
+      [COUNT_GUESS, check.id],
+    ]);
+    const after = await this.#findLast(callId);
+    if (after?.code_request === requestKey) return { outcome: 'verified' };
+    const mayRetry = after?.code_request === null && after.code_guesses < CODE_GUESSES;
+    return mayRetry ? { outcome: 'wrong' } : this.#refuse(callId, 'callerCodeFailed');
+  }
+
+  /** Returns the call's patient from this node's replica. */
+  async findForDisplay(callId: string): Promise<IdentifiedPatient | undefined> {
+    return findIdentified(await this.#findLast(callId, 'readReplica'), this.#parts.directory.replica);
+  }
+
+  async #findLast(callId: string, read: 'read' | 'readReplica' = 'read'): Promise<CheckRow | undefined> {
+    const [row] = await this.#context.store[read]([LAST_OF_CALL, callId]);
+    return row as CheckRow | undefined;
+  }
+
+  #decide(
+    { number, callerNumber = '' }: IdentityClaim,
+    holdsNumber: boolean,
+    { patients, isStale }: FoundPatients,
+  ) {
+    const registered = [number, ...(patients.length === 1 ? (patients[0]?.patient.phones ?? []) : [])];
+    if (!holdsNumber && !this.#parts.keys.isRegistered(callerNumber, registered)) return 'needsCode';
+    if (patients.length === 0) return isStale ? 'unavailable' : 'mismatch';
+    if (patients.length > 1) return 'ambiguous';
+    return holdsNumber ? 'verified' : 'matched';
+  }
+
+  /**
+   * A keyed hash of the check's ID, so every node knows the code and the row does not reveal it. It depends on the current
+   * data key, because the index key of a stolen node is never replaced.
+   */
+  #codeOf(checkId: string): string {
+    const [keyed = ''] = this.#context.dataKey.hashes(smsKeyOf(checkId));
+    const hash = Buffer.from(this.#parts.keys.hash('identityCode', keyed), 'base64url');
+    return String(hash.readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
+  }
+
+  /** Prefers the number that the caller has given. */
+  #sendCode(
+    checkId: string,
+    numberKey: string,
+    { patient: { phones = [] } }: IndexedPatient,
+  ): Promise<boolean> {
+    const { keys, patientMessages } = this.#parts;
+    const given = phones.filter((phone) => keys.findPhoneKey(phone) === numberKey);
+    return patientMessages.sendCode([...given, ...phones], smsKeyOf(checkId), this.#codeOf(checkId));
+  }
+
+  async #refuse(
+    callId: string,
+    action: 'callerNotIdentified' | 'callerCodeNotSent' | 'callerCodeFailed',
+  ): Promise<{ readonly outcome: 'notVerified' }> {
+    const { nodeId, store, clock } = this.#context;
+    const entry = auditStatement({
+      entryId: this.#parts.keys.hash('refusal', callId, action),
+      node: nodeId,
+      wallMs: clock.wallMs(),
+      actor: '',
+      action,
+      subject: callId,
+      outcome: 'refused',
+      detail: {},
+    });
+    await store.write([entry]);
+    return { outcome: 'notVerified' };
+  }
+
+  /** With a feed the index is current, so the HIS is asked only if the index has no match. */
+  async #findMatches(claim: IdentityClaim, deadline: Deadline): Promise<FoundPatients> {
+    const find = async (until?: Deadline): Promise<FoundPatients> => {
+      const { patients, isStale } = await this.#parts.directory.findByNumber(claim.number, until);
+      return { patients: patients.filter(({ patient }) => isProven(patient, claim)), isStale };
+    };
+    const indexed = this.#parts.directory.hasFeed ? await find() : undefined;
+    return indexed !== undefined && indexed.patients.length > 0 ? indexed : find(deadline);
+  }
+}

@@ -1,0 +1,293 @@
+/**
+ * The operations that IVR flows call. The identity levels are enforced here, so a wrongly drawn flow cannot obtain or change
+ * personal data. Every operation answers within its deadline and reports a failure as an outcome.
+ */
+import type {
+  IdentityLevel,
+  IdentityResult,
+  Personal,
+  SelfServiceContract,
+  WriteResult,
+} from '#cluster/contracts/business.js';
+import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import type { Patient, Slot } from '#cluster/contracts/patient.js';
+import { Deadline } from '../../../base/deadline.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { HisError } from '../his-adapter.js';
+import type { InterfaceLinks } from '../interfaces/interface-links.js';
+import type { Write } from '../outbox/outbox-store.js';
+import type { Outcome, WriteOutbox } from '../outbox/write-outbox.js';
+import type { IndexKeys } from '../patients/index-keys.js';
+import type { IndexedPatient } from '../patients/index-reader.js';
+import { DAY_MS } from '../patients/index-writer.js';
+import { referenced } from '../patients/patient-cards.js';
+import type { PatientDirectory } from '../patients/patient-directory.js';
+import { isVoid } from '../patients/report-history.js';
+import { isOpen } from '../records.js';
+import type { IdentifiedPatient, IdentityChecks, IdentityClaim } from './identity-checks.js';
+
+export type SendReportLink = (
+  patient: Patient,
+  callerNumber: string,
+  key: string,
+) => Promise<'done' | 'refused'>;
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly links: InterfaceLinks;
+  readonly directory: PatientDirectory;
+  readonly identity: IdentityChecks;
+  readonly outbox: WriteOutbox;
+  readonly sendReportLink: SendReportLink;
+}
+
+type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
+type Result<Name extends keyof SelfServiceContract> = ResultOf<SelfServiceContract[Name]>;
+type WriteRequest = Params<'cancelAppointment'>;
+type AppointmentWrite = Exclude<Write, { kind: 'callNote' | 'consent' | 'http' }>;
+
+const DEFAULT_DEADLINE_MS = 5000;
+/** The part of a deadline that is kept for the store once the HIS has been asked. */
+const STORE_RESERVE_MS = 800;
+const LISTED_MAX = 5;
+const SLOT_DAYS = 14;
+const REPORT_DAYS = 90;
+/** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
+const SLOT_FIELD = 'his_outbox.sealed';
+
+const UNAVAILABLE = { outcome: 'unavailable' } as const;
+const UNKNOWN = { outcome: 'unknown' } as const;
+
+export class SelfService {
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  /** A write that fails unexpectedly is `unknown`, because a failed node may have sent it. */
+  get handlers(): Handlers<SelfServiceContract> {
+    return {
+      verifyIdentity: (params) => this.#identify(params, false),
+      enterCode: (params) =>
+        this.#answer(params, UNAVAILABLE, () =>
+          this.#parts.identity.enterCode(params.callId, params.requestKey, params.code),
+        ),
+      nextAppointments: (params) =>
+        this.#forPatient('matched', params, UNAVAILABLE, (patient, deadline) =>
+          this.#nextAppointments(patient, deadline),
+        ),
+      reportStatus: (params) =>
+        this.#forPatient('verified', params, UNAVAILABLE, (patient, deadline) =>
+          this.#reportStatus(patient, deadline),
+        ),
+      freeSlots: (params) => this.#answer(params, UNAVAILABLE, () => this.#freeSlots(params)),
+      confirmAppointment: (params) => this.#change('confirm', params),
+      cancelAppointment: (params) => this.#change('cancel', params),
+      bookSlot: (params) => this.#book(params),
+      sendReportLink: (params) =>
+        this.#forPatient('matched', params, UNKNOWN, async ({ patient }) => ({
+          outcome: await this.#parts.sendReportLink(patient, params.callerNumber, params.requestKey),
+        })),
+      httpRequest: (params) => this.#httpRequest(params),
+    };
+  }
+
+  /** For the chat, which has checked a code that it sent to the number. Call control has no access to this. */
+  identifyHolder(claim: IdentityClaim): Promise<IdentityResult> {
+    return this.#identify(claim, true);
+  }
+
+  #identify(params: Params<'verifyIdentity'>, holdsNumber: boolean): Promise<IdentityResult> {
+    const { identity, directory, links } = this.#parts;
+    return this.#answer(params, UNAVAILABLE, async (deadline) =>
+      directory.hasFeed || links.findFor('patients') !== undefined
+        ? identity.verify(params, holdsNumber, deadline.less(STORE_RESERVE_MS))
+        : UNAVAILABLE,
+    );
+  }
+
+  /** @param failure The result if the work throws or is late. */
+  async #answer<Answer, Failure>(
+    { callId, deadlineMs = DEFAULT_DEADLINE_MS }: { readonly callId: string; readonly deadlineMs?: number },
+    failure: Failure,
+    work: (deadline: Deadline) => Promise<Answer>,
+  ): Promise<Answer | Failure | typeof UNAVAILABLE> {
+    const { clock, log } = this.#context;
+    const { keys, links } = this.#parts;
+    if (!keys.isReady || links.all.length === 0) return UNAVAILABLE;
+    const deadline = new Deadline(clock, deadlineMs);
+    const answered = work(deadline).catch((error: unknown) => {
+      if (!(error instanceof HisError)) log.warn({ err: error, callId }, 'a self-service request failed');
+      return failure;
+    });
+    return deadline.race(answered, failure);
+  }
+
+  #forPatient<Answer, Failure>(
+    level: IdentityLevel,
+    params: Params<'nextAppointments'>,
+    failure: Failure,
+    work: (patient: IdentifiedPatient, deadline: Deadline) => Promise<Answer>,
+  ): Promise<Personal<Answer | Failure>> {
+    return this.#answer(params, failure, async (deadline) => {
+      const patient = await this.#parts.identity.require(params.callId, level);
+      return 'outcome' in patient ? patient : work(patient, deadline);
+    });
+  }
+
+  async #nextAppointments(
+    patient: IdentifiedPatient,
+    deadline: Deadline,
+  ): Promise<Result<'nextAppointments'>> {
+    const nowWallMs = this.#context.clock.wallMs();
+    const found = await this.#parts.directory.listItems(
+      patient,
+      'appointment',
+      deadline.less(STORE_RESERVE_MS),
+    );
+    const { items, asOfWallMs, isStale } = found;
+    const appointments = items
+      .filter(({ item }) => isOpen(item) && item.startWallMs >= nowWallMs)
+      .map(referenced)
+      // A department or a doctor says what the patient is being treated for.
+      .map(({ ref, status, startWallMs, ...details }) => ({
+        ref,
+        status,
+        startWallMs,
+        ...(patient.level === 'verified' && details),
+      }))
+      .toSorted((a, b) => a.startWallMs - b.startWallMs)
+      .slice(0, LISTED_MAX);
+    return appointments.length === 0 && !this.#isComplete('appointments', isStale)
+      ? UNAVAILABLE
+      : { outcome: 'ok', appointments, asOfWallMs, isStale };
+  }
+
+  async #reportStatus(patient: IndexedPatient, deadline: Deadline): Promise<Result<'reportStatus'>> {
+    const fromWallMs = this.#context.clock.wallMs() - REPORT_DAYS * DAY_MS;
+    const found = await this.#parts.directory.listItems(patient, 'report', deadline.less(STORE_RESERVE_MS));
+    const { items, asOfWallMs, isStale } = found;
+    const reports = items
+      .map(({ item: { status, wallMs } }) => ({ status: status === 'corrected' ? 'final' : status, wallMs }))
+      .filter(({ status, wallMs }) => !isVoid(status) && wallMs >= fromWallMs)
+      .toSorted((a, b) => b.wallMs - a.wallMs)
+      .slice(0, LISTED_MAX);
+    return reports.length === 0 && !this.#isComplete('reports', isStale)
+      ? UNAVAILABLE
+      : { outcome: 'ok', reports, asOfWallMs, isStale };
+  }
+
+  /** A patient is told that there is nothing only if an interface is used for such data and it works. */
+  #isComplete(use: 'appointments' | 'reports', isStale: boolean): boolean {
+    return !isStale && this.#parts.links.findFor(use) !== undefined;
+  }
+
+  async #freeSlots({ departmentCode }: Params<'freeSlots'>): Promise<Result<'freeSlots'>> {
+    const { dataKey, clock } = this.#context;
+    const link = this.#parts.links.findFor('slots');
+    const listSlots = link?.adapter.listSlots?.bind(link.adapter);
+    if (link === undefined || listSlots === undefined) return UNAVAILABLE;
+    const fromWallMs = Math.floor(clock.wallMs());
+    const range = { fromWallMs, toWallMs: fromWallMs + SLOT_DAYS * DAY_MS };
+    const query = departmentCode === undefined ? range : { ...range, departmentCode };
+    const slots = (await link.query((exchange) => listSlots(query, exchange)))
+      .filter(({ startWallMs }) => startWallMs > fromWallMs)
+      .toSorted((a, b) => a.startWallMs - b.startWallMs)
+      .slice(0, LISTED_MAX)
+      .map((item) => referenced({ item, ref: dataKey.encrypt(SLOT_FIELD, JSON.stringify(item)) }));
+    return { outcome: 'ok', slots };
+  }
+
+  #change(kind: 'confirm' | 'cancel', request: WriteRequest): Promise<WriteResult> {
+    return this.#write(kind === 'confirm' ? 'matched' : 'verified', request, async (indexed) => {
+      const appointments = await this.#parts.directory.latest.listItems(indexed, 'appointment');
+      const appointment = appointments.find(({ ref }) => ref === request.ref)?.item;
+      if (appointment?.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return 'done';
+      if (appointment === undefined || !isOpen(appointment)) return 'refused';
+      return { kind, patient: indexed.patient, appointment };
+    });
+  }
+
+  #book(request: WriteRequest): Promise<WriteResult> {
+    return this.#write('verified', request, ({ patient }) => {
+      // `decrypt` would return a text in clear as it is.
+      if (!request.ref.startsWith('enc:')) return 'refused';
+      const slot = JSON.parse(this.#context.dataKey.decrypt(SLOT_FIELD, request.ref)) as Slot;
+      return { kind: 'book', patient, slot };
+    });
+  }
+
+  /** @param prepare Returns the write, or the outcome if nothing needs to be sent. */
+  #write(
+    level: IdentityLevel,
+    request: WriteRequest,
+    prepare: (
+      patient: IndexedPatient,
+    ) => AppointmentWrite | 'refused' | Promise<AppointmentWrite | 'done' | 'refused'>,
+  ): Promise<WriteResult> {
+    const { keys, links, outbox } = this.#parts;
+    const { callId, requestKey } = request;
+    return this.#forPatient(level, request, UNKNOWN, async (patient, deadline) => {
+      const id = outbox.idOf(requestKey);
+      const earlier = await outbox.findEarlier(id, deadline);
+      if (earlier !== undefined) return { outcome: earlier.outcome };
+      const write = await prepare(patient);
+      if (typeof write === 'string') return { outcome: write };
+      const link = links.findFor('booking');
+      if (link?.adapter[write.kind] === undefined) return UNAVAILABLE;
+      const target = keys.hash(
+        'target',
+        write.kind,
+        patient.ref,
+        ('slot' in write ? write.slot : write.appointment).id,
+      );
+      return { outcome: (await outbox.sendNow(link, { id, callId, target, write }, deadline)).outcome };
+    });
+  }
+
+  async #httpRequest(params: Params<'httpRequest'>): Promise<Result<'httpRequest'>> {
+    const { callId, requestKey, interfaceId, requestId } = params;
+    const { links, outbox } = this.#parts;
+    const link = links.find(interfaceId);
+    const request =
+      link?.config.kind === 'http' ? link.config.requests.find(({ id }) => id === requestId) : undefined;
+    const send = link?.adapter.request?.bind(link.adapter);
+    if (link === undefined || request === undefined || send === undefined) {
+      this.#context.log.warn(
+        { callId, interfaceId, requestId },
+        'a flow uses an HTTP request that is not available',
+      );
+      return UNAVAILABLE;
+    }
+    const isWrite = request.method !== 'GET';
+    const run = async (patient: IndexedPatient | undefined, deadline: Deadline): Promise<Outcome> => {
+      // A flow cannot supply the patient's ID itself.
+      const given = params.values.flatMap(({ name, value }) =>
+        name === 'patientId' ? [] : [[name, value] as const],
+      );
+      const values = { ...Object.fromEntries(given), ...(patient && { patientId: patient.patient.id }) };
+      const id = outbox.idOf(requestKey);
+      if (isWrite)
+        return outbox.sendNow(
+          link,
+          { id, callId, target: id, write: { kind: 'http', requestId, values } },
+          deadline,
+        );
+      try {
+        return { outcome: 'done', values: await link.query((exchange) => send(requestId, values, exchange)) };
+      } catch (error) {
+        return {
+          outcome: error instanceof HisError && error.failure === 'refused' ? 'refused' : 'unavailable',
+        };
+      }
+    };
+    const failure = isWrite ? UNKNOWN : UNAVAILABLE;
+    const result = await (request.needsIdentity
+      ? this.#forPatient('verified', params, failure, run)
+      : this.#answer(params, failure, (deadline) => run(undefined, deadline)));
+    return result.outcome === 'done' ? { outcome: 'ok', values: result.values } : { outcome: result.outcome };
+  }
+}

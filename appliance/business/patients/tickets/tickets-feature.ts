@@ -1,0 +1,97 @@
+/**
+ * The background work of tickets: SLA escalation, and a ticket for each voicemail message. Every serving node does both.
+ * Each write is one conditional transaction, so it takes effect once however many nodes send it, or die while sending it.
+ */
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
+import { loadSla } from '#cluster/tickets/sla.js';
+import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import type { Feature, FeatureContext } from '../../base/feature.js';
+
+/** Kept small because a write blocks all others. The rest follows in the next tick. */
+const BATCH = 100;
+const MINUTE_MS = 60_000;
+/** A message can reach the store this late from the journal of a node that was down. */
+const VOICEMAIL_LATE_MS = 7 * 24 * 60 * MINUTE_MS;
+/** A message whose call is still open after this time gets its ticket anyway. */
+const VOICEMAIL_OPEN_MS = 10 * MINUTE_MS;
+
+/** The conditions match partial indexes. `escalation` is the highest level that has fired. */
+const STAGES = [
+  { name: 'response', level: 1, isPending: "status = 'open' AND escalation < 1" },
+  { name: 'resolution', level: 2, isPending: 'resolved_wall_ms IS NULL AND escalation < 2' },
+] as const;
+
+const NEW_MESSAGES = `SELECT message.call_id, MIN(message.wall_ms) AS wall_ms, calls.caller,
+    json_extract(message.detail, '$.department') AS department,
+    (SELECT patient_ref FROM his_identity_checks WHERE call_id = message.call_id AND patient_ref IS NOT NULL) AS patient_ref
+  FROM call_steps message INDEXED BY call_steps_voicemail JOIN calls ON calls.call_id = message.call_id
+  WHERE message.kind = 'voicemailStarted' AND message.wall_ms > ? AND calls.revision > 0
+    AND (calls.ended_wall_ms IS NOT NULL OR message.wall_ms < ?)
+    AND NOT EXISTS (SELECT 1 FROM tickets WHERE contact_id = message.call_id AND channel = 'voicemail')
+    AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = message.call_id AND kind = 'voicemailHandled')
+  GROUP BY message.call_id LIMIT ${String(BATCH)}`;
+
+export class TicketsFeature implements Feature {
+  readonly #context: FeatureContext;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  async tick(): Promise<void> {
+    const { isServing, dataKey, clock } = this.#context;
+    if (!isServing()) return;
+    const nowWallMs = Math.floor(clock.wallMs());
+    for (const stage of STAGES) await this.#escalate(stage, nowWallMs);
+    if (dataKey.isLoaded) await this.#openVoicemailTickets(nowWallMs);
+  }
+
+  stop(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  async #escalate({ name, level, isPending }: (typeof STAGES)[number], nowWallMs: number): Promise<void> {
+    const { store } = this.#context;
+    const due = `SELECT ticket_id FROM tickets WHERE ${isPending} AND ${name}_due_wall_ms <= ?1
+      ORDER BY ${name}_due_wall_ms LIMIT ${String(BATCH)}`;
+    // An idle site must not write to the Raft log.
+    if ((await store.readReplica([due, nowWallMs])).length === 0) return;
+    const note = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail)
+      SELECT ticket_id, ?2, ?1, '', 'escalated', ?3 FROM (${due}) WHERE true ON CONFLICT DO NOTHING`;
+    const mark = `UPDATE tickets SET escalation = ?2, escalated_wall_ms = ?1 WHERE ticket_id IN (${due})`;
+    await store.write([
+      [note, nowWallMs, `sla-${name}`, JSON.stringify({ stage: name })],
+      [mark, nowWallMs, level],
+    ]);
+  }
+
+  async #openVoicemailTickets(nowWallMs: number): Promise<void> {
+    const { store, dataKey, timeZone } = this.#context;
+    const messages = await store.readReplica([
+      NEW_MESSAGES,
+      nowWallMs - VOICEMAIL_LATE_MS,
+      nowWallMs - VOICEMAIL_OPEN_MS,
+    ]);
+    if (messages.length === 0) return;
+    const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+    const statements = messages.map((row): Statement =>
+      planOpenTicket(dataKey, findDueTimes, {
+        ticketId: voicemailTicketId(String(row['call_id'])),
+        type: 'voicemail',
+        priority: 'normal',
+        department: String(row['department']),
+        channel: 'voicemail',
+        contactId: String(row['call_id']),
+        patientRef: typeof row['patient_ref'] === 'string' ? row['patient_ref'] : undefined,
+        phone: showNumber(dataKey, 'calls.caller', String(row['caller'])),
+        subject: '',
+        description: '',
+        createdBy: '',
+        createdWallMs: Number(row['wall_ms']),
+      }),
+    );
+    await store.write(statements);
+  }
+}

@@ -1,0 +1,184 @@
+/** Loads files into a real store through two business processes, which take turns. */
+import { gzipSync } from 'node:zlib';
+import { SLICE_BYTES, type LoadedSlice } from '#cluster/contracts/his-bulk.js';
+import { encodeText } from '#cluster/hl7/charset.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { HisScene } from '#test/support/business/his-scene.js';
+import { fhirConfig } from '#test/support/business/web-adapters.js';
+import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+const START = { offset: 0, line: 1 };
+const ONE = demoPatient(1);
+const LIVE = { id: ONE.id, authority: 'DEMO', name: '李弢', phones: ['13700000001'] };
+
+async function load(
+  scene: HisScene,
+  content: string | Buffer,
+  interfaceId = 'his',
+): Promise<{ stored: number; problems: string[] }> {
+  const file = Buffer.from(content);
+  const slices: LoadedSlice[] = [];
+  for (let position = START; position.offset < file.length; position = slices.at(-1)!.next) {
+    const end = position.offset + SLICE_BYTES;
+    const slice = {
+      position,
+      base64: file.toString('base64', position.offset, end),
+      isLast: end >= file.length,
+    };
+    const node = slices.length % 2 === 0 ? scene.a : scene.b;
+    slices.push(await node.panel('loadSlice', { ...slice, interfaceId, exportedWallMs: EXPORTED_WALL_MS }));
+  }
+  return {
+    stored: slices.reduce((sum, { stored }) => sum + stored, 0),
+    problems: slices
+      .flatMap(({ problems }) => problems)
+      .map(
+        ({ line, isHeld, problem }) =>
+          `${String(line)} ${isHeld ? 'held ' : ''}${problem.replace(/[:;].*/, '')}`,
+      ),
+  };
+}
+
+async function namesAt(scene: HisScene, number: string): Promise<string> {
+  return (await scene.cards(number)).map(({ patient }) => patient.name).join();
+}
+
+spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
+  let store: StorePort;
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('stores every record of several slices, past one that is too large, and may be repeated', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const messages = adtMessages(0, 200).map((one) => `${one}ZPD|${'x'.repeat(6000)}\r`);
+    messages[180] = `${adtMessage(demoPatient(180))}ZPD|${'x'.repeat(2 * SLICE_BYTES)}\r`;
+    messages[190] = messages[190]!.replace('PID|', 'ZID|');
+    const problems = ['903 the record is larger than 1048576 bytes', '953 PID'];
+    for (const end of ['\r', '\r\n'])
+      assert.equal(await load(scene, batchOf(messages).replaceAll('\r', end)), { stored: 198, problems });
+    assert.equal(await store.query(['SELECT COUNT(*) AS n FROM his_patients'], 'weak', 5000), [{ n: 198 }]);
+  });
+
+  it('reads GB18030, a byte order mark, blank lines and a capture with MLLP frames', async (t) => {
+    const messages = adtMessages(0, 2);
+    for (const file of [
+      encodeText(batchOf(messages).replaceAll('2.5.1', '2.5.1||||||GB 18030-2000'), 'gb18030'),
+      `\ufeff${messages.join('\r')}`.replaceAll('\r', '\n'),
+      messages.map((one) => `\v${one}\x1c\r`).join(''),
+    ]) {
+      const scene = await HisScene.open(t, store);
+      assert.equal(await load(scene, file), { stored: 2, problems: [] });
+      assert.is(await namesAt(scene, '13900000001'), '李弢');
+    }
+  });
+
+  it('reports a batch that is cut off or lacks messages, and stores no half message', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const file = batchOf(adtMessages(0, 2));
+    assert.equal(await load(scene, file.slice(0, file.lastIndexOf(ONE.id) + 5)), {
+      stored: 1,
+      problems: ['7 BTS'],
+    });
+    assert.equal(await load(scene, file.replace('BTS|2', 'BTS|3')), { stored: 2, problems: ['11 BTS-1'] });
+  });
+
+  it('overwrites older data but no live change, whatever time its messages state', async (t) => {
+    const scene = await HisScene.open(t, store, true);
+    await scene.feed(1000, { kind: 'patient', patient: { ...LIVE, regionCode: '310101' } });
+    await scene.feed(EXPORTED_WALL_MS + 1, { kind: 'patient', patient: LIVE });
+    const messages = ['20250301080000', '20250301', '', '20250601080000'].map((time) =>
+      adtMessage(ONE, time, 'A08'),
+    );
+    assert.equal(await load(scene, batchOf(messages)), { stored: 4, problems: [] });
+    assert.is(await namesAt(scene, '13900000001'), '');
+    assert.is((await scene.cards('13700000001'))[0]?.patient.regionCode, ONE.regionCode);
+  });
+
+  it('holds a record of another person for review, where it keeps the age of the file', async (t) => {
+    const scene = await HisScene.open(t, store, true);
+    await scene.feed(EXPORTED_WALL_MS + 1, { kind: 'patient', patient: LIVE });
+    const file = batchOf([adtMessage({ ...demoPatient(2), id: ONE.id }, ''), ...adtMessages(3, 1)]);
+    assert.equal(await load(scene, file), { stored: 1, problems: ['3 held PID-5'] });
+    const { entries } = await scene.b.panel('reviews');
+    await scene.b.panel('resolveReview', { id: entries[0]!.id, action: 'confirm' });
+    assert.is(await namesAt(scene, '13700000001'), '李弢');
+  });
+
+  it('applies the same rules to FHIR NDJSON, and accounts for every line', async (t) => {
+    const scene = await HisScene.open(t, store, true);
+    await scene.a.panel('putInterface', {
+      config: fhirConfig('https://his.example', { id: 'fhir', uses: ['reports'] }),
+      by: 'test',
+    });
+    await scene.feed(EXPORTED_WALL_MS - 1000, { kind: 'patient', patient: LIVE });
+    const line = (id: string, text: string, more = {}): string =>
+      JSON.stringify({
+        resourceType: 'Patient',
+        id,
+        name: [{ text }],
+        telecom: [{ system: 'phone', value: '13600000000' }],
+        ...more,
+      });
+    const lines = [
+      line(ONE.id, '李弢', { meta: { lastUpdated: '2024-01-01T00:00:00Z' } }),
+      line(ONE.id, '赵敏'),
+      '{"name":"赵敏',
+      '',
+      line('F2', '赵敏', { resourceType: 'Practitioner' }),
+      line('F3', '赵敏', { birthDate: 1980 }),
+      line('F4', '赵敏', { active: false }),
+      line('F5', '周静'),
+    ];
+    assert.equal(await load(scene, lines.join('\r\n'), 'fhir'), {
+      stored: 2,
+      problems: [
+        '2 held the name is not that of the patient who has this ID',
+        '3 the line is not JSON',
+        '5 the line is Practitioner, but Patient was expected',
+        '6 Patient.birthDate in the line is missing or invalid',
+        '7 Patient.active or Patient.link',
+      ],
+    });
+    assert.is(await namesAt(scene, '13600000000'), '周静');
+  });
+
+  it('fails as a whole for a wrong file, without the store and on standby', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const file = batchOf(adtMessages(0, 2));
+    for (const wrong of [gzipSync(file), '{"resourceType":"Patient"}', Buffer.from(file, 'utf16le')])
+      await assertRejects(load(scene, wrong), /uncompressed file of HL7/);
+    await store.execute(
+      [["CREATE TRIGGER full BEFORE INSERT ON his_patients BEGIN SELECT RAISE(ABORT, 'no room'); END"]],
+      5000,
+    );
+    t.defer(() => store.execute([['DROP TRIGGER full']], 5000));
+    await assertRejects(load(scene, file), /no room/);
+    scene.a.isServing = false;
+    await assertRejects(load(scene, file), /standby/);
+  });
+
+  it('needs no read for a live run of new patients, and still checks a known one within it', async (t) => {
+    let reads = 0;
+    const counted: StorePort = {
+      execute: (...request) => store.execute(...request),
+      query: (...request) => {
+        if (request[0][0].includes("'logged '")) reads += 1;
+        return store.query(...request);
+      },
+    };
+    const scene = await HisScene.open(t, counted, true);
+    for (let index = 0; index < 20; index += 1)
+      await scene.feed(1000, { kind: 'patient', patient: { id: `N${String(index)}`, name: '周静' } });
+    assert.is(reads, 8);
+    // A row of release 1.0 has no revision, which would otherwise fail the write too.
+    await store.execute([["UPDATE his_patients SET fields = json_remove(fields, '$.revision')"]], 5000);
+    await assertRejects(
+      scene.feed(2000, { kind: 'patient', patient: { id: 'N0', name: '赵敏' }, isSecondary: true }),
+      /name is not/,
+    );
+  });
+});

@@ -1,0 +1,208 @@
+/** One operator tries to redirect patient data and one-time codes, with the real routes and business process. */
+import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
+import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { fhirConfig, httpConfig, serveHttp, soapConfig } from '#test/support/business/web-adapters.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
+import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+const WAITS = 'PANEL_APPROVAL_REQUIRED';
+
+spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
+  let node: BusinessNode;
+  let panel: OpenedPanel;
+  let operator: string;
+
+  before({ deadlineMs: 30_000 }, async (t) => {
+    const { client } = await startRqlited(t);
+    await resetStore(client);
+    node = new BusinessNode(t, client, createAdapter);
+    panel = await openPanel({
+      database: client,
+      serve: async (_service, method, params) => await node.business.panelMethods[method]?.(params),
+    });
+    operator = await panel.logIn(['operations', 'dutyManager']);
+  });
+
+  async function post(url: string, payload: object, method: 'POST' | 'PUT' = 'POST'): Promise<string> {
+    const response = await panel.server.inject({
+      method,
+      url,
+      headers: panel.headers(operator),
+      payload,
+    });
+    return response.json<{ error?: ErrorBody }>().error?.code ?? 'done';
+  }
+
+  const saveInterface = async (config: object) =>
+    post('/api/his/interfaces', {
+      config: { ...config, uses: [] },
+      version: (await node.panel('interfaces')).version,
+    });
+
+  async function saveSms(changes: object): Promise<string> {
+    const { settings, version } = await node.panel('smsSettings');
+    return post('/api/sms/settings', { ...settings, ...changes, version });
+  }
+
+  /** Checks that `first` needs an approval that covers none of the variants, which need their own afterwards too. */
+  async function approveOnly(
+    save: typeof saveSms,
+    first: object,
+    ...variants: readonly object[]
+  ): Promise<void> {
+    const read = () => Promise.all([node.panel('interfaces'), node.panel('smsSettings')]);
+    const stored = await read();
+    assert.is(await save(first), WAITS);
+    await approvePending(panel);
+    for (const variant of variants)
+      assert.is(await save({ ...first, ...variant }), WAITS, JSON.stringify(variant));
+    assert.equal(await read(), stored);
+    assert.is(await save(first), 'done');
+    for (const variant of variants)
+      assert.is(await save({ ...first, ...variant }), WAITS, JSON.stringify(variant));
+    for (const isEnabled of [false, true]) assert.is(await save({ ...first, isEnabled }), 'done');
+    assert.not.match(JSON.stringify([panel.identity.options.cache.approvals, panel.store.entries]), 's3cret');
+  }
+
+  for (const create of [fhirConfig, soapConfig, httpConfig]) {
+    const config = create('https://his.example/a?key=s3cret');
+    it(`of kind ${config.kind} is saved only as approved`, () =>
+      approveOnly(
+        saveInterface,
+        { ...config, id: config.kind },
+        { url: 'https://other.example/a?key=s3cret', isEnabled: false },
+        { url: 'https://his.example/b?key=s3cret' },
+        { url: 'https://his.example/a?key=mine' },
+        ...(config.kind === 'fhir' ? [{ oauth: { tokenUrl: 'https://other.example', clientId: 'id' } }] : []),
+      ));
+  }
+
+  it('of kind hl7 is saved only as approved, and invalid input files no request', async () => {
+    const outbound = { host: 'his.example' };
+    const config = { kind: 'hl7', id: 'hl7', name: 'HIS', outbound };
+    assert.is(await saveInterface({ ...config, name: '' }), 'CONFIG_INVALID');
+    const changes = [{ host: 'other.example' }, { port: 1 }, { isTls: false }];
+    await approveOnly(
+      saveInterface,
+      config,
+      ...changes.map((change) => ({ outbound: { ...outbound, ...change } })),
+    );
+  });
+
+  it('for SMS is saved only as approved, and keeps its secret without a new approval', async () => {
+    const gateway = {
+      kind: 'http',
+      url: 'https://sms.example/s3cret?to={number}&t={text}',
+      secret: 's3cret',
+    };
+    const changes = [
+      { url: 'https://other.example/?to={number}&t={text}' },
+      { body: 'copyTo=13911112222' },
+      { account: 'mine' },
+      { secret: 'mine' },
+      { kind: 'smpp', host: 'other.example', port: 2775 },
+    ];
+    const reportPortal = { url: 'https://other.example/{token}', key: 'ab'.repeat(32) };
+    await approveOnly(
+      saveSms,
+      { gateway },
+      { reportPortal },
+      ...changes.map((change) => ({ gateway: { ...gateway, ...change } })),
+    );
+    assert.is(await saveSms({ perSecond: 5 }), 'done');
+  });
+
+  it('gets no saved secret in a connection test until it is approved', async (t) => {
+    const [his, other] = [await serveHttp(t, () => ({})), await serveHttp(t, () => ({}))];
+    const config = httpConfig(`${his.url}/hospital`, { id: 'tested' });
+    await approveOnly(saveInterface, { ...config, secrets: { authorization: 's3cret' } });
+    for (const url of [config.url, `${his.url}/tenant`, `${other.url}/other`])
+      assert.is(await post('/api/his/test', { config: { ...config, url } }), 'done');
+    const seen = [...his.received, ...other.received].map(
+      ({ url, headers }) => `${url.pathname} ${headers.authorization}`,
+    );
+    assert.equal([...new Set(seen)], ['/hospital s3cret', '/tenant undefined', '/other undefined']);
+  });
+
+  it('cannot be left through the path of a request', async () => {
+    const config = httpConfig('https://his.example/hospital', { id: 'paths' });
+    await approveOnly(saveInterface, config);
+    const save = (path: string) => saveInterface({ ...config, requests: [{ id: 'read', path }] });
+    for (const path of ['/../tenant', '/a/%2E%2e/.%2e/tenant', '/..\\tenant', '/..;/tenant'])
+      assert.is(await save(path), 'CONFIG_INVALID', path);
+    assert.is(await save('/v1.2/queue.json'), 'done');
+  });
+
+  it('gets the saved SOAP password only in the approved place', async (t) => {
+    const echo = await serveHttp(t, ({ body }) => ({ body }));
+    const config = soapConfig(echo.url, { id: 'echo' });
+    await approveOnly(saveInterface, { ...config, secrets: { password: 's3cret' } });
+    const operations = [{ name: 'test', template: '<id>{{password}}</id>' }];
+    for (const change of [{ operations }, { envelope: '<e id="{{password}}">{{message}}</e>' }]) {
+      assert.is(await post('/api/his/test', { config: { ...config, ...change, uses: [] } }), 'done');
+      assert.not.match(echo.received.at(-1)!.body.toString(), 's3cret');
+      assert.is(await saveInterface({ ...config, ...change }), WAITS);
+    }
+  });
+
+  it('is not the only kind whose saved secret is withheld from a new CA', async () => {
+    const [url, secret] = ['https://service.example/a', 's'.repeat(20)];
+    const [caCertificate, own] = ['hospital', 'own'].map((name) => createClusterCa(name).certificate);
+    const { channels } = panel.alerts;
+    const channel = (fields: { kind: 'email' | 'wecom'; [field: string]: unknown }) => (more: object) =>
+      channels.save(
+        { name: 'Duty', language: 'en', severity: 'warning', isEnabled: false, ...fields, ...more },
+        channels.all.find(({ kind }) => kind === fields.kind),
+      );
+    const mail = channel({
+      kind: 'email',
+      host: 'mail.example',
+      port: 465,
+      security: 'tls',
+      username: 'u',
+      from: 'a@b.cn',
+      to: ['a@b.cn'],
+    });
+    const survey = async (more: object) => {
+      const { settings, version } = await node.panel('surveySettings');
+      const links = { ...settings.links, isOutside: true, url, ...more };
+      await node.panel('putSurveySettings', { settings: { ...settings, links }, version, by: 'test' });
+    };
+    const signing = async (more: object) => {
+      const { version } = await node.panel('consentSettings');
+      const settings = {
+        provider: 'remote',
+        serviceUrl: url,
+        credentialId: 'c',
+        timeStampUrl: url,
+        trustedRoots: caCertificate,
+        ...more,
+      };
+      await node.panel('putConsentSettings', { settings, version, by: 'test' });
+    };
+    const registry = async (more: object) => {
+      assert.is(await post('/api/qualifications/registry', { url, ...more }, 'PUT'), 'done');
+    };
+    const leaked: string[] = [];
+    for (const [save, secrets] of [
+      [mail, { password: secret }],
+      [channel({ kind: 'wecom' }), { url }],
+      [survey, { key: secret }],
+      [signing, { password: secret, pin: secret, timeStampPassword: secret }],
+      [registry, { authorization: secret }],
+    ] as const) {
+      await save({ caCertificate, ...secrets });
+      await save({ caCertificate });
+      await save({ caCertificate: own }).then(
+        () => leaked.push(...Object.keys(secrets)),
+        () => undefined,
+      );
+      await save({ caCertificate: own, ...secrets });
+    }
+    assert.equal(leaked, []);
+  });
+});

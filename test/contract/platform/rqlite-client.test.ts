@@ -1,0 +1,135 @@
+/** Tests the store adapter against a real rqlited and against misbehaving servers. */
+import { once } from 'node:events';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { RealClock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { RqliteClient } from '#cluster/store/rqlite-client.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+const clock = new RealClock();
+const HOST = '127.0.0.1';
+
+async function startServer(t: TestContext, listener: RequestListener): Promise<RqliteClient> {
+  const server: Server = createServer(listener);
+  server.listen(0, HOST);
+  await once(server, 'listening');
+  t.defer(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+  return new RqliteClient({
+    host: HOST,
+    port: (server.address() as AddressInfo).port,
+    access: 'plain',
+    clock,
+  });
+}
+
+spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
+  it('writes in one transaction and reads parameters back unchanged', async (t) => {
+    const { client: store } = await startRqlited(t);
+    await store.execute([['CREATE TABLE note (id TEXT PRIMARY KEY, text TEXT)']], 2000);
+    const text = `quote ' " ? and 中文`;
+    await store.execute([['INSERT INTO note VALUES (?, ?)', '1', text]], 2000);
+    assert.equal(await store.query(['SELECT * FROM note WHERE id = ?', '1'], 'strong', 2000), [
+      { id: '1', text },
+    ]);
+    assert.equal(await store.query(['SELECT * FROM note WHERE id = ?', 'none'], 'none', 2000), []);
+
+    const half = store.execute(
+      [['INSERT INTO note VALUES (?, ?)', '2', 'x'], ['INSERT INTO nowhere VALUES (1)']],
+      2000,
+    );
+    await assertRejects(half, /does not have the tables for INSERT INTO nowhere.* no such table/);
+    assert.equal(await store.query(['SELECT id FROM note'], 'strong', 2000), [{ id: '1' }]);
+    await assertRejects(store.query(['SELECT * FROM nowhere'], 'none', 2000), /no such table/);
+    await assertRejects(
+      store.query(['SELEC 1'], 'none', 2000),
+      /rejected the statement SELEC 1.* syntax error/,
+    );
+
+    const status = await store.raftStatus(2000);
+    assert.equal([status.nodeId, status.state, status.leaderId], ['a', 'Leader', 'a']);
+    assert.ok(status.term >= 1 && status.appliedIndex > 0);
+  });
+
+  it('times out on a server that is silent or only trickles bytes', async (t) => {
+    const silent = await startServer(t, () => undefined);
+    await assertRejects(silent.raftStatus(200), /no answer|timeout/);
+    const trickling = await startServer(t, (_request, response) => {
+      const timer = setInterval(() => response.write(' '), 50);
+      response.on('close', () => {
+        clearInterval(timer);
+      });
+    });
+    await assertRejects(trickling.query(['SELECT 1'], 'none', 300), /no answer/);
+    const nobody = new RqliteClient({ host: HOST, port: 1, access: 'plain', clock });
+    await assertRejects(nobody.raftStatus(500), /ECONNREFUSED/);
+  });
+
+  it('sends a write only once, even if the connection breaks or the server fails', async (t) => {
+    let requests = 0;
+    const breaking = await startServer(t, (request) => {
+      requests += 1;
+      request.socket.destroy();
+    });
+    await assertRejects(breaking.execute([['INSERT INTO x VALUES (1)']], 2000), /store at/);
+    assert.is(requests, 1);
+    const failing = await startServer(t, (_request, response) => {
+      requests += 1;
+      response.writeHead(500).end('boom');
+    });
+    await assertRejects(failing.execute([['INSERT INTO x VALUES (1)']], 2000), /boom/);
+    assert.is(requests, 2);
+  });
+
+  it('reports an unknown write outcome when there is no leader', async (t) => {
+    const body = await startServer(t, (_request, response) => {
+      response.writeHead(503).end('leader not found');
+    });
+    await assertRejects(
+      body.execute([['INSERT INTO x VALUES (1)']], 2000),
+      /the outcome of a write is unknown/,
+    );
+    const inResult = await startServer(t, (_request, response) => {
+      response.setHeader('content-type', 'application/json');
+      response.end(JSON.stringify({ results: [{ error: 'leadership lost while committing log' }] }));
+    });
+    await assertRejects(inResult.execute([['INSERT INTO x VALUES (1)']], 2000), /unknown/);
+    const beside = await startServer(t, (_request, response) => {
+      response.setHeader('content-type', 'application/json');
+      response.end(JSON.stringify({ results: [], error: 'leadership lost while committing log' }));
+    });
+    await assertRejects(beside.execute([['INSERT INTO x VALUES (1)']], 2000), /unknown/);
+    const cut = await startServer(t, (_request, response) => {
+      response.setHeader('content-type', 'application/json');
+      response.end(JSON.stringify({ results: [], error: 'node failed to process Execute on remote node' }));
+    });
+    await assertRejects(cut.execute([['INSERT INTO x VALUES (1)']], 2000), (error) =>
+      isOperatingError(error, 'STORE_UNAVAILABLE'),
+    );
+  });
+
+  it('recognises a member however the version spells its suffrage', async (t) => {
+    for (const suffrage of ['Voter', 'voter']) {
+      const server = await startServer(t, (_request, response) => {
+        response.end(JSON.stringify({ store: { node_id: 'd.1', nodes: [{ id: 'd.1', suffrage }] } }));
+      });
+      assert.is(await server.isMember('d.1', 'Voter', 2000), true);
+      assert.is(await server.isMember('d.1', 'Nonvoter', 2000), false);
+    }
+  });
+
+  it('treats a malformed response as an operational error', async (t) => {
+    for (const text of ['', 'null', '[]', '{"results":7}', '{"store":{"raft":[]}}', '<html>']) {
+      const server = await startServer(t, (_request, response) => {
+        response.end(text);
+      });
+      await assertRejects(server.query(['SELECT 1'], 'none', 2000), /not contain one result per statement/);
+      await assertRejects(server.execute([['DELETE FROM x']], 2000), /not contain one result per statement/);
+      assert.is((await server.raftStatus(2000)).leaderId, '', text);
+    }
+  });
+});

@@ -1,0 +1,110 @@
+/** Tests the housekeeping of abandoned and old CDRs against a real store. */
+import type { SqlValue } from '#cluster/store/store-port.js';
+import type { CallRow } from '#cluster/store/cdr/plan-call-statements.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+
+const DEADLINE_MS = 3000;
+const ROW: CallRow = {
+  call_id: '',
+  node: 'a',
+  generation: 1,
+  revision: 5,
+  direction: 'inbound',
+  caller: '1',
+  dialled: '2',
+  department: null,
+  priority: 0,
+  is_emergency: 0,
+  opened_wall_ms: 5,
+  answered_wall_ms: null,
+  ended_wall_ms: null,
+  waited_ms: null,
+  talked_ms: null,
+  seat: null,
+  agent: null,
+  end_reason: null,
+  mos: null,
+  recording: null,
+};
+
+spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
+  it('closes abandoned CDRs, lets a returning node correct them, and deletes old ones', async (t) => {
+    const { client: store } = await startRqlited(t);
+    await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
+    const write = async (row: Partial<CallRow> & Pick<CallRow, 'call_id'>): Promise<void> => {
+      const { call_id, opened_wall_ms = 5 } = row;
+      const step = {
+        call_id,
+        step_no: 1,
+        wall_ms: opened_wall_ms + 2,
+        kind: 'queued',
+        node: 'a',
+        detail: {},
+      };
+      await store.execute(
+        planCallStatements({ kind: 'call', data: { row: { ...ROW, ...row }, step } }),
+        DEADLINE_MS,
+      );
+    };
+    const ids = async (table: string): Promise<readonly SqlValue[]> => {
+      const rows = await store.query(
+        [`SELECT DISTINCT call_id FROM ${table} ORDER BY 1`],
+        'strong',
+        DEADLINE_MS,
+      );
+      return rows.map((row) => String(row['call_id']));
+    };
+    const records = new RqliteCdrs({ dataKey, store, deadlineMs: DEADLINE_MS });
+    const upkeep = new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS });
+    const endOf = async (callId: string): Promise<unknown> => {
+      const { call, steps } = (await records.findCall(callId)) ?? {};
+      return [call?.endReason, call?.endedWallMs, steps?.map(({ kind, node }) => `${kind} ${node}`).join()];
+    };
+
+    await write({ call_id: 'lost' });
+    await write({ call_id: 'talking', opened_wall_ms: 100 });
+    for (const nowWallMs of [200, 300]) await upkeep.closeAbandoned(100, nowWallMs);
+    assert.equal(await endOf('lost'), ['notRecorded', 7, 'queued a,ended b']);
+    assert.equal(await endOf('talking'), [null, null, 'queued a']);
+    await write({ call_id: 'lost', revision: 6, ended_wall_ms: 50, end_reason: 'completed' });
+    assert.equal(await endOf('lost'), ['completed', 50, 'queued a,ended b']);
+
+    await write({ call_id: 'recorded', ended_wall_ms: 9, recording: 1 });
+    await write({ call_id: 'after a power cut', ended_wall_ms: 9, revision: 200 });
+    for (let number = 0; number < 100; number += 1)
+      await write({
+        call_id: `old-${String(number)}`,
+        ended_wall_ms: 9,
+        recording: number % 2 === 0 ? 0 : null,
+      });
+    assert.is(await upkeep.deleteOld(150), true);
+    assert.is(await upkeep.deleteOld(150), false);
+    for (const table of ['calls', 'call_steps'])
+      assert.equal(await ids(table), ['after a power cut', 'recorded', 'talking'], table);
+    assert.is(await upkeep.deleteOld(150), false);
+  });
+
+  it('deletes old session revocations but keeps those of accounts', async (t) => {
+    const { client: store } = await startRqlited(t);
+    await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
+    const ended = ['session-1', 'account-1', 'session-2'].map(
+      (subject, index) => ['INSERT INTO session_revocations VALUES (?, ?)', subject, 10 + index] as const,
+    );
+    const account =
+      "INSERT INTO accounts (account_id, name, revision, json) VALUES ('account-1', 'li', 1, '{}')";
+    await store.execute([...ended, [account]], DEADLINE_MS);
+    await new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS }).deleteRevocations(12);
+    const left = await store.query(
+      ['SELECT subject FROM session_revocations ORDER BY 1'],
+      'strong',
+      DEADLINE_MS,
+    );
+    assert.equal(left, [{ subject: 'account-1' }, { subject: 'session-2' }]);
+  });
+});

@@ -1,0 +1,38 @@
+import { en, zh, type TextKey } from '#web-admin/ui/messages.js';
+import { describeAudit } from '#web-admin/features/platform/audit/model/describe-audit.js';
+import { createTranslator } from '#test/support/panel/create-translator.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const [ZH, EN] = [createTranslator(zh, { reception: '总机' }), createTranslator(en, {})];
+
+spec('audit entry description', (it) => {
+  it('shows the new roles and departments with their previous values', () => {
+    const detail = { roles: 'supervisor auditor', rolesBefore: 'agent', departments: 'reception' };
+    assert.equal(describeAudit(detail, ZH), ['角色：坐席 → 坐席主管, 审计员', '科室：总机']);
+    const closed = { state: 'disabled', stateBefore: 'enabled', departments: '', departmentsBefore: 'x y' };
+    assert.equal(describeAudit(closed, EN), ['Departments: x, y → none', 'Disabled']);
+  });
+
+  it('shows the subject, reason and requester of an approval', () => {
+    const detail = {
+      kind: 'endIsolation',
+      subject: 'a',
+      summary: 's',
+      reason: 'a fire',
+      requestedBy: 'Li Na',
+    };
+    const [summary = '', ...others] = describeAudit(detail, EN);
+    assert.match(summary, /^Restore full operation on node a/);
+    assert.equal(others, ['Reason: a fire', 'Requested by Li Na']);
+    assert.equal(describeAudit({ kind: 'ofLater', summary: 'as it was written' }, EN), ['as it was written']);
+  });
+
+  it('shows the login factor and move results, and omits unknown details', () => {
+    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['Authenticator app', 'colour: red']);
+    const texts: Readonly<Record<TextKey, string>> = en;
+    const kept = { from: 'a', to: 'b', kept: '3', lost: '0', tookMs: '80' };
+    assert.equal(describeAudit(kept, createTranslator(texts, {})), [
+      'a → b: calls preserved 3, dropped 0, 80 ms',
+    ]);
+  });
+});

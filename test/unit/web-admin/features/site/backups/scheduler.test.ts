@@ -1,0 +1,64 @@
+import { FakeClock } from '#cluster/base/clock.js';
+import { clusterErrors } from '#cluster/errors.js';
+import type { Operation } from '#ops/runner/plan.js';
+import { BackupScheduler } from '#web-admin/features/site/backups/scheduler.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const HOUR_MS = 3_600_000;
+const MIDNIGHT = Date.parse('2026-03-20T00:00:00Z');
+const SCHEDULE = { every: 'day', time: '01:30', keepDays: 7, keepMonths: 3 };
+
+function openScheduler() {
+  const clock = new FakeClock({ wallMs: MIDNIGHT });
+  const site = { isStoreUp: true, isRunner: true, outcome: 'passed', own: [] as Partial<Operation>[] };
+  const query = async (): Promise<object[]> => {
+    if (!site.isStoreUp) throw clusterErrors.STORE_NO_LEADER({ host: 'a', port: 1 });
+    return [{ value: JSON.stringify({ schedule: SCHEDULE, sinceWallMs: MIDNIGHT }) }];
+  };
+  const start = async (): Promise<void> => {
+    const [state, wallMs] = [site.outcome as Operation['state'], clock.wallMs()];
+    site.own.unshift({ kind: 'backup', state, startedWallMs: wallMs, endedWallMs: wallMs });
+  };
+  const parts = {
+    store: { query },
+    operations: { own: site.own, list: async () => [], start },
+    settings: { zone: 'UTC', node: 'a' },
+    isTaskRunner: () => site.isRunner,
+    clock,
+  };
+  const keyring = { findOwnState: async () => undefined };
+  const copies = { known: [], problem: null, list: async () => [] };
+  const scheduler = new BackupScheduler(parts as never, keyring as never, copies as never);
+  /** Returns the number of backups started so far, and the alarms. */
+  const after = async (hours: number): Promise<readonly unknown[]> => {
+    await clock.advance(hours * HOUR_MS);
+    await scheduler.tick();
+    await scheduler.tick();
+    return [site.own.length, ...scheduler.alarms().map(({ code }) => code)];
+  };
+  return { site, after };
+}
+
+spec('the backup schedule', (it) => {
+  it('starts one backup a day', async () => {
+    const { after } = openScheduler();
+    assert.equal([await after(1), await after(0.6), await after(12), await after(12)], [[0], [1], [1], [2]]);
+  });
+
+  it('attempts the backup while the store is down, and raises an alarm until one passes', async () => {
+    const { site, after } = openScheduler();
+    await after(1);
+    Object.assign(site, { isStoreUp: false, outcome: 'failed' });
+    assert.equal(await after(0.6), [1, 'backupFailed']);
+    Object.assign(site, { isStoreUp: true, outcome: 'passed' });
+    assert.equal(await after(24), [2]);
+  });
+
+  it('raises an alarm if no node has made the backup, and makes up for it', async () => {
+    const { site, after } = openScheduler();
+    site.isRunner = false;
+    assert.equal(await after(3), [0, 'backupOverdue']);
+    site.isRunner = true;
+    assert.equal(await after(5), [1]);
+  });
+});

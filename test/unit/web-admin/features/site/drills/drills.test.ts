@@ -1,0 +1,228 @@
+/** Runs the plans of the drills on a simulated site. */
+import { FakeClock } from '#cluster/base/clock.js';
+import { openLog } from '#cluster/base/log.js';
+import { clusterErrors } from '#cluster/errors.js';
+import type { Operation, Params } from '#ops/runner/plan.js';
+import { Runner } from '#ops/runner/runner.js';
+import type { DrillSite } from '#web-admin/features/site/drills/drill-site.js';
+import { DRILLS, planOf } from '#web-admin/features/site/drills/drills.js';
+import { commandsOver } from '#web-admin/site-state/local-commands.js';
+import type { SiteSnapshot, SnapshotTakeover } from '#web-admin/site-state/site-snapshot.js';
+import { exampleSnapshot } from '#test/support/browser/example-snapshot.js';
+import { FakeOperationLog } from '#test/support/fakes/fake-operation-log.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const EXAMPLE = exampleSnapshot(0);
+const ALL_RESTARTS = 8;
+
+class Site {
+  readonly clock = new FakeClock();
+  readonly operations = new FakeOperationLog();
+  /** The commands that changed something, as `<node> <what>`. */
+  readonly effects: string[] = [];
+  readonly holders: Record<string, string> = { a: 'a', b: 'b' };
+  readonly silent = new Set<string>();
+  readonly staleReplicas = new Set<string>();
+  lostPerMove = 0;
+  vaultState = 'unsealed';
+  testOutcome = 'ok';
+  onEffect: (effect: string) => void = () => undefined;
+  runner: Runner | undefined;
+  #generation = 1;
+  #takeovers: SnapshotTakeover[] = [];
+  #marker: unknown;
+  #panelStarts = 0;
+
+  /** Stops the runner, and starts a new one as a restarted panel would. */
+  async restartRunner(): Promise<Runner> {
+    const { clock, operations } = this;
+    const site = this.#open();
+    this.runner?.stop();
+    const runner = (this.runner = new Runner({
+      nodeId: 'a',
+      plans: Object.fromEntries(Object.entries(DRILLS).map(([kind, drill]) => [kind, planOf(drill, site)])),
+      nextId: () => 'drill',
+      onFinished: () => undefined,
+      operations,
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    }));
+    await runner.open();
+    return runner;
+  }
+
+  async run(kind: string, params: Params = {}): Promise<Operation> {
+    await (await this.restartRunner()).start({ kind, params, participants: [] });
+    while (this.operations.records.get('drill')?.endedWallMs === undefined) await this.clock.advance(20_000);
+    return this.operations.records.get('drill')!;
+  }
+
+  #snapshot(): SiteSnapshot {
+    return {
+      ...EXAMPLE,
+      nodes: EXAMPLE.nodes.map((node) =>
+        this.silent.has(node.nodeId) ? { ...node, state: 'silent' } : node,
+      ),
+      addresses: EXAMPLE.addresses.map((one) => ({
+        ...one,
+        holder: this.holders[one.homeNodeId] ?? one.holder,
+        generation: this.#generation,
+      })),
+      takeovers: this.#takeovers,
+    };
+  }
+
+  #note(effect: string): void {
+    this.effects.push(effect);
+    this.onEffect(effect);
+  }
+
+  #move(from: string, homeNodeId: string): void {
+    const to = from === 'a' ? 'b' : 'a';
+    if (this.holders[homeNodeId] !== from || this.silent.has(to))
+      throw clusterErrors.NODE_MOVE_NOT_POSSIBLE({ address: homeNodeId, reason: 'refused' });
+    this.holders[homeNodeId] = to;
+    const generation = (this.#generation += 1);
+    const calls = { kept: 3, lost: this.lostPerMove, tookMs: 40 };
+    this.#takeovers = [
+      { ...calls, homeNodeId, address: '', from, to, generation, atWallMs: 0, isPlanned: true },
+    ];
+    this.#note(`${from} move`);
+  }
+
+  #answer(node: string, method: string, params: Readonly<Record<string, unknown>>): unknown {
+    if (method === 'move') this.#move(node, String(params['homeNodeId']));
+    if (method === 'runTestCall') this.#note(`${node} dial`);
+    if (method === 'restart') this.#note(`${node} restart ${String(params['service'])}`);
+    if (params['service'] === 'admin') {
+      this.#panelStarts += 1;
+      if (node === 'a') void this.restartRunner();
+    }
+    const answers: Record<string, object> = {
+      panelInstance: { instanceId: String(this.#panelStarts) },
+      clusterCertificate: { expiresWallMs: 1 },
+      readMarker: { marker: this.staleReplicas.has(node) ? '' : this.#marker },
+      testCalls: { isOn: true, tests: [{ number: '+120', trunkId: 'carrier' }] },
+      runTestCall: { outcome: this.testOutcome, returnedMs: 30 },
+    };
+    return answers[method] ?? {};
+  }
+
+  #open(): DrillSite {
+    const { clock } = this;
+    const services = (status: () => object): never =>
+      ({ refresh: async () => [{ id: 'v', status: status() }] }) as never;
+    return {
+      snapshot: () => this.#snapshot(),
+      poll: async (signal) => {
+        await clock.sleep(700, signal);
+        return this.#snapshot();
+      },
+      command: (node, ...request) =>
+        commandsOver(async (_service, method, params) => this.#answer(node, method, params)).ask(...request),
+      archives: services(() => ({ backlog: [] })),
+      vaults: services(() => ({ state: this.vaultState, alarms: [] })),
+      store: {
+        query: async () => [],
+        execute: async ([statement]) => {
+          this.#marker = statement?.[1];
+        },
+      },
+      clock,
+    };
+  }
+}
+
+const failuresOf = ({ steps }: Operation): readonly string[] =>
+  steps.flatMap(({ id, failure }) => (failure === undefined ? [] : `${id} ${failure.code}`));
+const restartsOf = ({ effects }: Site): readonly string[] => effects.filter((one) => one.includes('restart'));
+
+spec('the node-failover drill', (it) => {
+  for (const node of ['a', 'b'])
+    it(`restarts each service of node ${node} once between the two moves, with the runner on node a`, async () => {
+      const site = new Site();
+      const { state, steps } = await site.run('nodeFailover', { node });
+      assert.is(state, 'passed');
+      assert.equal(site.effects.slice(1, -1), [...new Set(restartsOf(site))]);
+      assert.is(restartsOf(site).length, ALL_RESTARTS);
+      assert.equal(site.holders, { a: 'a', b: 'b' });
+      assert.equal(steps[1]?.findings, { callsMoved: 3, callsLost: 0, takeoverMs: 40 });
+    });
+
+  it('moves the address only twice when the runner is killed after each action', async () => {
+    const site = new Site();
+    site.onEffect = (effect) => {
+      if (site.effects.filter((one) => one === effect).length === 1 && !effect.endsWith('admin'))
+        void site.restartRunner();
+    };
+    assert.is((await site.run('nodeFailover', { node: 'a' })).state, 'passed');
+    assert.equal(
+      site.effects.filter((one) => one.endsWith('move')),
+      ['a move', 'b move'],
+    );
+  });
+
+  it('changes nothing while another node is down', async () => {
+    const site = new Site();
+    site.silent.add('d');
+    assert.equal(failuresOf(await site.run('nodeFailover', { node: 'a' })), [
+      'checkReady DRILL_NODE_UNHEALTHY',
+    ]);
+    assert.equal(site.effects, []);
+  });
+
+  it('restarts nothing more once the node has calls again', async () => {
+    const site = new Site();
+    site.onEffect = (effect) => {
+      if (effect.endsWith('rqlited')) site.holders['b'] = 'a';
+    };
+    const operation = await site.run('nodeFailover', { node: 'a' });
+    assert.equal(failuresOf(operation), ['restartService:a:rtpengine DRILL_ADDRESS_MISPLACED']);
+    assert.is(restartsOf(site).at(-1), 'a restart rqlited');
+  });
+
+  it('fails back when it is aborted', async () => {
+    const site = new Site();
+    site.onEffect = (effect) => {
+      if (effect.endsWith('rqlited')) void site.runner?.abort('drill', 'wang');
+    };
+    assert.is((await site.run('nodeFailover', { node: 'a' })).state, 'aborted');
+    assert.equal(site.effects.slice(-2), ['a restart rqlited', 'b move']);
+  });
+
+  it('fails if a call was lost', async () => {
+    const site = new Site();
+    site.lostPerMove = 1;
+    const operation = await site.run('nodeFailover', { node: 'b' });
+    assert.equal(failuresOf(operation), ['countLostCalls DRILL_CALLS_LOST']);
+    assert.equal(site.holders, { a: 'a', b: 'b' });
+  });
+
+  it('refuses a node without a partner', async () => {
+    const runner = await new Site().restartRunner();
+    assert.throws(() => runner.preview('nodeFailover', { node: 'd' }), /"node"/);
+  });
+});
+
+spec('the health check', (it) => {
+  it('dials over a trunk only from the primary site', async () => {
+    const site = new Site();
+    assert.is((await site.run('healthCheck')).state, 'passed');
+    assert.equal(site.effects, ['a dial', 'b dial']);
+  });
+
+  it('reports every fault, not only the first', async () => {
+    const site = new Site();
+    site.silent.add('b');
+    site.staleReplicas.add('d');
+    site.vaultState = 'sealed';
+    site.testOutcome = 'silentIn';
+    assert.equal(failuresOf(await site.run('healthCheck')), [
+      'checkServices:b DRILL_NODE_UNHEALTHY',
+      'checkStore:d DRILL_REPLICA_BEHIND',
+      'checkVaults DRILL_VAULT_NOT_READY',
+      'checkCalls:a DRILL_TEST_CALL_FAILED',
+      'checkCalls:b DRILL_TEST_CALL_FAILED',
+    ]);
+  });
+});

@@ -1,0 +1,35 @@
+import { en } from '#web-admin/ui/messages.js';
+import {
+  describeDryRun,
+  type DryRunSummary,
+} from '#web-admin/features/telephony/routing/model/describe-dry-run.js';
+import { createTranslator } from '#test/support/panel/create-translator.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const DONE: DryRunSummary = {
+  version: 4,
+  state: 'done',
+  calls: 900,
+  emergenciesLost: 0,
+  triggers: undefined,
+};
+
+spec('dry-run summary before activation', (it) => {
+  const describe = (trial: DryRunSummary | undefined): string =>
+    describeDryRun(trial, 4, createTranslator(en, {}));
+
+  it('counts the emergencies that would lose priority, by number and by trigger', () => {
+    assert.match(describe({ ...DONE, emergenciesLost: 2, triggers: { emergenciesLost: 1 } }), /900 .* 3 /);
+    assert.match(describe(DONE), /900 .*no emergency/);
+  });
+
+  it('warns when no dry run of this version has completed', () => {
+    const untried = describe(undefined);
+    assert.match(untried, /has had no dry run/);
+    assert.equal(
+      [describe({ ...DONE, version: 3 }), describe({ ...DONE, state: 'failed' })],
+      [untried, untried],
+    );
+    assert.match(describe({ ...DONE, state: 'running' }), /still/);
+  });
+});

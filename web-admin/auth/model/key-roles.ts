@@ -1,0 +1,20 @@
+/** Who may do what with keys. Pure. */
+import type { Role } from '#firmware-config/schema/roles.js';
+
+export const ENDORSER_ROLES = [
+  'securityAdministrator',
+  'complianceOfficer',
+  'dutyManager',
+] as const satisfies readonly Role[];
+
+/** Roles that sign approvals or break-glass access, and so need an approval key. */
+export const KEY_HOLDER_ROLES = [...ENDORSER_ROLES, 'supervisor'] as const satisfies readonly Role[];
+
+/** Roles that may see the state of the vaults and all approval keys. */
+export const KEY_READER_ROLES = [
+  ...ENDORSER_ROLES,
+  'operations',
+  'systemAdministrator',
+  'auditor',
+  'auditAdministrator',
+] as const satisfies readonly Role[];

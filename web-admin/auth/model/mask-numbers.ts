@@ -1,0 +1,122 @@
+/** Decides who sees phone numbers in full, and masks them for everyone else. Pure. */
+import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import type { Role } from '#firmware-config/schema/roles.js';
+import { AGENT_ROLES } from './roles.js';
+import type { SnapshotCall, SnapshotParty } from '../../site-state/site-snapshot.js';
+import { mapGuestParties } from '#web-admin/features/telephony/conference/model/conference-rules.js';
+
+/** Roles that see full numbers in lists and exports. */
+const UNMASKED_ROLES: readonly Role[] = ['dutyManager', 'complianceOfficer'];
+
+/** Roles that may reveal the number of one call. An agent may do so only for a live call or a callback request. */
+export const REVEALER_ROLES = [
+  'dutyManager',
+  'complianceOfficer',
+  'supervisor',
+  'agent',
+  'integration',
+] as const satisfies readonly Role[];
+
+const SHOWN_DIGITS = 4;
+const HIDDEN_DIGITS = 4;
+/** Shorter numbers are extensions and service codes such as 120, which identify no patient. */
+const PERSONAL_DIGITS_MIN = 7;
+
+export function seesFullNumbers(roles: readonly string[]): boolean {
+  return UNMASKED_ROLES.some((role) => roles.includes(role));
+}
+
+export function mayRevealPastCalls(roles: readonly string[]): boolean {
+  return REVEALER_ROLES.some((role) => role !== 'agent' && roles.includes(role));
+}
+
+/** Hides the four digits before the last four: `138****0901`. */
+export function maskNumber(number: string): string {
+  let left = number.replaceAll(/\D/g, '').length;
+  if (left < PERSONAL_DIGITS_MIN) return number;
+  return number.replaceAll(/\d/g, (digit) => {
+    left -= 1;
+    return left >= SHOWN_DIGITS && left < SHOWN_DIGITS + HIDDEN_DIGITS ? '*' : digit;
+  });
+}
+
+export function isMasked(number: string): boolean {
+  return /\*{3}\D*(\d\D*){4}$/.test(number);
+}
+
+/**
+ * Classifies the digits of a search by a user who sees masked numbers.
+ * @returns `partial` for five or six digits, with which a mask could be undone one digit at a time.
+ */
+export function searchKindOf(digits: string): 'ending' | 'partial' | 'whole' {
+  const { length } = digits.replaceAll(/\D/g, '');
+  if (length <= SHOWN_DIGITS) return 'ending';
+  return length < PERSONAL_DIGITS_MIN ? 'partial' : 'whole';
+}
+
+/** The called number of an inbound call is the hospital's own. */
+export function maskDialled(direction: string, dialled: string): string {
+  return direction === 'inbound' ? dialled : maskNumber(dialled);
+}
+
+export function maskCdr(call: Cdr): Cdr {
+  const { caller, direction, dialled, divertedFrom } = call;
+  return {
+    ...call,
+    caller: maskNumber(caller),
+    dialled: maskDialled(direction, dialled),
+    divertedFrom: divertedFrom === null ? null : maskNumber(divertedFrom),
+  };
+}
+
+export function maskHistory({ call, steps, triggers }: CallHistory): CallHistory {
+  return {
+    call: maskCdr(call),
+    steps: steps.map((step) => {
+      const { number } = step.detail;
+      return number === undefined
+        ? step
+        : { ...step, detail: { ...step.detail, number: maskNumber(number) } };
+    }),
+    triggers,
+  };
+}
+
+function maskParty(party: SnapshotParty): SnapshotParty {
+  return { ...party, number: maskNumber(party.number) };
+}
+
+/** Masks live calls for these roles. Staff who take calls see an emergency caller's number, so that they can send help. */
+export function maskLiveCalls(
+  calls: readonly SnapshotCall[],
+  roles: readonly string[],
+): readonly SnapshotCall[] {
+  const takesCalls = AGENT_ROLES.some((role) => roles.includes(role));
+  return calls.map((call) => {
+    const { emergency, caller, other, direction, dialled, divertedFrom } = call;
+    if (emergency !== null && takesCalls) return call;
+    return {
+      ...call,
+      caller: maskParty(caller),
+      other: other === null ? null : maskParty(other),
+      ...(call.conference === undefined ? {} : { conference: mapGuestParties(call.conference, maskParty) }),
+      dialled: maskDialled(direction, dialled),
+      ...(divertedFrom === undefined ? {} : { divertedFrom: maskNumber(divertedFrom) }),
+    };
+  });
+}
+
+/**
+ * Returns the number of a live call's external party.
+ * @returns An empty string if it is withheld, and undefined for a call between two seats.
+ */
+export function findExternalNumber({ caller, other, direction, dialled }: SnapshotCall): string | undefined {
+  const party = [caller, other].find((one) => one?.kind === 'trunk');
+  return party?.number ?? (direction === 'outbound' ? dialled : undefined);
+}
+
+/** Like `findExternalNumber`, for a CDR. */
+export function findRecordedNumber({ direction, caller, dialled }: Cdr): string | undefined {
+  if (direction === 'internal') return undefined;
+  return direction === 'inbound' ? caller : dialled;
+}

@@ -1,0 +1,235 @@
+/** API contract for reminders, broadcasts and the agents' call lists. The business process does the work. */
+import Type from 'typebox';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import {
+  AGENT_RESULTS,
+  CAMPAIGN_CHANNELS,
+  CAMPAIGN_KINDS,
+  CAMPAIGN_STATES,
+  CONTACT_BARS,
+  RECIPIENT_RESULTS,
+  RECIPIENT_STATES,
+} from '#firmware-config/schema/campaign-states.js';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from './model/roles.js';
+
+/** A file of 2 MiB. */
+const CSV_BASE64_MAX = 2_800_000;
+
+const count = (minimum: number, maximum: number) =>
+  Type.Integer({
+    minimum,
+    maximum,
+    description: `Enter a whole number between ${String(minimum)} and ${String(maximum)}.`,
+  });
+const time = Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: 'Write it as 09:30.' });
+const CHANNELS_FIX = 'Choose at least one channel. A broadcast uses SMS and automated calls.';
+const REGIONS_FIX = 'Choose up to 200 regions, or enter codes of 2 to 12 digits.';
+const DEPARTMENTS_FIX = "Enter up to 100 codes or names of the HIS's departments.";
+
+/** `CampaignSettings` explains the fields. */
+const SETTINGS = {
+  name: text(60, 'Enter a campaign name of at most 60 characters.'),
+  kind: Type.Enum(CAMPAIGN_KINDS, { description: 'Choose the kind of campaign.' }),
+  channels: Type.Array(Type.Enum(CAMPAIGN_CHANNELS, { description: CHANNELS_FIX }), {
+    uniqueItems: true,
+    maxItems: CAMPAIGN_CHANNELS.length,
+    description: CHANNELS_FIX,
+  }),
+  templateId: Type.Optional(text(32, 'Choose an existing template.')),
+  smsText: Type.Optional(text(500, 'Enter a text of at most 500 characters.')),
+  callText: Type.Optional(text(200, 'Enter a spoken text of at most 200 characters.')),
+  asksAnswer: Type.Optional(
+    Type.Boolean({ description: 'Choose whether the patient is asked for an answer.' }),
+  ),
+  quietFrom: Type.Optional(time),
+  quietUntil: Type.Optional(time),
+  attemptsMax: count(1, 5),
+  retryMinutes: count(5, 1440),
+  offsetHours: Type.Optional(count(0, 2160)),
+  validHours: Type.Optional(count(1, 720)),
+  departmentId: Type.Optional(text(64, 'Choose the department whose agents call.')),
+  hisDepartments: Type.Optional(
+    Type.Array(text(64, DEPARTMENTS_FIX), { maxItems: 100, description: DEPARTMENTS_FIX }),
+  ),
+  regions: Type.Optional(
+    Type.Array(Type.String({ pattern: '^\\d{2,12}$', description: REGIONS_FIX }), {
+      maxItems: 200,
+      description: REGIONS_FIX,
+    }),
+  ),
+  sex: Type.Optional(Type.Enum(['female', 'male'], { description: 'Choose a sex, or leave it empty.' })),
+  ageMin: Type.Optional(count(0, 150)),
+  ageMax: Type.Optional(count(0, 150)),
+  seenWithinDays: Type.Optional(count(1, 400)),
+};
+
+const Id = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
+const Channel = Type.Enum(CAMPAIGN_CHANNELS);
+const State = Type.Enum(RECIPIENT_STATES, { description: "Choose a recipient's state." });
+const Result = Type.Enum(RECIPIENT_RESULTS, { description: 'Choose a result from the list.' });
+
+const PROGRESS = {
+  id: Type.String(),
+  state: Type.Enum(CAMPAIGN_STATES),
+  settings: Type.Unsafe<CampaignSettings>(Type.Object(SETTINGS)),
+  selection: nullable(
+    Type.Object({ matched: Type.Integer(), withoutNumber: Type.Integer(), withoutRegion: Type.Integer() }),
+  ),
+  createdBy: Type.String(),
+  approvedBy: nullable(Type.String()),
+  createdWallMs: Type.Number(),
+  startedWallMs: nullable(Type.Number()),
+  isQuiet: Type.Boolean(),
+  counts: Type.Array(
+    Type.Object({ channel: Channel, state: State, result: nullable(Result), count: Type.Integer() }),
+  ),
+};
+
+const Recipient = Type.Object({
+  position: Type.Integer(),
+  number: Type.String({ description: 'Masked, like the name, for a supervisor.' }),
+  name: Type.String(),
+  appointmentWallMs: nullable(Type.Number()),
+  channel: Channel,
+  state: State,
+  result: nullable(Result),
+  problem: nullable(Type.String()),
+  attempts: Type.Integer(),
+  agent: nullable(Type.String()),
+  writeState: nullable(Type.String()),
+  dueWallMs: Type.Number(),
+  changedWallMs: Type.Number(),
+});
+
+const Task = nullable(
+  Type.Object({
+    id: Type.String(),
+    campaignName: Type.String(),
+    number: Type.String({ description: 'Masked.' }),
+    name: Type.String(),
+    script: Type.String(),
+    asksAnswer: Type.Boolean(),
+    attempts: Type.Integer(),
+    bar: nullable(Type.Enum(CONTACT_BARS, { description: 'Why the patient must no longer be called.' })),
+  }),
+);
+
+export const CAMPAIGNS_API = {
+  'GET /api/campaigns': {
+    summary: 'List up to 200 reminder campaigns and broadcasts with their progress',
+    access: CAMPAIGN_VIEWERS,
+    response: frozen(Type.Array(Type.Object(PROGRESS))),
+  },
+  'POST /api/campaigns': {
+    summary: 'Create a draft; a list needs a CSV file in UTF-8 or GB18030, and a broadcast a duty manager',
+    access: REMINDER_MANAGERS,
+    bodyBytesMax: 2 * CSV_BASE64_MAX,
+    body: Type.Object(
+      { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, 'Choose a CSV file of at most 2 MB.')) },
+      strict,
+    ),
+    response: Id,
+  },
+  'GET /api/campaigns/:id': {
+    summary: 'Get a campaign with its progress and a preview of its messages',
+    access: CAMPAIGN_VIEWERS,
+    params: Id,
+    response: frozen(
+      Type.Object({
+        ...PROGRESS,
+        smsPreview: nullable(Type.String()),
+        callPreview: nullable(Type.String()),
+        doNotContact: Type.Integer(),
+      }),
+    ),
+  },
+  'POST /api/campaigns/:id': {
+    summary:
+      "Change a reminder campaign's name, texts, quiet hours, retries and agents; other fields are ignored",
+    access: REMINDER_MANAGERS,
+    params: Id,
+    body: Type.Object(SETTINGS, strict),
+    response: Done,
+  },
+  'POST /api/campaigns/:id/control': {
+    summary:
+      'Start, pause, resume or stop a campaign; a broadcast is started by an approval of the kind "broadcast"',
+    access: REMINDER_MANAGERS,
+    params: Id,
+    body: Type.Object(
+      {
+        action: Type.Enum(['start', 'pause', 'resume', 'stop'], {
+          description: 'Choose start, pause, resume or stop.',
+        }),
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'POST /api/campaigns/:id/recipients': {
+    summary: 'List up to 200 recipients, latest first; audited',
+    access: CAMPAIGN_VIEWERS,
+    params: Id,
+    body: Type.Object(
+      {
+        state: Type.Optional(State),
+        result: Type.Optional(Result),
+        number: Type.Optional(text(40, 'Enter a whole mobile or landline number.')),
+        beforePosition: Type.Optional(
+          Type.Integer({ minimum: 0, description: 'Give the position of the last recipient that you have.' }),
+        ),
+      },
+      strict,
+    ),
+    response: frozen(Type.Array(Recipient)),
+  },
+  'GET /api/campaigns/:id/report': {
+    summary: 'Export the delivery report of up to 100,000 recipients as CSV; audited',
+    access: CAMPAIGN_VIEWERS,
+    params: Id,
+    response: Type.String(),
+    produces: 'text/csv',
+  },
+
+  'GET /api/call-lists': {
+    summary: "List the running call lists of the user's departments, and the patient whom the user has taken",
+    access: AGENT_ROLES,
+    response: frozen(
+      Type.Object({
+        lists: Type.Array(
+          Type.Object({
+            id: Type.String(),
+            name: Type.String(),
+            due: Type.Integer(),
+            isQuiet: Type.Boolean(),
+          }),
+        ),
+        task: Task,
+      }),
+    ),
+  },
+  'POST /api/call-lists/:id/next': {
+    summary: 'Reserve the next patient of a call list for 30 minutes',
+    access: AGENT_ROLES,
+    params: Id,
+    response: Type.Object({ task: Task }),
+  },
+  'POST /api/call-tasks/:id/call': {
+    summary: "Call the reserved patient from the user's desk phone",
+    access: AGENT_ROLES,
+    params: Id,
+    response: Type.Object({ outcome: Type.String() }),
+  },
+  'POST /api/call-tasks/:id/result': {
+    summary: 'Record the result of the call; without one, the patient returns to the list',
+    access: AGENT_ROLES,
+    params: Id,
+    body: Type.Object(
+      { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: 'Choose a result from the list.' })) },
+      strict,
+    ),
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,70 @@
+/** Requests a second person's approval of a broadcast, and shows that request next to the preview. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Form, Input } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
+import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import { BROADCAST_MANAGERS } from '../model/roles.ts';
+import { countOf, isPending } from './progress.tsx';
+
+const REQUEST_HOURS = 24;
+
+export function BroadcastApproval(props: {
+  readonly campaign: CampaignProgress;
+  readonly reload: () => void;
+}): ReactNode {
+  const { campaign, reload } = props;
+  const t = useTexts();
+  const { account } = useSite();
+  const [isAsking, setAsking] = useState(false);
+  const query = useQuery({
+    queryKey: ['approvals', 'broadcast'],
+    queryFn: () => callApi('GET /api/approvals', { query: { limit: PAGE_SIZE } }),
+  });
+  const again = (): void => {
+    void query.refetch();
+    reload();
+  };
+  useReloadOnChange(again);
+  const request = query.data?.find(({ kind, subject }) => kind === 'broadcast' && subject === campaign.id);
+  const mayAsk = hasRole(account, ...BROADCAST_MANAGERS) && request?.state !== 'pending';
+  return (
+    <>
+      {request && <Approval key={request.approvalId} one={request} done={again} />}
+      {mayAsk && (
+        <Button
+          type="primary"
+          className="gap-below"
+          disabled={countOf(campaign, isPending) === 0}
+          onClick={() => setAsking(true)}
+        >
+          {t('campaign.askApproval')}
+        </Button>
+      )}
+      {isAsking && (
+        <FormFrame<{ reason: string }>
+          title={t('campaign.askApproval')}
+          initial={{ reason: campaign.settings.name }}
+          saveText={t('approval.send')}
+          send={({ reason }) =>
+            callApi('POST /api/approvals', {
+              body: { kind: 'broadcast', subject: campaign.id, reason, hours: REQUEST_HOURS },
+            }).then(again)
+          }
+          close={() => setAsking(false)}
+        >
+          <p>{t('campaign.approvalHelp')}</p>
+          <Form.Item name="reason" label={t('approval.why')}>
+            <Input.TextArea rows={3} maxLength={500} />
+          </Form.Item>
+        </FormFrame>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,237 @@
+/** One campaign: its preview, its controls, its results and its recipients. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Card, Descriptions, Flex, Popconfirm, Space, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { CampaignDetail as Detail } from '#cluster/contracts/campaigns.ts';
+import { RECIPIENT_STATES, type CampaignChannel } from '#firmware-config/schema/campaign-states.ts';
+import { splitSms } from '#firmware-config/sms/model/sms-text.ts';
+import { callApi, download } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { BROADCAST_APPROVERS, managersOf } from '../model/roles.ts';
+import { BroadcastApproval } from './broadcast-approval.tsx';
+import { CampaignForm } from './campaign-form.tsx';
+import { countOf, isPending, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
+import { RecipientList } from './recipient-list.tsx';
+import { regionName } from './regions.ts';
+
+interface Props {
+  readonly campaign: Detail;
+}
+
+const PREPARING_REFRESH_MS = 1000;
+const PLAIN_FIELDS = ['ageMin', 'ageMax', 'seenWithinDays', 'validHours'] as const;
+
+const hasEnded = ({ state }: Detail): boolean => state === 'stopped' || state === 'finished';
+
+function Controls({ campaign, show }: Props & { readonly show: (id: string) => void }): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { isBusy, notice, send } = useSubmission();
+  const [dialog, setDialog] = useState<'edit' | 'copy'>();
+  const { id, state, settings } = campaign;
+  const isBroadcast = settings.kind === 'broadcast';
+  const isManager = hasRole(account, ...managersOf(settings.kind));
+  const isOpen = isManager && !hasEnded(campaign);
+  const control = (action: 'start' | 'pause' | 'resume' | 'stop') => (): void =>
+    send(
+      () => callApi('POST /api/campaigns/:id/control', { params: { id }, body: { action } }),
+      () => show(id),
+    );
+  const saveReport = (): void =>
+    send(
+      () => download('GET /api/campaigns/:id/report', { params: { id } }, `delivery-report-${id}.csv`),
+      () => undefined,
+    );
+  return (
+    <>
+      <div className="page-head">
+        <h1>
+          {settings.name} <StateTag campaign={campaign} />
+        </h1>
+        <Space wrap>
+          {isOpen && state === 'draft' && !isBroadcast && (
+            <Popconfirm title={t('campaign.startSure')} onConfirm={control('start')}>
+              <Button type="primary" disabled={isBusy}>
+                {t('campaign.start')}
+              </Button>
+            </Popconfirm>
+          )}
+          {isOpen && state === 'running' && (
+            <Button disabled={isBusy} onClick={control('pause')}>
+              {t('campaign.pause')}
+            </Button>
+          )}
+          {isOpen && state === 'paused' && (
+            <Button type="primary" disabled={isBusy} onClick={control('resume')}>
+              {t('campaign.resume')}
+            </Button>
+          )}
+          {isOpen && (
+            <Popconfirm title={t('campaign.stopSure')} onConfirm={control('stop')}>
+              <Button disabled={isBusy}>
+                {t(campaign.startedWallMs === null ? 'campaign.discard' : 'campaign.stop')}
+              </Button>
+            </Popconfirm>
+          )}
+          {isOpen && !isBroadcast && <Button onClick={() => setDialog('edit')}>{t('campaign.edit')}</Button>}
+          {isManager && <Button onClick={() => setDialog('copy')}>{t('campaign.copy')}</Button>}
+          <Button disabled={isBusy} onClick={saveReport}>
+            {t('campaign.report')}
+          </Button>
+        </Space>
+      </div>
+      {notice}
+      {dialog && (
+        <CampaignForm
+          initial={settings}
+          {...(dialog === 'edit' && { id })}
+          saved={show}
+          close={() => setDialog(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+function Summary({ campaign }: Props): ReactNode {
+  const { t, language } = useI18n();
+  const { settings: site, directory } = useSite();
+  const { settings, selection, smsPreview, callPreview, createdBy, approvedBy, startedWallMs } = campaign;
+  const { kind, channels, regions, sex, hisDepartments, quietFrom, quietUntil = '', departmentId } = settings;
+  const hasCalls = channels.some((channel) => channel !== 'sms');
+  const smsLength =
+    smsPreview && t('sms.length', { length: smsPreview.length, parts: splitSms(smsPreview).length });
+  const facts: readonly (readonly [label: string, value: string | number | null | undefined])[] = [
+    [t('campaignField.kind'), kind === 'broadcast' ? null : t(`campaignKind.${kind}`)],
+    [t('campaignField.regions'), regions?.map(regionName).join(', ')],
+    [t('campaignField.sex'), sex && t(`campaignSex.${sex}`)],
+    [t('campaignField.hisDepartments'), hisDepartments?.join(', ')],
+    [t(kind === 'followUp' ? 'campaignField.hoursAfter' : 'campaignField.offsetHours'), settings.offsetHours],
+    ...PLAIN_FIELDS.map((name) => [t(`campaignField.${name}`), settings[name]] as const),
+    [
+      t('campaign.quietHours'),
+      quietFrom === undefined ? t('campaign.noQuietHours') : `${quietFrom}–${quietUntil}`,
+    ],
+    [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
+    [t('campaignField.departmentId'), departmentId && departmentName(directory, departmentId, language)],
+    [t('campaign.createdBy'), createdBy],
+    [t('campaign.approvedBy'), approvedBy],
+    [t('campaign.started'), startedWallMs === null ? null : timeText(startedWallMs, site.zone, true)],
+  ];
+  const texts = [
+    [
+      t('campaign.audience'),
+      selection &&
+        t('campaign.selection', {
+          matched: selection.matched,
+          withoutNumber: selection.withoutNumber,
+          withoutRegion: selection.withoutRegion,
+        }),
+    ],
+    [t('campaignField.smsText'), smsPreview && `${smsPreview} (${smsLength ?? ''})`],
+    [t('campaignField.callText'), callPreview],
+  ] as const;
+  const itemsOf = (all: typeof facts) =>
+    all.flatMap(([label, value]) => ((value ?? '') === '' ? [] : { key: label, label, children: value }));
+  return (
+    <Card size="small" className="gap-below">
+      <Descriptions size="small" column={1} items={itemsOf(texts)} className="gap-below" />
+      <Descriptions size="small" column={{ xs: 1, sm: 2, lg: 4, xl: 4, xxl: 4 }} items={itemsOf(facts)} />
+    </Card>
+  );
+}
+
+function Results({ campaign }: Props): ReactNode {
+  const t = useTexts();
+  const results = [...new Set(campaign.counts.flatMap(({ result }) => result ?? []))];
+  return (
+    <Card size="small" className="gap-below">
+      <ProgressBar campaign={campaign} />
+      <Table<{ readonly channel: CampaignChannel }>
+        size="small"
+        rowKey="channel"
+        pagination={false}
+        dataSource={campaign.settings.channels.map((channel) => ({ channel }))}
+        columns={[
+          { title: t('campaign.channel'), render: (_, { channel }) => t(`campaignChannel.${channel}`) },
+          ...RECIPIENT_STATES.map((state) => ({
+            title: t(`recipientState.${state}`),
+            render: (_: unknown, { channel }: { readonly channel: CampaignChannel }) =>
+              countOf(campaign, (one) => one.channel === channel && one.state === state),
+          })),
+        ]}
+      />
+      <Flex wrap gap={8} className="gap-above">
+        {results.map((result) => (
+          <Tag key={result}>
+            {t(`campaignResult.${result}`)}: {countOf(campaign, (one) => one.result === result)}
+          </Tag>
+        ))}
+      </Flex>
+    </Card>
+  );
+}
+
+function Notices({ campaign }: Props): ReactNode {
+  const t = useTexts();
+  const { state, settings, smsPreview, doNotContact } = campaign;
+  const unwritten = countOf(campaign, ({ result }) => result === 'declinedUnwritten');
+  const planned = settings.channels.map((channel) => {
+    const count = countOf(campaign, (one) => one.channel === channel && isPending(one));
+    return `${t(`campaignChannel.${channel}`)} ${String(count)}`;
+  });
+  const isStatic = settings.kind === 'list' || settings.kind === 'broadcast';
+  const draft = isStatic
+    ? t('campaign.draft', { counts: planned.join(', '), doNotContact })
+    : t('campaign.draftOfHis');
+  const lacksSms = settings.channels.includes('sms') && smsPreview === null && !hasEnded(campaign);
+  const notices = [
+    ['info', state === 'preparing' && t('campaign.preparing')],
+    ['info', state === 'draft' && draft],
+    ['error', lacksSms && t('campaign.noSms')],
+    ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
+  ] as const;
+  return notices.map(
+    ([type, title]) =>
+      title && <Alert key={title} showIcon type={type} title={title} className="gap-below" />,
+  );
+}
+
+/** @param show Opens a campaign. */
+export function CampaignDetail({
+  id,
+  show,
+}: {
+  readonly id: string;
+  readonly show: (id: string) => void;
+}): ReactNode {
+  const { account } = useSite();
+  const query = useQuery({
+    queryKey: ['campaigns', id],
+    queryFn: () => callApi('GET /api/campaigns/:id', { params: { id } }),
+    refetchInterval: ({ state }) => (state.data?.state === 'preparing' ? PREPARING_REFRESH_MS : REFRESH_MS),
+  });
+  const reload = (): void => void query.refetch();
+  return (
+    <QueryResult query={query}>
+      {(campaign) => (
+        <>
+          <Controls campaign={campaign} show={(shown) => (shown === id ? reload() : show(shown))} />
+          <Notices campaign={campaign} />
+          <Summary campaign={campaign} />
+          {campaign.state === 'draft' &&
+            campaign.settings.kind === 'broadcast' &&
+            hasRole(account, ...BROADCAST_APPROVERS) && (
+              <BroadcastApproval campaign={campaign} reload={reload} />
+            )}
+          {campaign.startedWallMs !== null && <Results campaign={campaign} />}
+          <RecipientList campaign={campaign} />
+        </>
+      )}
+    </QueryResult>
+  );
+}

@@ -1,0 +1,294 @@
+/** The dialog that creates or changes a reminder campaign or a broadcast. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Checkbox, Flex, Form, Input, InputNumber, Radio, Select, Upload } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.ts';
+import {
+  CAMPAIGN_CHANNELS,
+  CAMPAIGN_VARIABLES,
+  LIST_COLUMNS,
+  type CampaignKind,
+} from '#firmware-config/schema/campaign-states.ts';
+import type { Body } from '#web-admin/http/contract.ts';
+import { callApi, saveFile } from '#web-admin/ui/api.ts';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { toBase64 } from '#web-admin/ui/upload.ts';
+import { REGION_OPTIONS } from './regions.ts';
+
+const WEEK_MS = 7 * 86_400_000;
+const REMINDER_KINDS = ['appointment', 'followUp', 'list'] as const;
+const APPOINTMENT_TEXTS = {
+  smsText: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
+  callText: '您好，这里是医院预约中心。您预约了{date}{time}的{department}门诊。',
+};
+const TEXTS = {
+  appointment: { ...APPOINTMENT_TEXTS, asksAnswer: true, offsetHours: 24 },
+  list: { ...APPOINTMENT_TEXTS, asksAnswer: false, offsetHours: 24 },
+  followUp: {
+    smsText: '您于{date}在{department}就诊，请遵医嘱用药并按时复诊。退订回TD',
+    callText: '您好，这里是医院随访中心。您于{date}在{department}就诊，请遵医嘱用药并按时复诊。',
+    offsetHours: 72,
+  },
+  broadcast: {},
+};
+
+export function newSettings(kind: CampaignKind): CampaignSettings {
+  return {
+    name: '',
+    kind,
+    channels: ['sms'],
+    quietFrom: '21:00',
+    quietUntil: '08:00',
+    attemptsMax: 2,
+    retryMinutes: 60,
+    validHours: 24,
+    ...TEXTS[kind],
+  };
+}
+
+function NumberField(props: {
+  readonly name:
+    | 'attemptsMax'
+    | 'retryMinutes'
+    | 'offsetHours'
+    | 'validHours'
+    | 'ageMin'
+    | 'ageMax'
+    | 'seenWithinDays';
+  readonly label?: string;
+  readonly isFixed?: boolean;
+}): ReactNode {
+  const { name, label, isFixed = false } = props;
+  const t = useTexts();
+  return (
+    <Form.Item name={name} label={label ?? t(`campaignField.${name}`)}>
+      <InputNumber min={0} precision={0} disabled={isFixed} />
+    </Form.Item>
+  );
+}
+
+function AudienceFields(): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <Form.Item name="regions" label={t('campaignField.regions')} extra={t('campaign.regionsHelp')}>
+        <Select mode="tags" showSearch={{ optionFilterProp: 'label' }} options={REGION_OPTIONS} />
+      </Form.Item>
+      <Flex wrap gap="0 24px">
+        <Form.Item name="sex" label={t('campaignField.sex')}>
+          <Select
+            allowClear
+            className="select-short"
+            options={(['female', 'male'] as const).map((value) => ({
+              value,
+              label: t(`campaignSex.${value}`),
+            }))}
+          />
+        </Form.Item>
+        <NumberField name="ageMin" />
+        <NumberField name="ageMax" />
+        <NumberField name="seenWithinDays" />
+      </Flex>
+    </>
+  );
+}
+
+function FileField({
+  file,
+  choose,
+}: {
+  readonly file: File | undefined;
+  readonly choose: (file: File) => void;
+}): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const saveSample = (): void => {
+    const row = `13800138000,张三,${dateText(Date.now() + WEEK_MS, settings.zone)},09:30,心内科,陈明,门诊楼302,请空腹,,`;
+    saveFile(
+      new Blob([`\ufeff${LIST_COLUMNS.join(',')}\r\n${row}\r\n`], { type: 'text/csv' }),
+      'reminders.csv',
+    );
+  };
+  return (
+    <Form.Item label={t('campaignKind.list')} extra={t('campaign.csvHelp')}>
+      <Flex gap={8} align="center">
+        <Upload
+          accept=".csv,text/csv"
+          showUploadList={false}
+          beforeUpload={(chosen) => {
+            choose(chosen);
+            return false;
+          }}
+        >
+          <Button>{t('csv.choose')}</Button>
+        </Upload>
+        <Button onClick={saveSample}>{t('csv.sample')}</Button>
+        {file?.name}
+      </Flex>
+    </Form.Item>
+  );
+}
+
+function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'channels'>): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const sms = useQuery({ queryKey: ['sms', 'settings'], queryFn: () => callApi('GET /api/sms/settings') });
+  const templates = sms.data?.settings.templates.filter(({ id }) => id !== 'text') ?? [];
+  const templateId = Form.useWatch<string | undefined>('templateId');
+  const template = templates.find(({ id }) => id === templateId)?.text;
+  const variables = CAMPAIGN_VARIABLES.filter((name) => kind === 'list' || name !== 'note').map(
+    (name) => `{${name}}`,
+  );
+  const help = kind === 'broadcast' ? undefined : t('campaign.variables', { names: variables.join(' ') });
+  const hasCalls = channels.some((channel) => channel !== 'sms');
+  return (
+    <>
+      {channels.includes('sms') && (
+        <Form.Item name="templateId" label={t('campaignField.templateId')} extra={template}>
+          <Select
+            allowClear
+            placeholder={t('campaign.ownText')}
+            options={templates.map(({ id, name }) => ({ value: id, label: name }))}
+          />
+        </Form.Item>
+      )}
+      {channels.includes('sms') && template?.includes('{text}') !== false && (
+        <Form.Item name="smsText" label={t('campaignField.smsText')} extra={help}>
+          <Input.TextArea rows={2} />
+        </Form.Item>
+      )}
+      {hasCalls && (
+        <Form.Item name="callText" label={t('campaignField.callText')} extra={t('campaign.callTextHelp')}>
+          <Input.TextArea rows={2} />
+        </Form.Item>
+      )}
+      {hasCalls && (kind === 'appointment' || kind === 'list') && (
+        <Form.Item name="asksAnswer" valuePropName="checked">
+          <Checkbox>{t('campaignField.asksAnswer')}</Checkbox>
+        </Form.Item>
+      )}
+      {channels.includes('agent') && (
+        <Form.Item name="departmentId" label={t('campaignField.departmentId')}>
+          <Select
+            allowClear
+            placeholder={t('campaign.allAgents')}
+            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+          />
+        </Form.Item>
+      )}
+    </>
+  );
+}
+
+/** Leaves out the fields that the user has emptied. */
+function bodyOf(values: Partial<CampaignSettings>): Body<'POST /api/campaigns/:id'> {
+  const filled = Object.entries<unknown>(values).filter(([, value]) => (value ?? '') !== '');
+  return Object.fromEntries(filled) as Body<'POST /api/campaigns/:id'>;
+}
+
+export function CampaignForm(props: {
+  readonly initial: CampaignSettings;
+  /** The campaign to change. Without it, a draft is created. */
+  readonly id?: string;
+  readonly saved: (id: string) => void;
+  readonly close: () => void;
+}): ReactNode {
+  const { initial, id, saved, close } = props;
+  const t = useTexts();
+  const [form] = Form.useForm<CampaignSettings>();
+  const [file, setFile] = useState<File>();
+  const [kind, setKind] = useState(initial.kind);
+  const [channels, setChannels] = useState(initial.channels);
+  const isFixed = id !== undefined;
+  const isBroadcast = kind === 'broadcast';
+  const send = async (values: Partial<CampaignSettings>): Promise<void> => {
+    // The form has no values for the fields that it does not show.
+    const { attemptsMax, retryMinutes } = initial;
+    const body = bodyOf({ attemptsMax, retryMinutes, ...values, kind });
+    if (id === undefined) {
+      const csv = kind === 'list' && file !== undefined && { csvBase64: await toBase64(file) };
+      saved((await callApi('POST /api/campaigns', { body: { ...body, ...csv } })).id);
+    } else {
+      await callApi('POST /api/campaigns/:id', { params: { id }, body });
+      saved(id);
+    }
+  };
+  const changeKind = (next: CampaignKind): void => {
+    setKind(next);
+    // Replace only the suggestions that the user has not changed.
+    const suggested = Object.entries(TEXTS[next]).filter(([name]) => !form.isFieldTouched(name as 'smsText'));
+    form.setFields(suggested.map(([name, value]) => ({ name: name as 'smsText', value, touched: false })));
+  };
+  return (
+    <FormFrame<CampaignSettings>
+      title={isFixed ? initial.name : t(isBroadcast ? 'campaign.newBroadcast' : 'campaign.newReminder')}
+      width={720}
+      form={form}
+      initial={initial}
+      saveText={t(isFixed ? 'common.save' : 'campaign.saveDraft')}
+      send={send}
+      close={close}
+    >
+      <Form.Item name="name" label={t('campaignField.name')}>
+        <Input maxLength={60} />
+      </Form.Item>
+      {isBroadcast ? (
+        <AudienceFields />
+      ) : (
+        <Form.Item name="kind" label={t('campaignField.kind')} extra={t(`campaignKindHelp.${kind}`)}>
+          <Radio.Group
+            disabled={isFixed}
+            options={REMINDER_KINDS.map((value) => ({ value, label: t(`campaignKind.${value}`) }))}
+            onChange={({ target }) => changeKind(target.value as CampaignKind)}
+          />
+        </Form.Item>
+      )}
+      {kind === 'list' && !isFixed && <FileField file={file} choose={setFile} />}
+      {(kind === 'appointment' || kind === 'followUp') && (
+        <Form.Item name="hisDepartments" label={t('campaignField.hisDepartments')}>
+          <Select
+            mode="tags"
+            disabled={isFixed}
+            placeholder={t('campaign.allDepartments')}
+            notFoundContent={null}
+          />
+        </Form.Item>
+      )}
+      <Form.Item name="channels" label={t('campaignField.channels')}>
+        <Checkbox.Group
+          disabled={isFixed}
+          onChange={setChannels}
+          options={CAMPAIGN_CHANNELS.filter((one) => !isBroadcast || one !== 'agent').map((value) => ({
+            value,
+            label: t(`campaignChannel.${value}`),
+          }))}
+        />
+      </Form.Item>
+      <MessageFields kind={kind} channels={channels} />
+      <Flex wrap gap="0 24px">
+        {!isBroadcast && (
+          <NumberField
+            name="offsetHours"
+            label={t(kind === 'followUp' ? 'campaignField.hoursAfter' : 'campaignField.offsetHours')}
+            isFixed={isFixed}
+          />
+        )}
+        {kind !== 'appointment' && <NumberField name="validHours" isFixed={isFixed} />}
+        {(['quietFrom', 'quietUntil'] as const).map((name) => (
+          <Form.Item key={name} name={name} label={t(`campaignField.${name}`)}>
+            <Input type="time" />
+          </Form.Item>
+        ))}
+        {channels.some((channel) => channel !== 'sms') && (
+          <>
+            <NumberField name="attemptsMax" />
+            <NumberField name="retryMinutes" />
+          </>
+        )}
+      </Flex>
+    </FormFrame>
+  );
+}

@@ -1,0 +1,47 @@
+/** The state and the progress of a campaign. */
+import { Progress, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+
+type Count = CampaignProgress['counts'][number];
+
+export const REFRESH_MS = 5000;
+const COLOURS: Readonly<Record<string, string>> = { running: 'blue', paused: 'gold', finished: 'green' };
+
+export function countOf(
+  { counts }: CampaignProgress,
+  isCounted: (count: Count) => boolean = () => true,
+): number {
+  return counts.filter(isCounted).reduce((sum, { count }) => sum + count, 0);
+}
+
+export const isPending = ({ state }: Count): boolean => ['waiting', 'queued', 'sent'].includes(state);
+
+export function StateTag({
+  campaign: { state, isQuiet },
+}: {
+  readonly campaign: CampaignProgress;
+}): ReactNode {
+  const t = useTexts();
+  return (
+    <Tag color={COLOURS[state] ?? 'default'}>
+      {t(state === 'running' && isQuiet ? 'campaign.quietNow' : `campaignState.${state}`)}
+    </Tag>
+  );
+}
+
+export function ProgressBar({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
+  const t = useTexts();
+  const total = countOf(campaign);
+  const done = total - countOf(campaign, isPending);
+  return (
+    <Progress
+      size="small"
+      status="normal"
+      aria-label={t('campaign.progress')}
+      percent={total === 0 ? 0 : Math.floor((100 * done) / total)}
+      format={() => `${String(done)} / ${String(total)}`}
+    />
+  );
+}

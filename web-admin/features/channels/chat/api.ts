@@ -1,0 +1,52 @@
+/** API contract for the web chat's settings. Patients use the public listener, never this API. */
+import Type from 'typebox';
+import { ChatSettingsSchema } from '#firmware-config/schema/chat.js';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { CONFIG_BYTES_MAX, Done, frozen, nullable, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { CHAT_VIEWERS } from './model/roles.js';
+
+const NodeStatus = Type.Object({
+  nodeId: Type.String(),
+  result: nullable(
+    Type.Object({
+      isListening: Type.Boolean(),
+      refused: Type.Integer({ description: 'Requests refused since the business process started.' }),
+    }),
+  ),
+});
+
+export const CHAT_API = {
+  'GET /api/chat/settings': {
+    summary: 'Get the web chat settings',
+    access: CHAT_VIEWERS,
+    response: Type.Object({ version: Type.Integer(), settings: ChatSettingsSchema }),
+  },
+  'POST /api/chat/settings': {
+    summary: 'Replace the web chat settings',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object(
+      {
+        ...ChatSettingsSchema.properties,
+        version: Type.Integer({
+          minimum: 0,
+          description: 'Give the version of the settings that you have edited.',
+        }),
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'GET /api/chat/status': {
+    summary:
+      "Get the public listener's state on every node, and count the open chats and the public articles",
+    access: [...CHAT_VIEWERS, 'integration'],
+    response: frozen(
+      Type.Object({
+        nodes: Type.Array(NodeStatus),
+        openChats: Type.Integer(),
+        publicArticles: Type.Integer(),
+      }),
+    ),
+  },
+} as const satisfies Record<string, Endpoint>;

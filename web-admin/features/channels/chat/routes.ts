@@ -1,0 +1,32 @@
+/** Routes for the web chat's settings and status. */
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { askEveryNode } from '../../patients/his/business-nodes.js';
+
+export function addChatRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+
+  routes.add('GET /api/chat/settings', () => commands.ask('business', 'chatSettings'));
+
+  routes.add('POST /api/chat/settings', async ({ body: { version, ...settings }, session: { account } }) => {
+    await commands.ask('business', 'putChatSettings', { settings, version, by: account.name });
+    identity.audit(
+      account.accountId,
+      'chatSettingsSaved',
+      settings.isEnabled ? 'enabled' : 'disabled',
+      'done',
+      {
+        chatOrigins: settings.allowedOrigins.join(' '),
+        chatRetentionDays: String(settings.retentionDays),
+      },
+    );
+    return { done: true };
+  });
+
+  routes.add('GET /api/chat/status', async () => {
+    const [nodes, counts] = await Promise.all([
+      askEveryNode(parts, async (ask) => (await ask('status')).chat ?? null),
+      commands.ask('business', 'chatCounts'),
+    ]);
+    return { ...counts, nodes };
+  });
+}

@@ -1,0 +1,198 @@
+/** API contract for web chats and SMS conversations, as agents and supervisors handle them. */
+import Type, { type Static } from 'typebox';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import {
+  Done,
+  frozen,
+  nullable,
+  strict,
+  text,
+  type Endpoint,
+  type Frozen,
+} from '#web-admin/http/endpoint.js';
+import { callParams } from '../../telephony/calls/api.js';
+import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { CANNED_REPLIES_MAX, LIMIT_MAX, REPLY_LENGTH_MAX } from './model/limits.js';
+
+export const TARGET_FIX = 'Choose a department or an agent.';
+export const DISPOSITION_FIX = 'Choose one of the disposition codes.';
+export const SCOPE_FIX = 'Choose a department, or none for the whole hospital.';
+
+const conversationId = text(40, 'Enter a conversation ID.');
+const params = Type.Object({ conversationId }, strict);
+const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
+const replyText = Type.String({
+  maxLength: REPLY_LENGTH_MAX,
+  pattern: '\\S',
+  description: 'Enter a reply of 1 to 600 characters.',
+});
+
+const ConversationSummary = Type.Object({
+  conversationId: Type.String(),
+  revision: Type.Integer({ description: 'Changes with every message and every change of state.' }),
+  channel: Type.Enum(['chat', 'sms']),
+  state: Type.Enum(['bot', 'queued', 'active', 'ended']),
+  departmentId: nullable(Type.String()),
+  agentId: nullable(Type.String()),
+  number: Type.String({ description: 'Masked for most roles; empty if unknown.' }),
+  isEmergency: Type.Boolean(),
+  callback: nullable(Type.Enum(['offered', 'requested', 'queued', 'refused'])),
+  disposition: nullable(Type.String()),
+  endedBy: nullable(Type.Enum(['patient', 'agent', 'timeout'])),
+  queuedWallMs: Type.Number({ description: 'When it first entered the queue, or else began.' }),
+  unansweredWallMs: nullable(Type.Number({ description: 'Since when its agent has owed a reply.' })),
+});
+export type ConversationSummary = Frozen<Static<typeof ConversationSummary>>;
+
+const MessageView = Type.Object({
+  messageId: Type.String(),
+  sender: Type.Enum(['patient', 'bot', 'agent', 'system']),
+  agentId: nullable(Type.String()),
+  notice: nullable(
+    Type.String({ description: 'What a system message announces, such as assigned or emergency.' }),
+  ),
+  text: Type.String({ description: 'Plain text, never HTML.' }),
+  wallMs: Type.Number(),
+  delivery: nullable(Type.String({ description: 'The state of an outgoing SMS.' })),
+});
+export type MessageView = Frozen<Static<typeof MessageView>>;
+const Messages = frozen(Type.Object({ messages: Type.Array(MessageView) }));
+
+const InboxView = Type.Object({
+  version: Type.String(),
+  conversations: Type.Array(ConversationSummary, {
+    description: 'Active, or ended and without a disposition.',
+  }),
+  waiting: Type.Integer({ description: "The queued conversations of the agent's departments." }),
+  limit: Type.Integer(),
+});
+export type InboxView = Frozen<Static<typeof InboxView>>;
+
+const InboxAgent = Type.Object({
+  agentId: Type.String(),
+  departmentIds: Type.Array(Type.String()),
+  isOnline: Type.Boolean({
+    description: 'Logged in at a seat, not on a break, and with the workspace open.',
+  }),
+  active: Type.Integer(),
+  limit: Type.Integer(),
+  revision: Type.Integer({ description: 'Of the limit.' }),
+});
+export type InboxAgent = Frozen<Static<typeof InboxAgent>>;
+
+const CannedReply = Type.Object(
+  { title: text(30, 'Enter a title of 1 to 30 characters.'), text: replyText },
+  strict,
+);
+export type CannedReply = Frozen<Static<typeof CannedReply>>;
+
+const CannedSet = Type.Object(
+  {
+    departmentId: text(64, SCOPE_FIX, 0),
+    revision,
+    replies: Type.Array(CannedReply, {
+      maxItems: CANNED_REPLIES_MAX,
+      description: 'List at most 100 replies.',
+    }),
+  },
+  strict,
+);
+export type CannedSet = Frozen<Static<typeof CannedSet>>;
+
+export const INBOX_API = {
+  'GET /api/inbox': {
+    summary:
+      "Wait up to 4 s for a change to the agent's conversations; only an agent who keeps asking is given any",
+    access: AGENT_ROLES,
+    query: Type.Object(
+      { version: Type.Optional(text(1000, 'Give the version of the last response, or none.')) },
+      strict,
+    ),
+    response: frozen(InboxView),
+  },
+  'GET /api/inbox/agents': {
+    summary: 'List the agents with their number of conversations and their limit',
+    access: AGENT_ROLES,
+    response: frozen(Type.Object({ agents: Type.Array(InboxAgent) })),
+  },
+  'PUT /api/inbox/agents/:agentId': {
+    summary: "Set an agent's limit on concurrent conversations; with 0 the agent takes only calls",
+    access: SUPERVISOR_ROLES,
+    params: Type.Object({ agentId: text(64, TARGET_FIX) }, strict),
+    body: Type.Object(
+      {
+        limit: Type.Integer({ minimum: 0, maximum: LIMIT_MAX, description: 'Enter a number from 0 to 10.' }),
+        revision,
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'GET /api/conversations': {
+    summary: 'List the waiting, active and last 100 ended conversations of the supervised departments',
+    access: SUPERVISOR_ROLES,
+    response: frozen(Type.Object({ conversations: Type.Array(ConversationSummary) })),
+  },
+  'GET /api/conversations/:conversationId': {
+    summary: 'Get the messages of an own or a supervised conversation; audited',
+    access: AGENT_ROLES,
+    params,
+    response: Messages,
+  },
+  'GET /api/calls/:callId/contacts/:conversationId': {
+    summary: 'Get the messages of an earlier conversation in the contact history; audited',
+    access: AGENT_ROLES,
+    params: Type.Object({ ...callParams.properties, conversationId }, strict),
+    response: Messages,
+  },
+  'POST /api/conversations/:conversationId/messages': {
+    summary: 'Reply to the patient; safe to repeat',
+    access: AGENT_ROLES,
+    params,
+    body: Type.Object(
+      {
+        messageId: Type.String({
+          pattern: '^[\\w-]{1,36}$',
+          description: 'Use a new UUID for each message, and the same one to repeat it.',
+        }),
+        text: replyText,
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'POST /api/conversations/:conversationId/transfer': {
+    summary: "Pass a conversation to an agent, or to a department's queue",
+    access: AGENT_ROLES,
+    params,
+    body: Type.Object(
+      { departmentId: Type.Optional(text(64, TARGET_FIX)), agentId: Type.Optional(text(64, TARGET_FIX)) },
+      strict,
+    ),
+    response: Done,
+  },
+  'POST /api/conversations/:conversationId/end': {
+    summary: 'End a conversation, or give its disposition if the patient has ended it',
+    access: AGENT_ROLES,
+    params,
+    body: Type.Object({ disposition: text(16, DISPOSITION_FIX, 0) }, strict),
+    response: Done,
+  },
+  'POST /api/conversations/:conversationId/call': {
+    summary: "Call the patient from the user's phone",
+    access: AGENT_ROLES,
+    params,
+    response: Type.Object({ outcome: Type.String() }),
+  },
+  'GET /api/canned-replies': {
+    summary: 'List the canned replies of the hospital, whose department ID is empty, and of each department',
+    access: AGENT_ROLES,
+    response: frozen(Type.Object({ sets: Type.Array(CannedSet) })),
+  },
+  'PUT /api/canned-replies': {
+    summary: 'Replace the canned replies of a supervised department or, as duty manager, of the hospital',
+    access: SUPERVISOR_ROLES,
+    body: CannedSet,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,175 @@
+/** What an agent or a supervisor can do with a conversation: call the patient, transfer it, and end it. */
+import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { Alert, Button, Modal } from 'antd';
+import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
+import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
+import type { ConversationSummary, InboxAgent } from '../api.ts';
+
+const AGENTS_POLL_MS = 5000;
+
+interface Choice {
+  readonly label: string;
+  readonly hint?: string;
+  readonly submit: () => Promise<unknown>;
+}
+
+interface DialogProps {
+  readonly conversation: ConversationSummary;
+  readonly close: () => void;
+}
+
+export function useInboxAgents(): UseQueryResult<{ readonly agents: readonly InboxAgent[] }> {
+  return useQuery({
+    queryKey: ['inboxAgents'],
+    queryFn: () => callApi('GET /api/inbox/agents'),
+    refetchInterval: AGENTS_POLL_MS,
+  });
+}
+
+/** The arrow keys move between the choices, and a digit takes one of the first nine. */
+function Choices({
+  choices,
+  close,
+}: {
+  readonly choices: readonly Choice[];
+  readonly close: () => void;
+}): ReactNode {
+  const client = useQueryClient();
+  const list = useRef<HTMLDivElement>(null);
+  const { isBusy, notice, send } = useSubmission();
+  useEffect(() => {
+    // The dialog takes the focus for itself when it opens.
+    const timer = window.setTimeout(() => list.current?.querySelector('button')?.focus());
+    return () => window.clearTimeout(timer);
+  }, []);
+  const choose = (choice: Choice | undefined): void => {
+    if (choice === undefined || isBusy) return;
+    send(choice.submit, () => {
+      void client.invalidateQueries({ queryKey: ['conversations'] });
+      close();
+    });
+  };
+  const press = ({ key, code, target }: KeyboardEvent): void => {
+    const { nextElementSibling, previousElementSibling } = target as HTMLElement;
+    if (key === 'ArrowDown') (nextElementSibling as HTMLElement | null)?.focus();
+    else if (key === 'ArrowUp') (previousElementSibling as HTMLElement | null)?.focus();
+    else if (/^(Digit|Numpad)\d$/.test(code)) choose(choices[Number(code.at(-1)) - 1]);
+  };
+  return (
+    <>
+      <div ref={list} className="conversation-choices" onKeyDown={press}>
+        {choices.map((choice, index) => (
+          <Button key={choice.label} block onClick={() => choose(choice)}>
+            {index < 9 ? <kbd aria-hidden="true">{index + 1}</kbd> : null}
+            <span>{choice.label}</span>
+            <span className="hint">{choice.hint}</span>
+          </Button>
+        ))}
+      </div>
+      {notice}
+    </>
+  );
+}
+
+function TransferDialog({ conversation, close }: DialogProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const query = useInboxAgents();
+  const { conversationId, agentId: own, isEmergency } = conversation;
+  const transfer = (body: { departmentId: string } | { agentId: string }) => (): Promise<unknown> =>
+    callApi('POST /api/conversations/:conversationId/transfer', { params: { conversationId }, body });
+  const online = query.data?.agents.filter(({ isOnline, agentId }) => isOnline && agentId !== own) ?? [];
+  const departments = directory.departments.flatMap(({ id, names }): Choice[] => {
+    const count = online.filter(({ departmentIds }) => departmentIds.includes(id)).length;
+    const hint = t('inbox.agentsOnline', { count });
+    return count === 0 ? [] : [{ label: names[language], hint, submit: transfer({ departmentId: id }) }];
+  });
+  const agents = online
+    .filter(({ active, limit }) => active < limit + Number(isEmergency))
+    .map(({ agentId, active, limit }) => ({
+      label: `${agentName(directory, agentId)} (${agentId})`,
+      hint: t('inbox.load', { active, limit }),
+      submit: transfer({ agentId }),
+    }));
+  return (
+    <Modal open title={t('inbox.transferTitle')} width={440} footer={null} onCancel={close}>
+      <QueryResult query={query} isEmpty={() => online.length === 0} emptyText={t('inbox.noTarget')}>
+        {() => <Choices choices={[...departments, ...agents]} close={close} />}
+      </QueryResult>
+    </Modal>
+  );
+}
+
+function EndDialog({ conversation: { conversationId }, close }: DialogProps): ReactNode {
+  const { t, language } = useI18n();
+  const { dispositions } = useSite().directory;
+  const end = (disposition: string) => (): Promise<unknown> =>
+    callApi('POST /api/conversations/:conversationId/end', {
+      params: { conversationId },
+      body: { disposition },
+    });
+  const choices =
+    dispositions.length === 0
+      ? [{ label: t('inbox.end'), submit: end('') }]
+      : dispositions.map(({ code, names }) => ({ label: names[language], submit: end(code) }));
+  return (
+    <Modal open title={t('inbox.endTitle')} width={440} footer={null} onCancel={close}>
+      <Choices choices={choices} close={close} />
+    </Modal>
+  );
+}
+
+export function ConversationActions({ conversation }: Pick<DialogProps, 'conversation'>): ReactNode {
+  const t = useTexts();
+  const [dialog, setDialog] = useState<'transfer' | 'end'>();
+  const { conversationId, state, number, callback, disposition } = conversation;
+  const props = { conversation, close: () => setDialog(undefined) };
+  return (
+    <div className="conversation-actions">
+      {number === '' && (callback === null || callback === 'offered') ? null : (
+        <CallButton
+          size="small"
+          label={t('inbox.call')}
+          dial={() => callApi('POST /api/conversations/:conversationId/call', { params: { conversationId } })}
+        />
+      )}
+      <ShortcutButton
+        size="small"
+        keys="F8"
+        label={t('inbox.transfer')}
+        disabled={state === 'ended'}
+        onPress={() => setDialog('transfer')}
+      />
+      <ShortcutButton
+        size="small"
+        keys="F9"
+        label={t(state === 'ended' ? 'inbox.wrapUp' : 'inbox.end')}
+        disabled={disposition !== null}
+        onPress={() => setDialog('end')}
+      />
+      {dialog === 'transfer' ? <TransferDialog {...props} /> : null}
+      {dialog === 'end' ? <EndDialog {...props} /> : null}
+    </div>
+  );
+}
+
+export function EmergencyNotice({
+  conversation: { callback },
+}: Pick<DialogProps, 'conversation'>): ReactNode {
+  const t = useTexts();
+  if (callback === null) return null;
+  return (
+    <Alert
+      type="error"
+      showIcon
+      className="conversation-alert"
+      title={codeText(t, 'emergencyCallback', callback)}
+    />
+  );
+}

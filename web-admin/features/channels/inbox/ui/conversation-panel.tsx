@@ -1,0 +1,43 @@
+/** The workspace panel in which the agent reads and answers a conversation. */
+import type { ReactNode } from 'react';
+import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
+import type { ConversationSummary } from '../api.ts';
+import { Composer } from './composer.tsx';
+import { ConversationActions, EmergencyNotice } from './conversation-actions.tsx';
+import { Transcript, useMessages } from './transcript.tsx';
+import type { Replies } from './use-inbox.ts';
+
+interface ConversationPanelProps {
+  readonly conversation: ConversationSummary;
+  readonly replies: Replies;
+}
+
+export function ConversationPanel({ conversation, replies }: ConversationPanelProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const query = useMessages(conversation);
+  const { conversationId, departmentId, endedBy } = conversation;
+  return (
+    <WorkspacePanel
+      title={departmentName(directory, departmentId, language)}
+      extra={<ConversationActions conversation={conversation} />}
+    >
+      <div className="conversation">
+        <EmergencyNotice conversation={conversation} />
+        <Transcript
+          query={query}
+          pending={replies.pending.filter((one) => one.conversationId === conversationId)}
+        />
+        {endedBy === null ? (
+          <Composer conversation={conversation} replies={replies} />
+        ) : (
+          <p role="status">
+            {codeText(t, 'conversationEnd', endedBy)} · {t('inbox.wrapUpHelp')}
+          </p>
+        )}
+      </div>
+    </WorkspacePanel>
+  );
+}

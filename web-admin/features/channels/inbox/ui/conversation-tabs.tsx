@@ -1,0 +1,138 @@
+/** The tabs above the workspace's panels: the phone, and each of the agent's conversations. */
+import { CommentOutlined, MobileOutlined, PhoneOutlined } from '@ant-design/icons';
+import { Button } from 'antd';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import type { ConversationSummary, InboxView } from '../api.ts';
+import './inbox.css';
+import type { Replies } from './use-inbox.ts';
+
+const NEXT_KEY = 'Alt+V';
+const CHIME = { hz: 880, seconds: 0.15, gain: 0.05 } as const;
+
+export interface Selection {
+  /** Undefined while the workspace shows the phone. */
+  readonly shown: ConversationSummary | undefined;
+  readonly select: (conversationId: string | undefined) => void;
+}
+
+/**
+ * Follows the work without interrupting it: a new call takes the workspace unless a reply is being typed, and a
+ * conversation takes it when there is no call and no field has the focus.
+ */
+export function useSelection(
+  inbox: InboxView | undefined,
+  callId: string | undefined,
+  { drafts }: Replies,
+): Selection {
+  const [selectedId, select] = useState<string>();
+  const conversations = inbox?.conversations ?? [];
+  const shown = conversations.find(({ conversationId }) => conversationId === selectedId);
+  const ids = conversations.map(({ conversationId }) => conversationId).join();
+  const [seen, setSeen] = useState({ callId, ids });
+  if (seen.callId !== callId || seen.ids !== ids) {
+    setSeen({ callId, ids });
+    const isNewCall = callId !== undefined && callId !== seen.callId;
+    const isTyping = document.activeElement?.matches('input, textarea') === true;
+    if (isNewCall && (drafts.get(selectedId ?? '') ?? '') === '') select(undefined);
+    else if (callId === undefined && shown === undefined && !isTyping)
+      select(
+        (conversations.find(({ unansweredWallMs }) => unansweredWallMs !== null) ?? conversations[0])
+          ?.conversationId,
+      );
+  }
+  return { shown, select };
+}
+
+function chime(): void {
+  const audio = new AudioContext();
+  const tone = new OscillatorNode(audio, { frequency: CHIME.hz });
+  tone.connect(new GainNode(audio, { gain: CHIME.gain })).connect(audio.destination);
+  tone.start();
+  tone.stop(CHIME.seconds);
+  window.setTimeout(() => void audio.close(), 1000);
+}
+
+/** Sounds when a patient starts waiting for a reply, unless the agent is on a call. */
+function useChime(conversations: readonly ConversationSummary[], isOnCall: boolean): void {
+  const latestWallMs = Math.max(0, ...conversations.map(({ unansweredWallMs }) => unansweredWallMs ?? 0));
+  const soundedWallMs = useRef(0);
+  useEffect(() => {
+    if (latestWallMs > soundedWallMs.current && !isOnCall) chime();
+    soundedWallMs.current = Math.max(soundedWallMs.current, latestWallMs);
+  }, [latestWallMs, isOnCall]);
+}
+
+/** Names a conversation by its channel, and by its number or else the time at which it was queued. */
+export function useConversationName(): (conversation: ConversationSummary) => string {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  return ({ channel, number, queuedWallMs }) =>
+    `${t(`conversationChannel.${channel}`)} ${number === '' ? timeText(queuedWallMs, zone) : number}`;
+}
+
+interface TabsProps extends Selection {
+  readonly inbox: InboxView;
+  readonly isOnCall: boolean;
+}
+
+export function ConversationTabs({ inbox, isOnCall, shown, select }: TabsProps): ReactNode {
+  const t = useTexts();
+  const nameOf = useConversationName();
+  const { conversations, waiting, limit } = inbox;
+  const open = (conversation: ConversationSummary | undefined): void => {
+    select(conversation?.conversationId);
+    window.setTimeout(() => document.querySelector<HTMLElement>('.composer textarea')?.focus());
+  };
+  const next = (): void => {
+    const isAway = document.querySelector('.composer:not(:focus-within)') !== null;
+    open(isAway ? shown : conversations[conversations.findIndex((one) => one === shown) + 1]);
+  };
+  useShortcut(NEXT_KEY, t('inbox.next'), next);
+  useChime(conversations, isOnCall);
+  if (conversations.length === 0 && waiting === 0) return null;
+  const active = conversations.filter(({ state }) => state === 'active').length;
+  return (
+    <div className="conversation-tabs" role="group" aria-label={t('nav.conversations')}>
+      <Button
+        icon={<PhoneOutlined aria-hidden />}
+        aria-pressed={shown === undefined}
+        onClick={() => open(undefined)}
+      >
+        {t('inbox.phone')}
+      </Button>
+      {conversations.map((conversation) => {
+        const { conversationId, channel, state, isEmergency, unansweredWallMs } = conversation;
+        return (
+          <Button
+            key={conversationId}
+            className={isEmergency ? 'conversation-emergency' : ''}
+            icon={channel === 'chat' ? <CommentOutlined aria-hidden /> : <MobileOutlined aria-hidden />}
+            aria-pressed={conversation === shown}
+            onClick={() => open(conversation)}
+          >
+            {isEmergency ? <b>{t('inbox.emergency')}</b> : null}
+            <span>{nameOf(conversation)}</span>
+            {state === 'ended' ? <span className="hint">{t('conversationState.ended')}</span> : null}
+            {unansweredWallMs === null ? null : (
+              <span className="conversation-owed" title={t('inbox.unanswered')}>
+                <Elapsed sinceWallMs={unansweredWallMs} />
+              </span>
+            )}
+          </Button>
+        );
+      })}
+      <kbd>{NEXT_KEY}</kbd>
+      {isOnCall && shown !== undefined ? (
+        <b className="conversation-owed">{t('inbox.notTheCaller')}</b>
+      ) : null}
+      <span className="conversation-load hint" role="status">
+        {t('inbox.load', { active, limit })} · {t('inbox.waiting', { count: waiting })}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+/** The dialog that fills in a template and previews the message. */
+import { Form, Input, Select } from 'antd';
+import { useState, type ReactNode } from 'react';
+import {
+  fillVariables,
+  listVariables,
+  splitSms,
+  withSignature,
+} from '#firmware-config/sms/model/sms-text.ts';
+import type { SmsSettings } from '#firmware-config/schema/sms.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+
+interface Draft {
+  readonly number: string;
+  readonly templateId?: string;
+  readonly values: Record<string, string>;
+}
+
+export function SendDialog(props: {
+  readonly title: string;
+  readonly settings: SmsSettings;
+  /** @param key The same for every attempt, so that pressing the button again cannot send a second message. */
+  readonly send: (draft: Draft, key: string) => Promise<unknown>;
+  readonly close: () => void;
+}): ReactNode {
+  const { title, settings, send, close } = props;
+  const t = useTexts();
+  const [form] = Form.useForm<Draft>();
+  const [key] = useState(() => crypto.randomUUID());
+  const draft = Form.useWatch((all: Partial<Draft>) => all, form) as Partial<Draft> | undefined;
+  const [first] = settings.templates;
+  const template = settings.templates.find(({ id }) => id === draft?.templateId)?.text ?? '{text}';
+  const preview = withSignature(fillVariables(template, draft?.values ?? {}), settings.signature);
+  return (
+    <FormFrame<Draft>
+      title={title}
+      form={form}
+      initial={{ number: '', ...(first && { templateId: first.id }) }}
+      saveText={t('sms.send')}
+      send={(entered) => send({ ...entered, values: { ...entered.values } }, key)}
+      close={close}
+    >
+      <Form.Item name="number" label={t('sms.number')}>
+        <Input inputMode="tel" autoComplete="off" />
+      </Form.Item>
+      <Form.Item name="templateId" label={t('sms.template')}>
+        <Select options={settings.templates.map(({ id, name }) => ({ value: id, label: name }))} />
+      </Form.Item>
+      {listVariables(template).map((name) => (
+        <Form.Item key={name} name={['values', name]} label={name === 'text' ? t('sms.text') : name}>
+          <Input.TextArea rows={2} />
+        </Form.Item>
+      ))}
+      <p>{preview}</p>
+      <p className="hint">{t('sms.length', { length: preview.length, parts: splitSms(preview).length })}</p>
+    </FormFrame>
+  );
+}

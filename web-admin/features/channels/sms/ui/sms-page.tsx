@@ -1,0 +1,98 @@
+/** Page for SMS: the state of the gateway, the messages, the opt-outs and the settings. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
+import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { MessageList, REFRESH_MS } from './message-list.tsx';
+import { OptOuts } from './opt-outs.tsx';
+import { SettingsForm } from './settings-form.tsx';
+
+const BADGES = {
+  up: 'success',
+  down: 'error',
+  unknown: 'default',
+  disabled: 'default',
+  standby: 'default',
+} as const;
+const COUNTED = ['sent', 'delivered', 'failed', 'unknown', 'expired', 'received'] as const;
+
+function Status(): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const query = useQuery({
+    queryKey: ['sms', 'status'],
+    queryFn: () => callApi('GET /api/sms/status'),
+    refetchInterval: REFRESH_MS,
+  });
+  return (
+    <Card size="small" className="gap-below">
+      <QueryResult query={query}>
+        {({ nodes, counts }) => {
+          const { waiting = 0, oldestWallMs = null } =
+            nodes.find(({ result }) => result !== null)?.result ?? {};
+          return (
+            <Flex wrap gap={32}>
+              <Space orientation="vertical" size={0}>
+                {nodes.map(({ nodeId, result }) => (
+                  <Badge
+                    key={nodeId}
+                    status={result === null ? 'warning' : BADGES[result.health]}
+                    text={`${nodeId.toUpperCase()}: ${t(`smsHealth.${result?.health ?? 'silent'}`)} ${result?.problem ?? ''}`}
+                  />
+                ))}
+              </Space>
+              <Statistic
+                value={waiting}
+                title={
+                  oldestWallMs === null
+                    ? t('smsState.waiting')
+                    : t('sms.waitingSince', { time: timeText(oldestWallMs, settings.zone) })
+                }
+              />
+              {COUNTED.map((state) => (
+                <Statistic key={state} title={t(`smsState.${state}`)} value={counts[state] ?? 0} />
+              ))}
+            </Flex>
+          );
+        }}
+      </QueryResult>
+    </Card>
+  );
+}
+
+export default function SmsPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const query = useQuery({ queryKey: ['sms', 'settings'], queryFn: () => callApi('GET /api/sms/settings') });
+  return (
+    <>
+      <h1>{t('nav.sms')}</h1>
+      <p className="hint">{t('sms.help')}</p>
+      <QueryResult query={query}>
+        {(view) => (
+          <>
+            {view.settings.isEnabled ? <Status /> : <Alert type="info" showIcon title={t('sms.disabled')} />}
+            <Tabs
+              items={[
+                {
+                  key: 'messages',
+                  label: t('sms.messages'),
+                  children: <MessageList settings={view.settings} />,
+                },
+                { key: 'optOuts', label: t('sms.optOuts'), children: <OptOuts /> },
+                ...(hasRole(account, ...OPERATOR_ROLES)
+                  ? [{ key: 'settings', label: t('sms.settings'), children: <SettingsForm view={view} /> }]
+                  : []),
+              ]}
+            />
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

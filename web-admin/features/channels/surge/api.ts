@@ -1,0 +1,80 @@
+/** API contract for surge handling. The business process does the work. */
+import Type from 'typebox';
+import type { SurgeStatus } from '#cluster/contracts/surge.js';
+import { count } from '#firmware-config/schema/fields.js';
+import { SurgePlanSchema } from '#firmware-config/schema/surge.js';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { CONFIG_BYTES_MAX, Done, nullable, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { SURGE_MANAGERS } from './model/roles.js';
+
+const LOAD = {
+  waitSeconds: Type.Integer({
+    description: 'The longest predicted wait of a department with enough callers.',
+  }),
+  trunkPercent: Type.Integer(),
+};
+
+const Status = Type.Object({
+  load: nullable(Type.Object(LOAD)),
+  surges: Type.Array(
+    Type.Object({
+      ...LOAD,
+      id: Type.String(),
+      cause: Type.Enum(['wait', 'trunks', 'manual']),
+      startedWallMs: Type.Number(),
+      untilWallMs: Type.Number(),
+      endedWallMs: nullable(Type.Number()),
+      startedBy: nullable(Type.String()),
+      endedBy: nullable(Type.String()),
+    }),
+    { description: 'The last 20 runs, newest first.' },
+  ),
+  agents: Type.Array(
+    Type.Object({
+      name: Type.String(),
+      sms: nullable(Type.String()),
+      call: nullable(Type.String()),
+      isComing: nullable(Type.Boolean()),
+    }),
+  ),
+});
+
+export const SURGE_API = {
+  'GET /api/surge': {
+    summary: "Get the load, the runs of the surge plan, and the reserve agents' answers",
+    access: SURGE_MANAGERS,
+    response: Type.Unsafe<SurgeStatus>(Status),
+  },
+  'GET /api/surge/plan': {
+    summary: "Get the surge plan; only operators get the reserve agents' numbers unmasked",
+    access: SURGE_MANAGERS,
+    response: Type.Object({ version: Type.Integer(), plan: SurgePlanSchema }),
+  },
+  'POST /api/surge/plan': {
+    summary: 'Replace the surge plan',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object(
+      {
+        ...SurgePlanSchema.properties,
+        version: Type.Integer({
+          minimum: 0,
+          description: 'Give the version of the settings that you have edited.',
+        }),
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'POST /api/surge/start': {
+    summary: 'Start or extend the surge plan; after these minutes it ends as soon as the load is low',
+    access: SURGE_MANAGERS,
+    body: Type.Object({ minutes: count(1, 1440) }, strict),
+    response: Done,
+  },
+  'POST /api/surge/end': {
+    summary: 'End the surge plan, and keep it from starting by itself for 30 minutes',
+    access: SURGE_MANAGERS,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,41 @@
+/** Routes for the surge plan. */
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
+
+export function addSurgeRoutes(routes: RouteRegistry, { commands, identity, live }: RouteParts): void {
+  routes.add('GET /api/surge', () => commands.ask('business', 'surgeStatus'));
+
+  routes.add('GET /api/surge/plan', async ({ session: { account } }) => {
+    const { version, plan } = await commands.ask('business', 'surgePlan');
+    if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return { version, plan };
+    const agents = plan.agents.map((agent) => ({ ...agent, number: maskNumber(agent.number) }));
+    return { version, plan: { ...plan, agents } };
+  });
+
+  routes.add('POST /api/surge/plan', async ({ body: { version, ...plan }, session: { account } }) => {
+    const backups = live.directory.trunks.filter(({ backupFor }) => backupFor !== undefined);
+    if (!plan.trunkIds.every((trunkId) => backups.some(({ id }) => id === trunkId))) {
+      const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
+      throw panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'trunkIds', problem, fix }] });
+    }
+    await commands.ask('business', 'putSurgePlan', { plan, version, by: account.name });
+    identity.audit(account.accountId, 'surgePlanSaved', String(version + 1), 'done', {
+      state: plan.isAutomatic ? 'enabled' : 'disabled',
+    });
+    return { done: true };
+  });
+
+  routes.add('POST /api/surge/start', async ({ body: { minutes }, session: { account } }) => {
+    await commands.ask('business', 'startSurge', { minutes, by: account.name });
+    identity.audit(account.accountId, 'surgeStarted', '', 'done', { surgeMinutes: String(minutes) });
+    return { done: true };
+  });
+
+  routes.add('POST /api/surge/end', async ({ session: { account } }) => {
+    await commands.ask('business', 'endSurge', { by: account.name });
+    identity.audit(account.accountId, 'surgeEnded', '', 'done', {});
+    return { done: true };
+  });
+}

@@ -1,0 +1,219 @@
+/** Page for surge handling: the load, the running plan, its earlier runs and its settings. */
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { Alert, Button, Card, Flex, Form, InputNumber, Statistic, Table, Tabs, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { ReserveAgentStatus, Surge, SurgeStatus } from '#cluster/contracts/surge.ts';
+import type { SurgePlan } from '#firmware-config/schema/surge.ts';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { PlanForm } from './plan-form.tsx';
+
+interface Props {
+  readonly status: SurgeStatus;
+  readonly plan: SurgePlan;
+}
+
+const REFRESH_MS = 5000;
+const DEFAULT_MINUTES = 120;
+
+function Controls({
+  isRunning,
+  agents,
+}: {
+  readonly isRunning: boolean;
+  readonly agents: number;
+}): ReactNode {
+  const t = useTexts();
+  const client = useQueryClient();
+  const [dialog, setDialog] = useState<'start' | 'end'>();
+  const close = (): void => {
+    setDialog(undefined);
+    void client.invalidateQueries({ queryKey: ['surge', 'status'] });
+  };
+  const startText = t(isRunning ? 'surge.extend' : 'surge.start');
+  return (
+    <Flex gap={8}>
+      <Button type={isRunning ? 'default' : 'primary'} onClick={() => setDialog('start')}>
+        {startText}
+      </Button>
+      {isRunning && <Button onClick={() => setDialog('end')}>{t('surge.end')}</Button>}
+      {dialog === 'start' && (
+        <FormFrame<{ minutes: number }>
+          title={startText}
+          saveText={startText}
+          initial={{ minutes: DEFAULT_MINUTES }}
+          send={(body) => callApi('POST /api/surge/start', { body })}
+          close={close}
+        >
+          {!isRunning && <p>{t('surge.startHelp', { count: agents })}</p>}
+          <Form.Item name="minutes" label={t('surge.minutes')} extra={t('surge.minutesHelp')}>
+            <InputNumber precision={0} />
+          </Form.Item>
+        </FormFrame>
+      )}
+      {dialog === 'end' && (
+        <FormFrame
+          title={t('surge.end')}
+          saveText={t('surge.end')}
+          initial={{}}
+          send={() => callApi('POST /api/surge/end')}
+          close={close}
+        >
+          <p>{t('surge.endHelp')}</p>
+        </FormFrame>
+      )}
+    </Flex>
+  );
+}
+
+function State({ status: { load, surges }, plan }: Props): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  const running = surges.find(({ endedWallMs }) => endedWallMs === null);
+  const idle = t(plan.isAutomatic ? 'surge.watching' : 'surge.manualOnly');
+  const ending =
+    running !== undefined && running.untilWallMs > nodeNowMs()
+      ? t('surge.endsAfter', { time: timeText(running.untilWallMs, zone, true) })
+      : t('surge.endsWhenLow');
+  return (
+    <Card size="small" className="gap-below">
+      <Flex wrap gap={32} align="center" justify="space-between">
+        <Alert
+          showIcon
+          type={running === undefined ? 'info' : 'warning'}
+          title={
+            running === undefined
+              ? t('surge.idle')
+              : t('surge.since', { time: timeText(running.startedWallMs, zone) })
+          }
+          description={running === undefined ? idle : ending}
+        />
+        <Statistic
+          title={t('surge.wait', { limit: durationText(plan.waitSeconds * 1000) })}
+          value={load === null ? '–' : durationText(load.waitSeconds * 1000)}
+        />
+        <Statistic
+          title={t('surge.trunkUse', { limit: plan.trunkPercent })}
+          value={load === null ? '–' : `${String(load.trunkPercent)}%`}
+        />
+        <Controls isRunning={running !== undefined} agents={plan.agents.length} />
+      </Flex>
+    </Card>
+  );
+}
+
+function Agents({ status: { agents }, plan }: Props): ReactNode {
+  const t = useTexts();
+  return (
+    <Table<ReserveAgentStatus & { readonly key: number }>
+      size="small"
+      pagination={false}
+      className="gap-below"
+      dataSource={agents.map((agent, key) => ({ ...agent, key }))}
+      locale={{ emptyText: t(plan.agents.length === 0 ? 'surge.noAgents' : 'surge.noSurges') }}
+      columns={[
+        { title: t('surge.name'), dataIndex: 'name' },
+        { title: t('surgeWay.sms'), render: (_, { sms }) => (sms === null ? '–' : t(`smsState.${sms}`)) },
+        {
+          title: t('surgeWay.call'),
+          render: (_, { call }) => (call === null ? '–' : t(`dialerState.${call}`)),
+        },
+        {
+          title: t('surge.answer'),
+          render: (_, { isComing }) =>
+            isComing === null ? '–' : <Tag>{t(isComing ? 'surge.coming' : 'surge.notComing')}</Tag>,
+        },
+      ]}
+    />
+  );
+}
+
+function History({ surges }: Pick<SurgeStatus, 'surges'>): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  return (
+    <Table<Surge>
+      size="small"
+      rowKey="id"
+      pagination={false}
+      dataSource={surges}
+      locale={{ emptyText: t('surge.noSurges') }}
+      columns={[
+        { title: t('surge.started'), render: (_, { startedWallMs }) => timeText(startedWallMs, zone, true) },
+        {
+          title: t('surge.cause'),
+          render: (_, { cause, waitSeconds, trunkPercent, startedBy }) =>
+            t(`surgeCause.${cause}`, {
+              wait: durationText(waitSeconds * 1000),
+              percent: trunkPercent,
+              name: startedBy ?? '',
+            }),
+        },
+        {
+          title: t('surge.ended'),
+          render: (_, { endedWallMs }) =>
+            endedWallMs === null ? t('surge.running') : timeText(endedWallMs, zone, true),
+        },
+        {
+          title: t('surge.endedBy'),
+          render: (_, { endedWallMs, endedBy }) =>
+            endedWallMs === null ? '–' : (endedBy ?? t('surge.byItself')),
+        },
+      ]}
+    />
+  );
+}
+
+export default function SurgePage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const planQuery = useQuery({ queryKey: ['surge', 'plan'], queryFn: () => callApi('GET /api/surge/plan') });
+  const statusQuery = useQuery({
+    queryKey: ['surge', 'status'],
+    queryFn: () => callApi('GET /api/surge'),
+    refetchInterval: REFRESH_MS,
+  });
+  return (
+    <>
+      <h1>{t('nav.surge')}</h1>
+      <p className="hint">{t('surge.help')}</p>
+      <QueryResult query={planQuery}>
+        {(view) => (
+          <>
+            <QueryResult query={statusQuery}>
+              {(status) => <State status={status} plan={view.plan} />}
+            </QueryResult>
+            <Tabs
+              defaultActiveKey={view.version === 0 ? 'plan' : 'runs'}
+              items={[
+                {
+                  key: 'runs',
+                  label: t('surge.runs'),
+                  children: statusQuery.data && (
+                    <>
+                      <h2>{t('surge.latestAgents')}</h2>
+                      <Agents status={statusQuery.data} plan={view.plan} />
+                      <h2>{t('surge.history')}</h2>
+                      <History surges={statusQuery.data.surges} />
+                    </>
+                  ),
+                },
+                {
+                  key: 'plan',
+                  label: t('surge.plan'),
+                  children: <PlanForm view={view} mayEdit={hasRole(account, ...OPERATOR_ROLES)} />,
+                },
+              ]}
+            />
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

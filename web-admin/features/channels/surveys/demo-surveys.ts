@@ -1,0 +1,76 @@
+/** Gives the demo hospital 90 days of survey responses. Their contact IDs start with `demo-`. */
+import { seededRng } from '#cluster/base/rng.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { lastDays, periodOf } from '#cluster/base/whole-days.js';
+
+const DAYS = 90;
+const DAY_MS = 86_400_000;
+const HOUR_MS = 3_600_000;
+const SURVEYS_PER_DAY = 48;
+const TIMEOUT_MS = 30_000;
+/** Each channel with its response rate. */
+const CHANNELS = [
+  ['call', 0.7],
+  ['call', 0.7],
+  ['chat', 0.55],
+  ['sms', 0.3],
+] as const;
+/** By score, from 1 to 5. */
+const COMMENTS = [
+  '转接了三次，问题还是没解决。',
+  '等了很久才接通。',
+  '希望晚上也能改约。',
+  '解释得很清楚。',
+  '态度很好，谢谢！',
+];
+
+const INSERT = `INSERT OR IGNORE INTO survey_responses
+  (contact_id, channel, department, agent, questionnaire_id, offered_wall_ms, answered_wall_ms, score, answers, sealed)
+  SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, 'standard', value ->> 4,
+    iif(value ->> 5 IS NULL, NULL, value ->> 4), value ->> 5, value ->> 6, value ->> 7 FROM json_each(?)`;
+
+async function addResponses({ store, dataKey, live, settings, clock }: RouteParts): Promise<void> {
+  const exists = "SELECT 1 FROM survey_responses WHERE contact_id = 'demo-1-0'";
+  if ((await store.query([exists], 'weak', TIMEOUT_MS)).length > 0) return;
+  if (live.directory.agents.length === 0) await live.refreshDirectory();
+  const staff = live.directory.agents.flatMap(({ id, departments }, rank) =>
+    departments.filter((one) => one !== 'emergency').map((department) => ({ id, department, rank })),
+  );
+  const midnightMs = periodOf(lastDays(1, clock.wallMs(), settings.zone), settings.zone).from;
+  const rng = seededRng('surveys');
+  const draw = (): number => Buffer.from(rng.bytes(2)).readUInt16BE() / 65_536;
+  const rows = Array.from({ length: DAYS * SURVEYS_PER_DAY }, (_, at) => {
+    const [daysAgo, index] = [1 + Math.floor(at / SURVEYS_PER_DAY), at % SURVEYS_PER_DAY];
+    const agent = staff[Math.floor(draw() * staff.length)];
+    if (agent === undefined) throw new Error('call control has not reported its agents yet');
+    const [channel, responseRate] = CHANNELS[index % CHANNELS.length] ?? CHANNELS[0];
+    const wallMs = Math.floor(midnightMs - daysAgo * DAY_MS + (8 + 10 * draw()) * HOUR_MS);
+    const survey = [`demo-${String(daysAgo)}-${String(index)}`, channel, agent.department, agent.id, wallMs];
+    if (draw() > responseRate) return survey;
+    // The chance of each step down from 5. Agents differ, complaints are rated worse, and the service slowly improves.
+    const risk =
+      0.2 + (agent.rank % 5) * 0.05 + (agent.department === 'complaints' ? 0.2 : 0) + daysAgo / 1000;
+    const score = Math.max(1, 5 - Math.floor(Math.log(1 - draw()) / Math.log(risk)));
+    const answers = { overall: score, resolved: Number(draw() * 5.2 < score) };
+    const comment = channel !== 'call' && daysAgo < 15 && draw() < 0.4 ? COMMENTS[score - 1] : undefined;
+    const sealed =
+      comment && dataKey.encrypt('survey_responses.sealed', JSON.stringify({ phone: '', comment }));
+    return [...survey, score, JSON.stringify(answers), sealed];
+  });
+  await store.execute([[INSERT, JSON.stringify(rows)]], TIMEOUT_MS);
+}
+
+const started = new WeakMap<RouteParts, Promise<void>>();
+
+/** Adds the responses on first use. Does nothing outside the demo. Never rejects; after a failure the next call retries. */
+export function ensureDemoSurveys(parts: RouteParts): Promise<void> {
+  if (parts.identity.options.hasDemoLogin !== true) return Promise.resolve();
+  const adding =
+    started.get(parts) ??
+    addResponses(parts).catch((error: unknown) => {
+      started.delete(parts);
+      parts.log.warn({ err: error }, 'cannot add the demo surveys');
+    });
+  started.set(parts, adding);
+  return adding;
+}

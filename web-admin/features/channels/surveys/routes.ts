@@ -1,0 +1,44 @@
+/** Routes for the survey settings and results. */
+import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { checkDestinations } from '#web-admin/http/check-destinations.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { ensureDemoSurveys } from './demo-surveys.js';
+import { listResponses, readResults } from './read-results.js';
+
+export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+
+  routes.add('GET /api/surveys/settings', () => commands.ask('business', 'surveySettings'));
+
+  routes.add(
+    'POST /api/surveys/settings',
+    async ({ body: { version, ...settings }, session: { account } }) => {
+      const { isOutside, url = '' } = settings.links;
+      if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
+      const view = await commands.ask('business', 'putSurveySettings', {
+        settings,
+        version,
+        by: account.name,
+      });
+      const details = isOutside ? { destination: url } : {};
+      identity.audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
+      return view;
+    },
+  );
+
+  routes.add('GET /api/surveys/status', () => commands.ask('business', 'surveyLinkStatus'));
+
+  routes.add('POST /api/surveys/test', () => commands.ask('business', 'testSurveyService'));
+
+  routes.add('GET /api/surveys/results', async ({ query, session: { account } }) => {
+    await ensureDemoSurveys(parts);
+    return readResults(parts, query, callerScopeOf(account));
+  });
+
+  routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
+    await ensureDemoSurveys(parts);
+    const responses = await listResponses(parts, query, callerScopeOf(account));
+    identity.audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
+    return responses;
+  });
+}

@@ -1,0 +1,150 @@
+/** The questionnaire editor. */
+import { ArrowUpOutlined, DeleteOutlined, PlusOutlined } from '@ant-design/icons';
+import { useQuery } from '@tanstack/react-query';
+import { Button, Card, Col, Form, Input, Row, Select } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { QUESTION_KINDS, QUESTIONS_MAX } from '#firmware-config/schema/survey-types.ts';
+import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { CUSTOM_PREFIX } from '../../../telephony/prompts/model/custom-prompt.ts';
+import { PromptDialog } from '../../../telephony/prompts/ui/prompt-dialog.tsx';
+import { SettingsForm, type TabProps } from './settings-form.tsx';
+
+type Option = Readonly<Record<'value' | 'label', string>>;
+
+const BUILT_IN_QUESTIONS = ['surveyOverall', 'surveyResolved'];
+
+/** Results are kept by ID, so an ID is never reused. */
+const newId = (): string => `q${crypto.getRandomValues(new Uint32Array(1)).join('')}`;
+
+function usePromptOptions(): Option[] {
+  const { language } = useI18n();
+  const { data = [] } = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+  const usable = data.filter(
+    ({ name }) => name.startsWith(CUSTOM_PREFIX) || BUILT_IN_QUESTIONS.includes(name),
+  );
+  return [...new Set(usable.map(({ name }) => name))].map((value) => {
+    const spoken = usable.find((one) => one.name === value && one.language.startsWith(language));
+    return { value, label: spoken === undefined || spoken.text === '' ? value : spoken.text };
+  });
+}
+
+function QuestionFields({ at, prompts }: { readonly at: number; readonly prompts: Option[] }): ReactNode {
+  const t = useTexts();
+  const number = String(at + 1);
+  return (
+    <>
+      <Form.Item name={[at, 'id']} hidden>
+        <Input />
+      </Form.Item>
+      <Col span={4}>
+        <Form.Item name={[at, 'kind']} label={t('surveys.questionNumber', { number })}>
+          <Select options={QUESTION_KINDS.map((value) => ({ value, label: t(`questionKind.${value}`) }))} />
+        </Form.Item>
+      </Col>
+      {(['zh', 'en'] as const).map((language) => (
+        <Col key={language} span={6}>
+          <Form.Item name={[at, 'texts', language]} label={t(`surveys.text.${language}`)}>
+            <Input maxLength={200} />
+          </Form.Item>
+        </Col>
+      ))}
+      <Col span={6}>
+        <Form.Item name={[at, 'promptId']} label={t('surveys.prompt')}>
+          <Select allowClear placeholder={t('surveys.webOnly')} options={prompts} />
+        </Form.Item>
+      </Col>
+    </>
+  );
+}
+
+function Questions({ at, prompts }: { readonly at: number; readonly prompts: Option[] }): ReactNode {
+  const t = useTexts();
+  return (
+    <Form.List name={[at, 'questions']}>
+      {(rows, { add, remove, move }) => (
+        <>
+          {rows.map(({ key, name }) => (
+            <Row key={key} gutter={12} align="middle" wrap={false}>
+              <QuestionFields at={name} prompts={prompts} />
+              {name > 0 && (
+                <Button
+                  type="text"
+                  icon={<ArrowUpOutlined />}
+                  aria-label={t('surveys.moveUp')}
+                  onClick={() => move(name, name - 1)}
+                />
+              )}
+              {rows.length > 1 && (
+                <Button
+                  type="text"
+                  icon={<DeleteOutlined />}
+                  aria-label={t('surveys.removeQuestion')}
+                  onClick={() => remove(name)}
+                />
+              )}
+            </Row>
+          ))}
+          {rows.length < QUESTIONS_MAX && (
+            <Button size="small" icon={<PlusOutlined />} onClick={() => add({ id: newId(), kind: 'rating' })}>
+              {t('surveys.addQuestion')}
+            </Button>
+          )}
+        </>
+      )}
+    </Form.List>
+  );
+}
+
+export function Questionnaires({ view }: TabProps): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<SurveySettings>();
+  const [isCreatingPrompt, setCreatingPrompt] = useState(false);
+  const prompts = usePromptOptions();
+  const addQuestionnaire = (): void => {
+    const all = form.getFieldValue('questionnaires') as SurveySettings['questionnaires'];
+    const questions = view.settings.questionnaires[0]?.questions.slice(0, 1) ?? [];
+    form.setFieldValue('questionnaires', [...all, { id: newId(), name: '', questions }]);
+  };
+  const extra = (
+    <>
+      <Button onClick={addQuestionnaire}>{t('surveys.addQuestionnaire')}</Button>
+      <Button onClick={() => setCreatingPrompt(true)}>{t('surveys.addPrompt')}</Button>
+    </>
+  );
+  return (
+    <>
+      <SettingsForm name="editor" view={view} form={form} extra={extra}>
+        <p className="hint">{t('surveys.editorHelp')}</p>
+        <Form.List name="questionnaires">
+          {(rows, { remove }) =>
+            rows.map(({ key, name }) => (
+              <Card key={key} size="small" className="gap-below">
+                <Row gutter={12} align="middle">
+                  <Form.Item name={[name, 'id']} hidden>
+                    <Input />
+                  </Form.Item>
+                  <Col span={10}>
+                    <Form.Item name={[name, 'name']} label={t('surveys.questionnaire')}>
+                      <Input maxLength={64} />
+                    </Form.Item>
+                  </Col>
+                  {rows.length > 1 && (
+                    <Button size="small" onClick={() => remove(name)}>
+                      {t('surveys.removeQuestionnaire')}
+                    </Button>
+                  )}
+                </Row>
+                <Questions at={name} prompts={prompts} />
+              </Card>
+            ))
+          }
+        </Form.List>
+      </SettingsForm>
+      {isCreatingPrompt && (
+        <PromptDialog onClose={() => setCreatingPrompt(false)} onSaved={() => setCreatingPrompt(false)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,224 @@
+/** Survey results for a period: totals, charts, and tables by department, agent, channel and question. */
+import { useQuery } from '@tanstack/react-query';
+import { Card, Flex, Segmented, Select, Statistic, Table } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
+import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { Chart } from '#web-admin/ui/chart.tsx';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { lastDays, periodOf } from '#cluster/base/whole-days.ts';
+import { DaysPicker } from '../../../workforce/quality/ui/parts.tsx';
+import type { SurveyFilter, SurveyResults, Tally } from '../api.ts';
+import { Responses } from './responses.tsx';
+import { useDepartmentOptions } from './settings-form.tsx';
+
+const DEFAULT_DAYS = 30;
+const DAY_MS = 86_400_000;
+const SCORES = [1, 2, 3, 4, 5] as const;
+const PAGES = { pageSize: 10, hideOnSinglePage: true, showSizeChanger: false };
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const percent = (ratio: number): string => `${(100 * ratio).toFixed(0)}%`;
+
+/** A figure is NaN if there are no answers. */
+const FIGURES = [
+  { name: 'answers', of: ({ scores }: Tally) => sum(scores), format: String },
+  { name: 'responseRate', of: ({ scores, offered }: Tally) => sum(scores) / offered, format: percent },
+  {
+    name: 'average',
+    of: ({ scores }: Tally) => sum(scores.map((count, at) => count * (at + 1))) / sum(scores),
+    format: (value: number) => value.toFixed(2),
+  },
+  { name: 'satisfied', of: ({ scores }: Tally) => sum(scores.slice(3)) / sum(scores), format: percent },
+] as const;
+const [, , , SATISFIED] = FIGURES;
+
+function figureText({ of, format }: (typeof FIGURES)[number], tally: Tally): string {
+  return Number.isNaN(of(tally)) ? '–' : format(of(tally));
+}
+
+function TallyTable(props: {
+  readonly title: string;
+  readonly tallies: readonly Tally[];
+  readonly nameOf: (key: string) => string;
+}): ReactNode {
+  const t = useTexts();
+  const figures = FIGURES.map((figure) => ({
+    title: t(`surveyFigure.${figure.name}`),
+    align: 'right' as const,
+    sorter: (a: Tally, b: Tally) => (figure.of(a) || 0) - (figure.of(b) || 0),
+    render: (tally: Tally) => figureText(figure, tally),
+  }));
+  const name = { title: props.title, render: ({ key }: Tally) => props.nameOf(key) };
+  return <Table size="small" columns={[name, ...figures]} dataSource={props.tallies} pagination={PAGES} />;
+}
+
+interface SummaryProps {
+  readonly results: SurveyResults;
+  readonly questionnaires: readonly Questionnaire[];
+}
+
+function QuestionTable({ results, questionnaires }: SummaryProps): ReactNode {
+  const { t, language } = useI18n();
+  const rows = questionnaires.flatMap(({ id, name, questions }) =>
+    questions.flatMap((question) => {
+      const found = results.questions.find(
+        (one) => one.questionnaireId === id && one.questionId === question.id,
+      );
+      if (found === undefined) return [];
+      const { answers, average } = found;
+      return {
+        key: `${id} ${question.id}`,
+        text: `${questionnaires.length > 1 ? `${name}: ` : ''}${question.texts[language]}`,
+        answers,
+        result:
+          question.kind === 'yesNo' ? t('surveys.saidYes', { share: percent(average) }) : average.toFixed(2),
+      };
+    }),
+  );
+  const columns = [
+    { title: t('surveys.question'), dataIndex: 'text' },
+    { title: t('surveyFigure.answers'), dataIndex: 'answers', align: 'right' as const },
+    { title: t('surveyFigure.average'), dataIndex: 'result', align: 'right' as const },
+  ];
+  return <Table size="small" columns={columns} dataSource={rows} pagination={PAGES} />;
+}
+
+function Summary({ results, questionnaires, from }: SummaryProps & { readonly from: number }): ReactNode {
+  const { t, language } = useI18n();
+  const { directory, settings } = useSite();
+  const { days, departments, agents, channels } = results;
+  const total = {
+    key: '',
+    offered: sum(channels.map(({ offered }) => offered)),
+    scores: SCORES.map((score) => sum(channels.map(({ scores }) => scores[score - 1] ?? 0))),
+  };
+  const trend = days.map(SATISFIED.of).map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio)));
+  const dayName = ({ key }: Tally): string =>
+    dateText(from + (Number(key) + 0.5) * DAY_MS, settings.zone).slice(5);
+  return (
+    <>
+      <Card size="small" className="gap-below">
+        <Flex wrap gap={48}>
+          {FIGURES.toReversed().map((figure) => (
+            <Statistic
+              key={figure.name}
+              title={t(`surveyFigure.${figure.name}`)}
+              formatter={() => figureText(figure, total)}
+            />
+          ))}
+        </Flex>
+      </Card>
+      <div className="survey-columns">
+        <Card size="small" title={t('surveys.trend')}>
+          <Chart
+            label={t('surveys.trend')}
+            type="line"
+            max={100}
+            format={(value) => `${String(value)}%`}
+            categories={days.map(dayName)}
+            series={[{ name: t('surveyFigure.satisfied'), data: trend }]}
+          />
+        </Card>
+        <Card size="small" title={t('surveys.distribution')}>
+          <Chart
+            label={t('surveys.distribution')}
+            type="bar"
+            categories={SCORES.map(String)}
+            series={channels.map(({ key, scores }) => ({
+              name: t(`surveyChannel.${key as SurveyChannel}`),
+              data: scores,
+            }))}
+          />
+        </Card>
+        <Flex vertical gap={14}>
+          <TallyTable
+            title={t('surveys.department')}
+            tallies={departments}
+            nameOf={(id) => departmentName(directory, id, language)}
+          />
+          <TallyTable
+            title={t('surveys.channel')}
+            tallies={channels}
+            nameOf={(key) => t(`surveyChannel.${key as SurveyChannel}`)}
+          />
+          <QuestionTable results={results} questionnaires={questionnaires} />
+        </Flex>
+        <TallyTable title={t('records.agent')} tallies={agents} nameOf={(id) => agentName(directory, id)} />
+      </div>
+    </>
+  );
+}
+
+export function Results({ questionnaires }: Pick<SummaryProps, 'questionnaires'>): ReactNode {
+  const t = useTexts();
+  const { directory, settings } = useSite();
+  const [days, setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), settings.zone));
+  const [chosen, setChosen] = useState<Omit<SurveyFilter, 'from' | 'to'>>({});
+  const [mode, setMode] = useState<'summary' | 'responses'>('summary');
+  const filter = { ...periodOf(days, settings.zone), ...chosen };
+  const query = useQuery({
+    queryKey: ['surveys', 'results', filter],
+    queryFn: () => callApi('GET /api/surveys/results', { query: filter }),
+  });
+  const choices = [
+    ['department', t('surveys.department'), useDepartmentOptions()],
+    ['agent', t('records.agent'), directory.agents.map(({ id, name }) => ({ value: id, label: name }))],
+    [
+      'channel',
+      t('surveys.channel'),
+      SURVEY_CHANNELS.map((value) => ({ value, label: t(`surveyChannel.${value}`) })),
+    ],
+  ] as const;
+  const choose = (name: string, value: string | undefined): void =>
+    setChosen(
+      Object.fromEntries(
+        Object.entries<string | undefined>({ ...chosen, [name]: value }).filter(
+          ([, one]) => one !== undefined,
+        ),
+      ),
+    );
+  return (
+    <>
+      <Flex wrap gap={8} className="gap-below">
+        <DaysPicker value={days} onChange={setDays} />
+        {choices.map(([name, label, options]) => (
+          <Select<string | undefined>
+            key={name}
+            allowClear
+            className="survey-filter"
+            aria-label={label}
+            placeholder={label}
+            showSearch={{ optionFilterProp: 'label' }}
+            options={[...options]}
+            onChange={(value) => choose(name, value)}
+          />
+        ))}
+        <Segmented
+          value={mode}
+          onChange={setMode}
+          options={(['summary', 'responses'] as const).map((value) => ({
+            value,
+            label: t(`surveys.${value}`),
+          }))}
+        />
+      </Flex>
+      {mode === 'responses' ? (
+        <Responses filter={filter} />
+      ) : (
+        <QueryResult
+          query={query}
+          isEmpty={({ channels }) => channels.length === 0}
+          emptyText={t('surveys.noResults')}
+        >
+          {(results) => <Summary results={results} questionnaires={questionnaires} from={filter.from} />}
+        </QueryResult>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,12 @@
+/** API contract for Prometheus. */
+import Type from 'typebox';
+import { VIEWERS_AND_API_CLIENTS, type Endpoint } from '#web-admin/http/endpoint.js';
+
+export const METRICS_API = {
+  'GET /metrics': {
+    summary: "Get this node's metrics in the Prometheus text format",
+    access: VIEWERS_AND_API_CLIENTS,
+    produces: 'text/plain',
+    response: Type.String(),
+  },
+} as const satisfies Record<string, Endpoint>;

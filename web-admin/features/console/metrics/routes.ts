@@ -1,0 +1,46 @@
+/** Serves the metrics. A scrape reads only what the panel has already polled, so it adds no load to other processes. */
+import { Counter, Gauge, Registry } from 'prom-client';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { readReplication } from '../../site/dr-status/read-replication.js';
+import type { BusinessMonitor } from '../../patients/his/business-monitor.js';
+import { listMetrics, type Metric } from './list-metrics.js';
+
+function render(metrics: readonly Metric[]): Promise<string> {
+  const registry = new Registry();
+  for (const [name, help, samples] of metrics) {
+    const labelNames = Object.keys(samples[0]?.[1] ?? {});
+    const options = { name: `wardline_${name}`, help, labelNames, registers: [registry] };
+    const metric = name.endsWith('_total') ? new Counter(options) : new Gauge(options);
+    // A metric without labels starts at 0, which would pass for a measurement.
+    metric.remove({});
+    for (const [value, labels = {}] of samples)
+      if (value !== undefined && value !== null) metric.inc(labels, Number(value));
+  }
+  return registry.metrics();
+}
+
+export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, business: BusinessMonitor): void {
+  const { live, status, archives, vaults, alerts, credentials, settings } = parts;
+  routes.add('GET /metrics', async ({ reply }) => {
+    const own = await status.read();
+    const metrics = listMetrics({
+      settings,
+      snapshot: live.siteSnapshot(),
+      raft:
+        own.state === 'fresh'
+          ? own.report.replicas?.find(({ nodeId }) => nodeId === settings.node)
+          : undefined,
+      replication: await readReplication(parts),
+      recorder: archives.all.find(({ id }) => id === settings.node)?.status,
+      vaults: vaults.all,
+      interfaces: business.status?.interfaces ?? [],
+      speech: live.findControlStatus(settings.node)?.speech?.status,
+      credentials: await credentials().catch(() => undefined),
+      channels: alerts.channels.all.map((one) => ({
+        name: one.name,
+        pending: alerts.listPending(one).length,
+      })),
+    });
+    return reply.type(Registry.PROMETHEUS_CONTENT_TYPE).send(await render(metrics));
+  });
+}

@@ -1,0 +1,114 @@
+/** The logged-in user's passkeys, password and sessions. */
+import { App, Button, Card, Form, Input, Popconfirm } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { createPasskey } from '#web-admin/ui/passkeys.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { PasswordForm } from '../../../platform/login/ui/password-form.tsx';
+
+interface NewPasskey {
+  readonly name: string;
+}
+
+function Passkeys(): ReactNode {
+  const t = useTexts();
+  const { account, settings, setSession } = useSite();
+  const { message } = App.useApp();
+  const [form] = Form.useForm<NewPasskey>();
+  const { isBusy, notice, send } = useSubmission(form);
+  const add = ({ name }: NewPasskey): void => {
+    send(
+      async () => {
+        const response = await createPasskey(await callApi('POST /api/passkeys/options'));
+        await callApi('POST /api/passkeys', { body: { name: name.trim(), response } });
+        return callApi('GET /api/session');
+      },
+      (session) => {
+        setSession(session);
+        form.resetFields();
+        void message.success(t('settings.passkeyDone'));
+      },
+    );
+  };
+  const remove = (id: string): void => {
+    send(async () => {
+      await callApi('POST /api/passkeys/remove', { body: { id } });
+      return callApi('GET /api/session');
+    }, setSession);
+  };
+  return (
+    <>
+      <p className="hint">{t('confirmation.ownCode', { code: account.checkCode ?? '' })}</p>
+      <ul className="plain">
+        {account.passkeys.map((passkey) => (
+          <li key={passkey.id}>
+            {passkey.name} <span className="hint">{timeText(passkey.addedWallMs, settings.zone, true)}</span>{' '}
+            <Popconfirm
+              title={t('settings.removePasskeySure', { name: passkey.name })}
+              onConfirm={() => {
+                remove(passkey.id);
+              }}
+            >
+              <Button size="small">{t('staff.remove')}</Button>
+            </Popconfirm>
+          </li>
+        ))}
+      </ul>
+      <p className="hint">{t('settings.passkeyHelp')}</p>
+      {notice}
+      <Form form={form} layout="vertical" requiredMark={false} onFinish={add}>
+        <Form.Item
+          name="name"
+          label={t('settings.passkeyName')}
+          rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
+        >
+          <Input maxLength={40} autoComplete="off" />
+        </Form.Item>
+        <Button htmlType="submit" loading={isBusy}>
+          {t('settings.addPasskey')}
+        </Button>
+      </Form>
+    </>
+  );
+}
+
+function OtherSessions(): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const { isBusy, notice, send } = useSubmission();
+  const end = (): void => {
+    send(
+      () => callApi('DELETE /api/session/others'),
+      () => void message.success(t('settings.othersEnded')),
+    );
+  };
+  return (
+    <>
+      <p className="hint">{t('settings.othersHelp')}</p>
+      {notice}
+      <Button loading={isBusy} onClick={end}>
+        {t('settings.endOthers')}
+      </Button>
+    </>
+  );
+}
+
+export function OwnAccount(): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <Card size="small" title={t('settings.passkeys')}>
+        <Passkeys />
+      </Card>
+      <Card size="small" title={t('settings.password')}>
+        <PasswordForm />
+      </Card>
+      <Card size="small" title={t('settings.others')}>
+        <OtherSessions />
+      </Card>
+    </>
+  );
+}

@@ -1,4 +1,0 @@
-import { OPERATOR_ROLES } from '../../../auth/model/roles.js';
-
-/** Roles that may view and simulate flows. Changing them needs one of `OPERATOR_ROLES`. */
-export const FLOW_READERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'] as const;

@@ -1,0 +1,48 @@
+/** Finds a patient by identifier, and the calls and conversations that are linked to the patient. */
+import type { PatientCard } from '#cluster/contracts/business.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { badField } from '../../recording/recordings/access-rules.js';
+import { maskName, summaryOf } from '../../patients/screen-pop/model/mask-patient.js';
+import { IDENTIFIER_FIX } from './api.js';
+
+const TIMEOUT_MS = 10_000;
+const REFS = '(SELECT value FROM json_each(?1))';
+/** A screen pop with one candidate links the call only in the audit log. An agent's later choice overrides it. */
+const CONTACTS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${REFS}
+  UNION SELECT id FROM conversations WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM campaign_recipients WHERE patient_ref IN ${REFS} AND call_id IS NOT NULL
+  UNION SELECT subject FROM audit_entries WHERE json_extract(entry, '$.detail.patient') IN ${REFS}
+    AND +action = 'patientViewed' AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = subject)`;
+
+/** Returns the patient's ref and those of the merged records, as a JSON array. */
+export function refsOf({ ref, mergedRefs }: PatientCard): string {
+  return JSON.stringify([ref, ...mergedRefs]);
+}
+
+/** Returns the masked name and patient ID, such as `张** P0****01`. */
+export function labelOf(card: PatientCard): string {
+  const { name, patientId } = summaryOf(card, '');
+  return `${maskName(name)} ${patientId}`.trim();
+}
+
+/** @param identifier The exact patient ID or ID number. Duplicate records can share an ID number. */
+export async function findPatients(
+  { commands }: RouteParts,
+  identifier: string,
+): Promise<readonly PatientCard[]> {
+  return (await commands.ask('business', 'patientCards', { identifier, refresh: false })).cards;
+}
+
+/** @throws PANEL_BAD_REQUEST unless exactly one patient has the identifier. */
+export async function getPatient(parts: RouteParts, identifier: string): Promise<PatientCard> {
+  const [card, ...others] = await findPatients(parts, identifier);
+  if (card === undefined) throw badField('identifier', 'no patient has it', IDENTIFIER_FIX);
+  if (others.length > 0)
+    throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');
+  return card;
+}
+
+export async function findContactIds({ store }: RouteParts, card: PatientCard): Promise<readonly string[]> {
+  return (await store.query([CONTACTS, refsOf(card)], 'none', TIMEOUT_MS)).map((row) => String(row['id']));
+}

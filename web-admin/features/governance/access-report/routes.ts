@@ -1,0 +1,88 @@
+/** Routes for the patient access report and its exports. */
+import { createHash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
+import { createPdf } from '#cluster/pdf/create-pdf.js';
+import type { Body } from '#web-admin/http/contract.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { en, zh } from '#web-admin/ui/messages.js';
+import { BOM, csvLine } from '../../telephony/calls/calls-csv.js';
+import { wallTimeText } from '../../platform/operations/model/describe-operation.js';
+import { textsOf } from '../../platform/operations/texts.js';
+import { ensureDemoSharing } from '../sharing/demo-sharing.js';
+import type { AccessReportView } from './api.js';
+import { findAccesses } from './find-accesses.js';
+import { describeAccess, readersOf, warningsOf } from './model/describe-accesses.js';
+import { getPatient } from './patients.js';
+
+/** @throws REPORT_FONT_MISSING */
+async function renderReport(
+  { settings, clock }: RouteParts,
+  report: AccessReportView,
+  { format, language, from, to }: Body<'POST /api/access-report/export'>,
+): Promise<Buffer> {
+  const [texts, all] = [textsOf(language, settings.zone), language === 'zh' ? zh : en];
+  const t = (key: string, params?: Record<string, string>): string => texts.find(key, params) ?? key;
+  const at = (wallMs: number): string => wallTimeText(wallMs, texts);
+  const kindOf = (isPartner: boolean): string => t(isPartner ? 'accessReport.partner' : 'accessReport.staff');
+  const rows = report.entries.map((entry) => [
+    at(entry.wallMs),
+    entry.actorName,
+    kindOf(entry.isPartner),
+    describeAccess(entry, all),
+    entry.subject,
+    entry.isSigned ? entry.place : `${entry.place} ${t('auditPage.unsigned')}`,
+  ]);
+  const warnings = warningsOf(report, all);
+  if (format === 'csv') {
+    const header = [
+      'auditPage.time',
+      'accessReport.who',
+      'accessReport.kind',
+      'accessReport.what',
+      'auditPage.subject',
+      'auditPage.entry',
+    ];
+    const lines = [header.map((key) => t(key)), ...rows, ...warnings.map((warning) => [warning])];
+    return Buffer.from(BOM + lines.map(csvLine).join(''));
+  }
+  const pdf = await createPdf(t('accessReport.title'), language, clock.wallMs());
+  const write = (size: number, ...lines: readonly string[]): void => {
+    pdf.fontSize(size).text(lines.join('\n'), { lineGap: 3 }).moveDown(0.5);
+  };
+  const period = `${from === undefined ? '' : at(from)} – ${at(Math.min(to ?? Infinity, clock.wallMs()))}`;
+  write(18, t('accessReport.title'));
+  write(
+    9.5,
+    t('accessReport.origin', { patient: report.patient, siteId: settings.siteId, period }),
+    ...warnings,
+  );
+  write(12, t('accessReport.readers'));
+  const readers = readersOf(report.entries).map(
+    ({ name, isPartner, count }) => `${name} (${kindOf(isPartner)}): ${String(count)}`,
+  );
+  write(9.5, ...(readers.length > 0 ? readers : [t('accessReport.none')]));
+  write(12, t('accessReport.accesses'));
+  for (const [time = '', who = '', , what = '', , place = ''] of rows)
+    write(9, `${time}  ${who}  [${place}]`, what);
+  write(8.5, t('accessReport.limits'));
+  pdf.end();
+  return buffer(pdf);
+}
+
+export function addAccessReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { identity } = parts;
+  routes.add('POST /api/access-report', async ({ body, session: { account } }) => {
+    await ensureDemoSharing(parts);
+    const card = await getPatient(parts, body.identifier);
+    const report = await findAccesses(parts, card, body);
+    identity.audit(account.accountId, 'accessReportViewed', '', 'done', { patient: card.ref });
+    return report;
+  });
+  routes.add('POST /api/access-report/export', async ({ body, session: { account }, reply }) => {
+    const card = await getPatient(parts, body.identifier);
+    const file = await renderReport(parts, await findAccesses(parts, card, body), body);
+    const fileDigest = createHash('sha256').update(file).digest('hex');
+    identity.audit(account.accountId, 'accessReportExported', '', 'done', { patient: card.ref, fileDigest });
+    return reply.type('application/octet-stream').send(file);
+  });
+}

@@ -1,0 +1,102 @@
+/** Re-encrypts stored data after a switch. The progress is in the store, so any node can continue. */
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { PROFILE_POLL_MS, RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
+import { planReencryption, startReencryption } from '#cluster/store/reencrypt-fields.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
+import { findSetting, STORE_TIMEOUT_MS, type Setting } from './setting.js';
+
+/** By then every process writes in the new profile. */
+const START_DELAY_MS = 2 * PROFILE_POLL_MS;
+/** Shorter than the interval of the task. */
+const TURN_MS = 12_000;
+/** Leaves the store to other writers. */
+const WRITE_PAUSE_MS = 200;
+const READ_PAUSE_MS = 20;
+/** A failback, a replaced node or a process that starts without the store can add data in the other profile. */
+const REPEAT_MS = 7 * 86_400_000;
+const ALARM_AFTER_MS = 10 * 60_000;
+
+export async function isUpgrading({ operations }: RouteParts): Promise<boolean> {
+  return (await operations.findUnfinished()).some(({ kind }) => kind === 'upgrade');
+}
+
+export class Reencryption {
+  readonly #parts: RouteParts;
+  #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
+
+  constructor(parts: RouteParts) {
+    this.#parts = parts;
+  }
+
+  alarms(): readonly FeatureAlarm[] {
+    const { clock, settings } = this.#parts;
+    if (this.#failure === undefined || clock.monotonicMs() - this.#failure.sinceMs < ALARM_AFTER_MS)
+      return [];
+    const params = { node: settings.node, detail: this.#failure.detail };
+    return [{ code: 'reencryptionFailing', severity: 'warning', params }];
+  }
+
+  /** Works for one turn. Every node converts its own attachments, and one node converts the fields. */
+  async run(): Promise<void> {
+    const { clock, isTaskRunner } = this.#parts;
+    try {
+      const setting = await findSetting(this.#parts, 'none');
+      if (setting !== undefined && clock.wallMs() - setting.changedWallMs >= START_DELAY_MS) {
+        const results = await Promise.allSettled([
+          this.#convertAttachments(setting),
+          isTaskRunner() ? this.#convertFields(setting) : undefined,
+        ]);
+        for (const result of results) if (result.status === 'rejected') throw result.reason as Error;
+      }
+      this.#failure = undefined;
+    } catch (error) {
+      const sinceMs = this.#failure?.sinceMs ?? clock.monotonicMs();
+      this.#failure = { sinceMs, detail: describeErrorChain(error) };
+      throw error;
+    }
+  }
+
+  async #convertAttachments({ profile, changedWallMs, attachmentsLeft }: Setting): Promise<void> {
+    const { store, settings } = this.#parts;
+    if (attachmentsLeft[settings.node] === 0) return;
+    const left = await new AttachmentFiles(this.#parts).reencrypt(profile, TURN_MS);
+    if (left === attachmentsLeft[settings.node]) return;
+    const sql =
+      'UPDATE crypto_profile SET attachments_left = json_patch(attachments_left, ?) WHERE changed_wall_ms = ?';
+    await store.execute([[sql, JSON.stringify({ [settings.node]: left }), changedWallMs]], STORE_TIMEOUT_MS);
+  }
+
+  async #convertFields({ profile, changedWallMs, fields }: Setting): Promise<void> {
+    const { store, dataKey, clock, isTaskRunner } = this.#parts;
+    if (fields !== null && fields.finishedWallMs !== null) {
+      const isDue = profile === 'sm' && clock.wallMs() - fields.finishedWallMs >= REPEAT_MS;
+      if (isDue) await store.execute([RESTART_REENCRYPTION], STORE_TIMEOUT_MS);
+      return;
+    }
+    // A migration could change a trigger that a batch is about to recreate.
+    if (await isUpgrading(this.#parts)) return;
+    const options = { store, dataKey, profile };
+    const endMs = clock.monotonicMs() + TURN_MS;
+    let progress = fields ?? (await startReencryption(options));
+    for (;;) {
+      const batch = await planReencryption(options, progress);
+      progress = batch.progress;
+      const isFinished = progress.tables.length === 0;
+      if (isFinished) await reencryptSealed(this.#parts.seals);
+      const isLast = isFinished || clock.monotonicMs() >= endMs || !isTaskRunner();
+      const save: Statement = [
+        'UPDATE crypto_profile SET fields = ? WHERE changed_wall_ms = ?',
+        JSON.stringify({ ...progress, finishedWallMs: isFinished ? Math.floor(clock.wallMs()) : null }),
+        changedWallMs,
+      ];
+      const hasChanges = batch.statements.length > 0;
+      if (hasChanges || isLast) await store.execute([...batch.statements, save], STORE_TIMEOUT_MS);
+      if (isLast) return;
+      await clock.sleep(hasChanges ? WRITE_PAUSE_MS : READ_PAUSE_MS);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+/** The stored profile, with the progress of its re-encryption. */
+import { RESTART_REENCRYPTION, type CryptoProfile } from '#cluster/store/crypto-profile.js';
+import type { FieldProgress } from '#cluster/store/reencrypt-fields.js';
+import type { ReadLevel } from '#cluster/store/store-port.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { ProfileView } from './api.js';
+
+export const STORE_TIMEOUT_MS = 5000;
+
+export interface Setting {
+  readonly profile: CryptoProfile;
+  readonly changedWallMs: number;
+  readonly fields: (FieldProgress & { readonly finishedWallMs: number | null }) | null;
+  /** Keyed by node ID. */
+  readonly attachmentsLeft: Readonly<Record<string, number>>;
+}
+
+/** Returns undefined if the site has never switched. */
+export async function findSetting(
+  { store }: Pick<RouteParts, 'store'>,
+  level: ReadLevel,
+): Promise<Setting | undefined> {
+  const [row] = await store.query(['SELECT * FROM crypto_profile'], level, STORE_TIMEOUT_MS);
+  return (
+    row && {
+      profile: row['profile'] as CryptoProfile,
+      changedWallMs: Number(row['changed_wall_ms']),
+      fields: JSON.parse(String(row['fields'])) as Setting['fields'],
+      attachmentsLeft: JSON.parse(String(row['attachments_left'])) as Setting['attachmentsLeft'],
+    }
+  );
+}
+
+/** Also restarts the re-encryption. */
+export function saveProfile({ store, clock }: RouteParts, profile: CryptoProfile): Promise<void> {
+  const sql = `INSERT INTO crypto_profile (id, profile, changed_wall_ms) VALUES (1, ?1, ?2)
+    ON CONFLICT (id) DO UPDATE SET profile = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE profile <> ?1`;
+  return store.execute([[sql, profile, Math.floor(clock.wallMs())], RESTART_REENCRYPTION], STORE_TIMEOUT_MS);
+}
+
+export function describeSetting(
+  { archives }: RouteParts,
+  setting: Setting | undefined,
+): Omit<ProfileView, 'obstacles'> {
+  const { profile = 'international', changedWallMs = null, fields = null } = setting ?? {};
+  const nodes = archives.all
+    .map(({ id, status }) => ({
+      nodeId: id,
+      recordingProfile: status === undefined ? null : (status.cryptoProfile ?? 'international'),
+      attachmentsLeft: setting === undefined ? 0 : (setting.attachmentsLeft[id] ?? null),
+    }))
+    .toSorted((a, b) => a.nodeId.localeCompare(b.nodeId));
+  const areFieldsDone = fields !== null && fields.finishedWallMs !== null && fields.unreadableValues === 0;
+  const areNodesDone = nodes.every((node) => node.recordingProfile === profile && node.attachmentsLeft === 0);
+  return {
+    profile,
+    changedWallMs,
+    isApplied: setting === undefined || (areFieldsDone && areNodesDone),
+    fields,
+    nodes,
+  };
+}

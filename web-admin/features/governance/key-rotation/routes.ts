@@ -1,0 +1,116 @@
+/** The route, the approval and the alarm for rotating the site's keys. The host service generates and distributes them. */
+import { X509Certificate } from 'node:crypto';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { createClient } from '#cluster/base/contract.js';
+import { Keyring } from '#ops/backup/keyring.js';
+import { membershipErrors } from '#ops/membership/errors.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { STORE_TIMEOUT_MS } from '../crypto-profile/setting.js';
+import type { SiteKeysView } from './api.js';
+import { rotationPlan } from './rotation-plan.js';
+
+const KIND = 'keyRotation';
+
+function nodeIdsOf({ live }: RouteParts): readonly string[] {
+  return live.siteSnapshot().nodes.map(({ nodeId }) => nodeId);
+}
+
+/** @throws ROTATION_HOST_NOT_READY */
+async function checkReplicas(parts: RouteParts): Promise<void> {
+  for (const hostId of nodeIdsOf(parts))
+    await parts
+      .replicaOf(hostId)
+      .query(['SELECT 1'], 'strong', STORE_TIMEOUT_MS)
+      .catch((error: unknown) => {
+        throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId }, error);
+      });
+}
+
+async function findRunningId({ operations }: RouteParts): Promise<string | undefined> {
+  return (await operations.findUnfinished()).find(({ kind }) => kind === KIND)?.operationId;
+}
+
+/**
+ * Starts or continues the rotation that two people have approved.
+ * @throws SITE_NOT_MANAGED, ROTATION_OUT_OF_ORDER, ROTATION_HOST_NOT_READY, OPERATION_IN_PROGRESS
+ */
+export async function startRotation(
+  parts: RouteParts,
+  rotation: string,
+  requesterId: string,
+  actor: string,
+): Promise<void> {
+  const { commands, operations, identity, seals, settings } = parts;
+  const { hostIds, rotation: next } = await commands.ask('host', 'rotationStatus');
+  if (hostIds.length === 0) throw membershipErrors.SITE_NOT_MANAGED();
+  if (rotation !== String(next)) throw membershipErrors.ROTATION_OUT_OF_ORDER({ rotation });
+  // A node could still return to release 1.0, which knows only one CA.
+  if (seals.isOpen) throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId: settings.node });
+  // The plan would wait for a missing machine instead of telling the approver.
+  await commands.ask('host', 'checkRotation');
+  await checkReplicas(parts);
+  await operations.start({
+    kind: KIND,
+    params: { rotation, rotationHosts: hostIds.join(' ') },
+    participants: [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id),
+    actor,
+  });
+}
+
+async function readSiteKeys(parts: RouteParts, keyring: Keyring): Promise<SiteKeysView> {
+  const { commands, operations, credentials, dataKey } = parts;
+  const status = await commands.ask('host', 'rotationStatus');
+  const { ca } = await credentials();
+  const runningId = await findRunningId(parts);
+  // The store restarts during a rotation, and the page must keep showing the progress.
+  const [latest] = await operations.list({ kind: KIND, limit: 1 }).catch(() => []);
+  const backupKey = await keyring.findOwnState().catch(() => undefined);
+  const isManaged = status.hostIds.length > 0;
+  return {
+    ...status,
+    isManaged,
+    hostIds: isManaged ? status.hostIds : nodeIdsOf(parts),
+    dataKeyId: dataKey.ids[0] ?? null,
+    ca,
+    caFingerprint: new X509Certificate(ca).fingerprint256,
+    isRunning: runningId !== undefined,
+    needsKit: backupKey?.kitWallMs === null,
+    operationId: runningId ?? latest?.operationId ?? null,
+  };
+}
+
+function watchForStoppedRotation(parts: RouteParts): void {
+  const { commands, schedule, live } = parts;
+  let isStopped = false;
+  const run = async (): Promise<void> => {
+    try {
+      isStopped =
+        (await findRunningId(parts)) === undefined &&
+        (await commands.ask('host', 'rotationStatus')).isUnfinished;
+    } catch (error) {
+      // A host service that is down has its own alarm.
+      if (!isOperatingError(error)) throw error;
+    }
+  };
+  schedule({ name: 'key-rotation', expression: '* * * * *', isOurs: () => true, run });
+  live.addAlarms(() => (isStopped ? [{ code: 'rotationStopped', severity: 'warning' }] : []));
+}
+
+export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, operations, backupHost, seals, store, dataKey, clock } = parts;
+  const keyring = new Keyring({ host: backupHost, store, dataKey, clock });
+  operations.register(
+    KIND,
+    rotationPlan({
+      host: createClient((method, params) => commands.forward('host', method, params)),
+      checkReplicas: () => checkReplicas(parts),
+      keyring,
+      seals,
+      store,
+      dataKey,
+      clock,
+    }),
+  );
+  watchForStoppedRotation(parts);
+  routes.add('GET /api/site-keys', () => readSiteKeys(parts, keyring));
+}

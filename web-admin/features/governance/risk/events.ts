@@ -1,0 +1,124 @@
+/** The events that the rules have raised, their trend and their alarms. */
+import { localTimeIn } from '#cluster/base/business-hours.js';
+import { IS_IN_FORCE } from '#cluster/risk/numbers.js';
+import { ACTIVE_PACK_ID } from '#cluster/risk/packs.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { Row } from '#cluster/store/store-port.js';
+import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#firmware-config/schema/risk.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { ApiResponse, Query } from '#web-admin/http/contract.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { nowOf } from '../../workforce/qualifications/qualification-store.js';
+import { read, write } from '../../patients/tickets/ticket-store.js';
+import type { RiskEvent } from './api.js';
+import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+const TREND_DAYS = 30;
+/** Every time zone's day starts at a multiple of this. */
+const BUCKET_MS = 900_000;
+const ALARM_TIMEOUT_MS = 2000;
+
+const GROUPS = {
+  caller: 'callers',
+  phone: 'phones',
+  address: 'phones',
+  account: 'staff',
+} as const satisfies Record<SubjectKind, string>;
+const IS_RESTRICTION = `${IS_IN_FORCE} AND rule ->> 'action' <> 'warn'`;
+const FILTERS = { all: '?1', restrictions: IS_RESTRICTION, shadow: '?1 AND is_shadow' } as const;
+const TREND = `SELECT MIN(wall_ms) AS wall_ms, rule ->> 'detector' AS detector, COUNT(*) AS count FROM risk_events
+  WHERE wall_ms > ? AND NOT is_shadow GROUP BY wall_ms / ${String(BUCKET_MS)}, detector`;
+const countListed = (list: string): string =>
+  `(SELECT COUNT(*) FROM risk_numbers WHERE list = '${list}' AND ${IS_LISTED})`;
+const COUNTS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE ${IS_RESTRICTION}) AS restrictions,
+  ${countListed('block')} AS block, ${countListed('watch')} AS watch, ${countListed('allow')} AS allow`;
+/** An event about a caller is routine, unless it has opened a case. */
+const ALARMS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE wall_ms > ?1 - ${String(HOUR_MS)} AND ${IS_IN_FORCE}
+    AND (has_case OR number IS NULL)) AS riskDetected,
+  (SELECT json ->> 'error' FROM risk_settings WHERE name = 'feedCheck') AS riskFeedFailed,
+  (SELECT pack ->> 'expiresOn' FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID} AND pack ->> 'expiresOn' < ?2) AS riskPackExpired`;
+
+export async function readOverview(parts: RouteParts): Promise<ApiResponse<'GET /api/risk'>> {
+  const [nowWallMs, localTimeOf] = [nowOf(parts), localTimeIn(parts.settings.zone)];
+  const todayMs = Date.parse(localTimeOf(nowWallMs).date);
+  const days = Array.from({ length: TREND_DAYS }, (_, index) => ({
+    date: new Date(todayMs - (TREND_DAYS - 1 - index) * DAY_MS).toISOString().slice(0, 10),
+    callers: 0,
+    phones: 0,
+    staff: 0,
+  }));
+  for (const row of await read(parts, [TREND, nowWallMs - TREND_DAYS * DAY_MS])) {
+    const { date } = localTimeOf(Number(row['wall_ms']));
+    const day = days.find((one) => one.date === date);
+    if (day !== undefined) day[GROUPS[DETECTORS[row['detector'] as Detector]]] += Number(row['count']);
+  }
+  const [counts] = await read(parts, [COUNTS, nowWallMs]);
+  const { restrictions, ...listed } = counts as Record<'restrictions' | 'block' | 'watch' | 'allow', number>;
+  return { days, restrictions, listed };
+}
+
+function findNumber({ dataKey }: RouteParts, { number }: Row): string | undefined {
+  return typeof number === 'string' ? showNumber(dataKey, 'risk_events.number', number) : undefined;
+}
+
+export async function listEvents(
+  parts: RouteParts,
+  account: AccountRecord,
+  { only, untilWallMs = Number.MAX_SAFE_INTEGER }: Query<'GET /api/risk/events'>,
+): Promise<readonly RiskEvent[]> {
+  const { cache } = parts.identity.options;
+  const sql = `SELECT * FROM risk_events WHERE ${FILTERS[only ?? 'all']} AND wall_ms <= ?2 ORDER BY wall_ms DESC LIMIT ${String(PAGE_ROWS)}`;
+  return (await read(parts, [sql, nowOf(parts), untilWallMs])).map((row) => {
+    const [eventId, number, liftedBy] = [String(row['event_id']), findNumber(parts, row), row['lifted_by']];
+    return {
+      eventId,
+      wallMs: Number(row['wall_ms']),
+      rule: JSON.parse(String(row['rule'])) as RiskRule,
+      isShadow: row['is_shadow'] === 1,
+      subject: number === undefined ? cache.nameOf(String(row['subject'])) : showTo(account, number),
+      count: Number(row['count']),
+      untilWallMs: Number(row['until_wall_ms']),
+      liftedBy: typeof liftedBy === 'string' ? cache.nameOf(liftedBy) : null,
+      ticketId: row['has_case'] === 1 ? `risk-${eventId}` : null,
+    };
+  });
+}
+
+/** The event keeps its end, so the rule does not trigger again for this subject before then. */
+export async function liftEvent(
+  parts: RouteParts,
+  accountId: string,
+  eventId: string,
+  isAllowed: boolean,
+): Promise<void> {
+  const [row] = await read(parts, ['SELECT * FROM risk_events WHERE event_id = ?', eventId]);
+  // A user must not silence the alarm about their own account.
+  if (row === undefined || row['subject'] === accountId)
+    throw panelErrors.PANEL_NOT_FOUND({ what: 'risk event', id: eventId });
+  const number = isAllowed ? findNumber(parts, row) : undefined;
+  if (number !== undefined)
+    await saveEntries(parts, accountId, [{ number, list: 'allow', note: '', expiresWallMs: null }]);
+  const sql = `UPDATE risk_events SET lifted_by = ?, changed_wall_ms = MAX(?, changed_wall_ms + 1)
+    WHERE event_id = ? AND lifted_by IS NULL`;
+  await write(parts, [[sql, accountId, nowOf(parts), eventId]]);
+  parts.identity.audit(
+    accountId,
+    'riskEventLifted',
+    eventId,
+    'done',
+    number === undefined ? {} : { riskList: 'allow' },
+  );
+}
+
+/** Wallboards show alarms, so these name neither a number nor a user. */
+export async function readAlarms(parts: RouteParts): Promise<readonly FeatureAlarm[]> {
+  const today = new Date(nowOf(parts)).toISOString().slice(0, 10);
+  const [row = {}] = await parts.store.query([ALARMS, nowOf(parts), today], 'none', ALARM_TIMEOUT_MS);
+  return Object.entries(row as Record<string, string | number | null>).flatMap(([code, detail]) =>
+    detail ? { code, severity: 'warning', params: { detail: String(detail) } } : [],
+  );
+}

@@ -1,0 +1,26 @@
+/** Tells the agent that the calling number is listed, or has triggered a rule. */
+import { Alert } from 'antd';
+import type { ReactNode } from 'react';
+import { useI18n } from '#web-admin/ui/i18n.tsx';
+import type { RiskWarning } from '../api.ts';
+
+export function CallerWarning({
+  warning: { list, note, rules },
+}: {
+  readonly warning: RiskWarning;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const reasons = [
+    ...(list === null ? [] : [t(`riskList.${list}`)]),
+    ...rules.map((names) => names[language]),
+    note,
+  ];
+  return (
+    <Alert
+      showIcon
+      type="warning"
+      className="gap-below"
+      title={t('risk.warning', { reasons: reasons.filter((reason) => reason !== '').join(' · ') })}
+    />
+  );
+}

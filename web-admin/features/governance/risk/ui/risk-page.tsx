@@ -1,0 +1,51 @@
+/** Page for the fraud and risk rules: events and their trend, the number lists, and the rule packs. */
+import { useQuery } from '@tanstack/react-query';
+import { Tabs } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { Chart } from '#web-admin/ui/chart.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { EventList } from './event-list.tsx';
+import { NumberLists } from './number-lists.tsx';
+import { PackList } from './pack-list.tsx';
+
+export default function RiskPage(): ReactNode {
+  const t = useTexts();
+  const query = useQuery({ queryKey: ['risk', 'overview'], queryFn: () => callApi('GET /api/risk') });
+  return (
+    <>
+      <h1>{t('nav.risk')}</h1>
+      <p className="hint">{t('risk.help')}</p>
+      <QueryResult query={query}>
+        {({ days, restrictions, listed }) => (
+          <Tabs
+            destroyOnHidden
+            items={[
+              {
+                key: 'events',
+                label: t('risk.events'),
+                children: (
+                  <>
+                    <Chart
+                      type="bar"
+                      label={t('risk.trend')}
+                      categories={days.map(({ date }) => date.slice(5))}
+                      series={(['callers', 'phones', 'staff'] as const).map((group) => ({
+                        name: t(`riskGroup.${group}`),
+                        data: days.map((day) => day[group]),
+                      }))}
+                    />
+                    <EventList restrictions={restrictions} />
+                  </>
+                ),
+              },
+              { key: 'lists', label: t('risk.lists'), children: <NumberLists listed={listed} /> },
+              { key: 'packs', label: t('risk.packs'), children: <PackList /> },
+            ]}
+          />
+        )}
+      </QueryResult>
+    </>
+  );
+}

@@ -1,4 +1,0 @@
-/** Who may rotate the site's keys. Pure. */
-import { OPERATOR_ROLES } from '../../../auth/model/roles.js';
-
-export const ROTATION_ROLES = [...OPERATOR_ROLES, 'securityAdministrator'] as const;

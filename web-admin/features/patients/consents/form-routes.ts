@@ -1,0 +1,160 @@
+/** Routes for one consent form: its state, its content, the countersignature and the downloads. */
+import type { FastifyReply } from 'fastify';
+import type { ConsentsContract, ConsentSummary } from '#cluster/contracts/consents.js';
+import type { ResultOf } from '#cluster/base/contract.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { Session } from '#web-admin/auth/identity.js';
+import { findCookie } from '#web-admin/http/access.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { clientOf, relyingPartyOf, respondWithStep } from '../../platform/login/routes.js';
+import { maskName } from '../screen-pop/model/mask-patient.js';
+import type { ConsentRow } from './api.js';
+import { consentRouteErrors } from './errors.js';
+import { buildEvidence } from './evidence-bundle.js';
+import { CONSENT_OFFICERS } from './model/roles.js';
+import { staffOf } from './send-consent.js';
+
+type Right = 'follow' | 'read' | 'countersign';
+
+const AUDIT_ACTIONS = {
+  resent: 'consentResent',
+  countersigned: 'consentCountersigned',
+  cancelled: 'consentCancelled',
+  withdrawn: 'consentWithdrawn',
+} as const;
+
+export const isOfficer = ({ roles }: AccountRecord): boolean =>
+  CONSENT_OFFICERS.some((role) => roles.includes(role));
+
+/** The response schema leaves out the other fields. */
+export const rowOf = (consent: ConsentSummary): ConsentRow => ({
+  ...consent,
+  patientName: maskName(consent.patientName),
+});
+
+/** A passkey's challenge is valid only together with this ID, so its response cannot countersign another form. */
+function sessionFor({ account, claims }: Session, id: string): Session {
+  return { account, claims: { ...claims, sessionId: `${claims.sessionId} ${id}` } };
+}
+
+function sendFile(reply: FastifyReply, type: string, name: string, content: Buffer): FastifyReply {
+  return reply.type(type).header('content-disposition', `attachment; filename="${name}"`).send(content);
+}
+
+export async function changeConsent(
+  { commands, identity }: RouteParts,
+  account: AccountRecord,
+  change: {
+    readonly id: string;
+    readonly kind: keyof typeof AUDIT_ACTIONS;
+    readonly reason?: string;
+    readonly factor?: string;
+  },
+): Promise<ConsentRow> {
+  const { id, kind, factor } = change;
+  const changed = await commands.ask('business', 'changeConsent', { ...change, staff: staffOf(account) });
+  const detail = { patient: changed.patientRef, ...(factor !== undefined && { factor }) };
+  identity.audit(account.accountId, AUDIT_ACTIONS[kind], id, 'done', detail);
+  return rowOf(changed);
+}
+
+export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+
+  /** @throws CONSENT_NOT_YOURS, CONSENT_NOT_FOUND */
+  const open = async (
+    { account }: Session,
+    id: string,
+    right: Right,
+  ): Promise<ResultOf<ConsentsContract['consent']>> => {
+    const found = await commands.ask('business', 'consent', { id });
+    const { clinician, sender } = found.consent;
+    const isAllowed =
+      account.accountId === clinician.accountId ||
+      (right !== 'countersign' && isOfficer(account)) ||
+      (right === 'follow' && account.accountId === sender.accountId);
+    if (isAllowed) return found;
+    identity.audit(account.accountId, 'consentDenied', id, 'refused', {});
+    throw consentRouteErrors.CONSENT_NOT_YOURS();
+  };
+
+  routes.add('GET /api/consents/:id', async ({ params, session }) => {
+    const { consent, documents } = await open(session, params.id, 'follow');
+    const events = consent.events.map(({ kind, wallMs, staff }) => ({
+      kind,
+      wallMs,
+      by: staff?.name ?? null,
+    }));
+    return { ...rowOf(consent), events, documents };
+  });
+
+  routes.add('GET /api/consents/:id/content', async ({ params, session }) => {
+    const { id, patientRef, patientName, patient, texts, details, signature, events } = (
+      await open(session, params.id, 'read')
+    ).consent;
+    identity.audit(session.account.accountId, 'consentViewed', id, 'done', { patient: patientRef });
+    const reason = events.findLast((event) => event.reason !== undefined)?.reason ?? '';
+    return { patientName, patientId: patient.id, texts, details, signature, reason };
+  });
+
+  routes.add('POST /api/consents/:id/resend', async ({ params: { id }, session }) => {
+    await open(session, id, 'follow');
+    return changeConsent(parts, session.account, { id, kind: 'resent' });
+  });
+
+  for (const [path, kind] of [
+    ['cancel', 'cancelled'],
+    ['withdraw', 'withdrawn'],
+  ] as const)
+    routes.add(`POST /api/consents/:id/${path}`, async ({ params: { id }, body: { reason }, session }) => {
+      await open(session, id, 'follow');
+      return changeConsent(parts, session.account, { id, kind, reason });
+    });
+
+  routes.add('POST /api/consents/:id/passkey-options', async ({ params, session, request, reply }) =>
+    respondWithStep(
+      reply,
+      await identity.passkeyLoginOptions(sessionFor(session, params.id), relyingPartyOf(request)),
+    ),
+  );
+
+  routes.add(
+    'POST /api/consents/:id/countersign',
+    async ({ params: { id }, body: { code = '', passkey }, session, request }) => {
+      const { account } = session;
+      const { consent } = await open(session, id, 'countersign');
+      const hasNoFactor = account.totpKey === undefined && account.passkeys.length === 0;
+      if (hasNoFactor && identity.options.hasDemoLogin === true && consent.isDemo)
+        return changeConsent(parts, account, { id, kind: 'countersigned', factor: 'demo' });
+      const proof = passkey === undefined ? code : { response: passkey, step: findCookie(request, 'step') };
+      const factor = passkey === undefined ? 'totp' : 'passkey';
+      if (
+        await identity.confirmSecondFactor(
+          sessionFor(session, id),
+          proof,
+          relyingPartyOf(request),
+          clientOf(identity, request, account),
+        )
+      )
+        return changeConsent(parts, account, { id, kind: 'countersigned', factor });
+      identity.audit(account.accountId, 'consentCountersigned', id, 'refused', { factor });
+      throw consentRouteErrors.CONSENT_WRONG_FACTOR();
+    },
+  );
+
+  routes.add('GET /api/consents/:id/documents/:kind', async ({ params, session, reply }) => {
+    const { id, patientRef } = (await open(session, params.id, 'read')).consent;
+    const { pdf } = await commands.ask('business', 'consentPdf', params);
+    identity.audit(session.account.accountId, 'consentDownloaded', id, 'done', { patient: patientRef });
+    return sendFile(reply, 'application/pdf', `${params.kind}-${id}.pdf`, Buffer.from(pdf, 'base64'));
+  });
+
+  routes.add('GET /api/consents/:id/evidence', async ({ params, session, reply }) => {
+    const { consent, documents } = await open(session, params.id, 'read');
+    const bundle = await buildEvidence(parts, consent, documents);
+    identity.audit(session.account.accountId, 'consentEvidenceExported', consent.id, 'done', {
+      patient: consent.patientRef,
+    });
+    return sendFile(reply, 'application/zip', `evidence-${consent.id}.zip`, bundle);
+  });
+}

@@ -1,0 +1,135 @@
+/** Routes for consent forms: settings, templates, sending, searching and verification. */
+import type { PatientCard } from '#cluster/contracts/business.js';
+import type { Session } from '#web-admin/auth/identity.js';
+import { checkDestinations } from '#web-admin/http/check-destinations.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { getAnsweredCall, notServed } from '../screen-pop/call-access.js';
+import { CallPatients } from '../screen-pop/call-patients.js';
+import { ensureDemoConsents } from './demo-consents.js';
+import { consentRouteErrors } from './errors.js';
+import { addFormRoutes, changeConsent, isOfficer, rowOf } from './form-routes.js';
+import { listClinicians, sendConsent, staffOf } from './send-consent.js';
+import { listTemplates, listVersions, saveTemplate } from './templates.js';
+
+const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerCase();
+
+function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+  routes.add('GET /api/consents/settings', () => commands.ask('business', 'consentSettings'));
+  routes.add(
+    'POST /api/consents/settings',
+    async ({ body: { version, ...settings }, session: { account } }) => {
+      const { serviceUrl, timeStampUrl } = settings;
+      await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
+      const view = await commands.ask('business', 'putConsentSettings', {
+        settings,
+        version,
+        by: account.name,
+      });
+      identity.audit(account.accountId, 'signingSettingsSaved', String(view.version), 'done', {
+        signingProvider: settings.provider,
+      });
+      return view;
+    },
+  );
+  routes.add('POST /api/consents/test', async ({ session: { account } }) => {
+    const result = await commands.ask('business', 'testConsentSigning');
+    identity.audit(account.accountId, 'signingTested', '', result.problem === null ? 'done' : 'failed', {});
+    return result;
+  });
+  routes.add('GET /api/consent-templates', async () => {
+    await ensureDemoConsents(parts);
+    return { templates: await listTemplates(parts), clinicians: listClinicians(parts) };
+  });
+  routes.add('GET /api/consent-templates/:id', ({ params }) => listVersions(parts, params.id));
+  routes.add('POST /api/consent-templates', async ({ body, session: { account } }) => {
+    const saved = await saveTemplate(parts, body, account.displayName);
+    identity.audit(
+      account.accountId,
+      'consentTemplateSaved',
+      `${saved.id} ${String(saved.version)}`,
+      'done',
+      {},
+    );
+    return saved;
+  });
+}
+
+/** An agent has these rights for the patient of a call, even if another user sent the form. */
+function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+  const patients = new CallPatients(parts);
+  const serve = async (
+    { account }: Session,
+    { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>,
+  ) => {
+    const call = await getAnsweredCall(parts, account, callId);
+    return { callId, callerNumber: call.number, patientRef: (await patients.get(call, patientRef)).ref };
+  };
+  routes.add('GET /api/calls/:callId/patients/:patientRef/consents', async ({ params, session }) => {
+    const { callId, patientRef } = await serve(session, params);
+    const { consents } = await commands.ask('business', 'consents', { patientRef });
+    identity.audit(session.account.accountId, 'consentsListed', callId, 'done', { patient: patientRef });
+    return consents.map(rowOf);
+  });
+  routes.add('POST /api/calls/:callId/patients/:patientRef/consents', async ({ params, body, session }) =>
+    rowOf(await sendConsent(parts, staffOf(session.account), body, await serve(session, params))),
+  );
+  routes.add(
+    'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw',
+    async ({ params, body, session }) => {
+      const { callId, patientRef } = await serve(session, params);
+      const { consents } = await commands.ask('business', 'consents', { patientRef });
+      if (consents.every(({ id }) => id !== params.id)) throw notServed(parts, session.account, callId);
+      return changeConsent(parts, session.account, {
+        id: params.id,
+        kind: 'withdrawn',
+        reason: `${body.reason} (${callId})`,
+      });
+    },
+  );
+}
+
+export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+  const findPatient = async (identifier: string): Promise<PatientCard | undefined> =>
+    (await commands.ask('business', 'patientCards', { identifier, refresh: false })).cards[0];
+
+  routes.add(
+    'POST /api/consents/search',
+    async ({ body: { patientId, ...filter }, session: { account } }) => {
+      await ensureDemoConsents(parts);
+      const card = patientId === undefined ? undefined : await findPatient(patientId);
+      if (patientId !== undefined && card === undefined) return [];
+      const { consents } = await commands.ask('business', 'consents', {
+        ...filter,
+        ...(card && { patientRef: card.ref }),
+        ...(!isOfficer(account) && { accountId: account.accountId }),
+      });
+      if (card !== undefined && consents.length > 0)
+        identity.audit(account.accountId, 'consentsListed', '', 'done', { patient: card.ref });
+      return consents.map(rowOf);
+    },
+  );
+
+  // The name guards against a mistyped ID, and the answer tells nothing that the sender did not know.
+  routes.add('POST /api/consents', async ({ body, session: { account } }) => {
+    const card = await findPatient(body.patientId);
+    if (card === undefined || comparable(card.patient.name ?? '') !== comparable(body.patientName)) {
+      identity.audit(account.accountId, 'consentSent', '', 'refused', {});
+      throw consentRouteErrors.CONSENT_NO_PATIENT();
+    }
+    return rowOf(await sendConsent(parts, staffOf(account), body, { patientRef: card.ref }));
+  });
+
+  routes.add('POST /api/consents/verify', async ({ body, session: { account } }) => {
+    const checked = await commands.ask('business', 'verifyConsentPdf', { pdf: body.base64 });
+    const outcome = checked.verification.result === 'valid' ? 'done' : 'failed';
+    identity.audit(account.accountId, 'consentVerified', checked.issued?.id ?? '', outcome, {});
+    return checked;
+  });
+
+  addSetUpRoutes(routes, parts);
+  addWorkspaceRoutes(routes, parts);
+  addFormRoutes(routes, parts);
+}

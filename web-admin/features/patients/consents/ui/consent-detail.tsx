@@ -1,0 +1,259 @@
+/** One consent form: its history, its content, the countersignature and the downloads. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, App, Button, Card, Col, Form, Input, Row, Space } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { SIGNATURE_PAD, STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
+import { callApi, download } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { REQUESTER_ROLES } from '../../../recording/recordings/model/access-request.ts';
+import type { ConsentStatus } from '../api.ts';
+import { CONSENT_OFFICERS } from '../model/roles.ts';
+import { ReasonDialog, StateTag } from './common.tsx';
+
+const REFRESH_MS = 5000;
+
+interface StatusProps {
+  readonly status: ConsentStatus;
+}
+
+function Content({ status: { id, state } }: StatusProps): ReactNode {
+  const { t, language } = useI18n();
+  const query = useQuery({
+    queryKey: ['consents', id, 'content', state],
+    queryFn: () => callApi('GET /api/consents/:id/content', { params: { id } }),
+  });
+  return (
+    <QueryResult query={query}>
+      {({ patientName, patientId, texts, details, signature, reason }) => (
+        <Card size="small" title={`${patientName} ${patientId}`}>
+          <p className="consent-text">{texts[signature?.language ?? language]}</p>
+          {details !== '' && (
+            <p className="consent-text">
+              <b>{t('consents.details')}</b> {details}
+            </p>
+          )}
+          {signature !== null && (
+            <p>
+              <b>{t(`signerRelation.${signature.relation}`)}</b> {signature.name}
+              {signature.drawing !== '' && (
+                <svg
+                  className="consent-drawing"
+                  role="img"
+                  aria-label={t('consents.drawing')}
+                  viewBox={[0, 0, SIGNATURE_PAD.width, SIGNATURE_PAD.height].join(' ')}
+                >
+                  <path d={signature.drawing} />
+                </svg>
+              )}
+            </p>
+          )}
+          {reason !== '' && (
+            <p className="consent-text">
+              <b>{t('consents.reason')}</b> {reason}
+            </p>
+          )}
+        </Card>
+      )}
+    </QueryResult>
+  );
+}
+
+function CountersignDialog({ id, close }: { readonly id: string; readonly close: () => void }): ReactNode {
+  const t = useTexts();
+  const { hasTotp, passkeys } = useSite().account;
+  const params = { id };
+  const countersign = async ({ code = '' }: { code?: string }): Promise<unknown> => {
+    if (code !== '' || passkeys.length === 0)
+      return callApi('POST /api/consents/:id/countersign', { params, body: hasTotp ? { code } : {} });
+    const passkey = await authenticateWithPasskey(
+      await callApi('POST /api/consents/:id/passkey-options', { params }),
+    );
+    return callApi('POST /api/consents/:id/countersign', { params, body: { passkey } });
+  };
+  return (
+    <FormFrame
+      title={t('consents.countersign')}
+      saveText={t('consents.countersign')}
+      initial={{}}
+      send={countersign}
+      close={close}
+    >
+      <p>{t('consents.countersignHelp')}</p>
+      {hasTotp && (
+        <Form.Item
+          name="code"
+          label={t('consents.code')}
+          extra={passkeys.length > 0 && t('consents.orPasskey')}
+        >
+          <Input inputMode="numeric" autoComplete="one-time-code" maxLength={6} />
+        </Form.Item>
+      )}
+      {!hasTotp && (
+        <p className="hint">{t(passkeys.length > 0 ? 'consents.withPasskey' : 'consents.noFactor')}</p>
+      )}
+    </FormFrame>
+  );
+}
+
+function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean }): ReactNode {
+  const t = useTexts();
+  const { account, settings } = useSite();
+  const { notice, send } = useSubmission();
+  const { id, state, callId, events, documents, clinician, expiresWallMs } = status;
+  const time = (wallMs: number): string => timeText(wallMs, settings.zone, true);
+  const save = (kind: 'consent' | 'withdrawal'): void =>
+    send(
+      () => download('GET /api/consents/:id/documents/:kind', { params: { id, kind } }, `${kind}-${id}.pdf`),
+      () => undefined,
+    );
+  return (
+    <>
+      <Card size="small" className="gap-below" title={t('consents.history')}>
+        {events.map(({ kind, wallMs, by }) => (
+          <div key={`${kind} ${String(wallMs)}`}>
+            {time(wallMs)} <b>{t(`consentEvent.${kind}`)}</b> {by ?? t('consents.patient')}
+          </div>
+        ))}
+        {state === 'sent' && (
+          <div className="hint">{t('consents.validUntil', { time: time(expiresWallMs) })}</div>
+        )}
+        {state === 'signed' && <div className="hint">{t('consents.waitsFor', { name: clinician.name })}</div>}
+        {callId !== null && (
+          <div>
+            {t('consents.call')}{' '}
+            {hasRole(account, ...REQUESTER_ROLES) ? (
+              <a className="consent-link" href={`#/recordings/${callId}`}>
+                {callId}
+              </a>
+            ) : (
+              callId
+            )}
+          </div>
+        )}
+      </Card>
+      {documents.map(({ kind, signedWallMs, problem, emr }) => (
+        <Card key={kind} size="small" className="gap-below" title={t(`consentDocument.${kind}`)}>
+          {signedWallMs === null ? (
+            <Alert
+              showIcon
+              type={problem === null ? 'info' : 'warning'}
+              title={t('consents.pendingHelp')}
+              description={problem}
+            />
+          ) : (
+            <>
+              <div>{t('consents.stampedAt', { time: time(signedWallMs) })}</div>
+              <p>{codeText(t, 'consentEmr', emr)}</p>
+              {mayRead && <Button onClick={() => save(kind)}>{t('consents.download')}</Button>}
+            </>
+          )}
+        </Card>
+      ))}
+      {notice}
+    </>
+  );
+}
+
+function Detail({ status, refresh }: StatusProps & { readonly refresh: () => void }): ReactNode {
+  const { t, language } = useI18n();
+  const { message } = App.useApp();
+  const { account } = useSite();
+  const { isBusy, notice, send } = useSubmission();
+  const [dialog, setDialog] = useState<'countersign' | 'cancel' | 'withdraw'>();
+  const { id, state, titles, clinician, isDemo } = status;
+  const params = { id };
+  const isClinician = clinician.accountId === account.accountId && hasRole(account, 'clinician');
+  const mayRead = isClinician || hasRole(account, ...CONSENT_OFFICERS);
+  const close = (): void => {
+    setDialog(undefined);
+    refresh();
+  };
+  const resend = (): void =>
+    send(
+      () => callApi('POST /api/consents/:id/resend', { params }),
+      () => {
+        void message.success(t('consents.linkSent'));
+        refresh();
+      },
+    );
+  const exportEvidence = (): void =>
+    send(
+      () => download('GET /api/consents/:id/evidence', { params }, `evidence-${id}.zip`),
+      () => undefined,
+    );
+  return (
+    <>
+      <h1>
+        {titles[language]} <StateTag state={state} />
+      </h1>
+      {isDemo && <Alert type="warning" showIcon className="gap-below" title={t('consents.demo')} />}
+      <Space wrap className="gap-below">
+        {isClinician && state === 'signed' && (
+          <Button type="primary" onClick={() => setDialog('countersign')}>
+            {t('consents.countersign')}
+          </Button>
+        )}
+        {STATES_BEFORE.resent.includes(state) && (
+          <Button disabled={isBusy} onClick={resend}>
+            {t(state === 'sent' || state === 'expired' ? 'consents.resend' : 'consents.resendReceipt')}
+          </Button>
+        )}
+        {STATES_BEFORE.cancelled.includes(state) && (
+          <Button onClick={() => setDialog('cancel')}>{t('consents.cancel')}</Button>
+        )}
+        {STATES_BEFORE.withdrawn.includes(state) && (
+          <Button onClick={() => setDialog('withdraw')}>{t('consents.withdraw')}</Button>
+        )}
+        {mayRead && (
+          <Button disabled={isBusy} onClick={exportEvidence}>
+            {t('consents.evidence')}
+          </Button>
+        )}
+      </Space>
+      {notice}
+      <Row gutter={[16, 16]}>
+        {mayRead && (
+          <Col xs={24} lg={14}>
+            <Content status={status} />
+          </Col>
+        )}
+        <Col xs={24} lg={10}>
+          <History status={status} mayRead={mayRead} />
+        </Col>
+      </Row>
+      {dialog === 'countersign' && <CountersignDialog id={id} close={close} />}
+      {(dialog === 'cancel' || dialog === 'withdraw') && (
+        <ReasonDialog
+          action={dialog}
+          send={(body) => callApi(`POST /api/consents/:id/${dialog}`, { params, body })}
+          close={close}
+        />
+      )}
+    </>
+  );
+}
+
+export function ConsentDetail({ id }: { readonly id: string }): ReactNode {
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['consents', id],
+    queryFn: () => callApi('GET /api/consents/:id', { params: { id } }),
+    // Each refusal is audited.
+    refetchInterval: ({ state }) => state.data !== undefined && REFRESH_MS,
+  });
+  return (
+    <>
+      <p>
+        <a href="#/consents">{t('consents.back')}</a>
+      </p>
+      <QueryResult query={query}>
+        {(status) => <Detail status={status} refresh={() => void query.refetch()} />}
+      </QueryResult>
+    </>
+  );
+}

@@ -1,0 +1,94 @@
+/** The building blocks of the interface form. A field has the texts `interfaceField.<key>` and `interfaceHelp.<key>`. */
+import { Checkbox, Form, Input, Select, Switch } from 'antd';
+import { createContext, use, type ReactNode } from 'react';
+import { codeText, hasCodeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import type { FormValues } from '../model/form-values.ts';
+
+/** The names of the secrets that the interface has in the store. */
+export const StoredSecrets = createContext<readonly string[]>([]);
+
+interface FieldProps {
+  /** The path in the configuration, such as `inbound.port`. */
+  readonly name: string;
+  /** The row and the name of the list that the field is in. */
+  readonly row?: readonly [list: string, index: number];
+  /** Default: a text input. */
+  readonly children?: ReactNode;
+}
+
+export function Field({ name, row, children = <Input autoComplete="off" /> }: FieldProps): ReactNode {
+  const t = useTexts();
+  const key = row === undefined ? name : `${row[0]}.${name}`;
+  return (
+    <Form.Item
+      name={[...(row === undefined ? [] : [row[1]]), ...name.split('.')]}
+      label={codeText(t, 'interfaceField', key)}
+      extra={hasCodeText('interfaceHelp', key) ? codeText(t, 'interfaceHelp', key) : undefined}
+    >
+      {children}
+    </Form.Item>
+  );
+}
+
+export function CharsetField(): ReactNode {
+  return (
+    <Field name="charset">
+      <Select options={['utf-8', 'gb18030'].map((value) => ({ value, label: value.toUpperCase() }))} />
+    </Field>
+  );
+}
+
+export function SecretField({
+  name,
+}: {
+  readonly name: 'privateKey' | 'clientSecret' | 'authorization' | 'password';
+}): ReactNode {
+  const t = useTexts();
+  const stored = (
+    <>
+      {t('interfaces.secretStored')}{' '}
+      <Form.Item noStyle name={['removed', name]} valuePropName="checked">
+        <Checkbox>{t('interfaces.secretRemove')}</Checkbox>
+      </Form.Item>
+    </>
+  );
+  return (
+    <Form.Item
+      name={['secrets', name]}
+      label={t(`interfaceField.secrets.${name}`)}
+      extra={use(StoredSecrets).includes(name) ? stored : undefined}
+    >
+      {name === 'privateKey' ? (
+        <Input.TextArea rows={2} spellCheck={false} />
+      ) : (
+        <Input.Password autoComplete="new-password" />
+      )}
+    </Form.Item>
+  );
+}
+
+/** A part of the configuration that can be switched off. */
+export function Section(props: {
+  readonly name: 'inbound' | 'outbound' | 'oauth';
+  readonly children: ReactNode;
+  readonly otherwise?: ReactNode;
+}): ReactNode {
+  const { name, children, otherwise } = props;
+  const t = useTexts();
+  const title = t(`interfaceField.${name}`);
+  return (
+    <>
+      <h2 className="form-heading">
+        <Form.Item noStyle name={['has', name]}>
+          <Switch size="small" aria-label={title} />
+        </Form.Item>{' '}
+        {title}
+      </h2>
+      <Form.Item<FormValues> noStyle dependencies={[['has', name]]}>
+        {(form) => (
+          <div className="form-grid">{form.getFieldValue(['has', name]) === true ? children : otherwise}</div>
+        )}
+      </Form.Item>
+    </>
+  );
+}

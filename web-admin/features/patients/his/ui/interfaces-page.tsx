@@ -1,0 +1,84 @@
+/** Page for the interfaces to hospital systems, their outbox and their message log. */
+import { useQuery } from '@tanstack/react-query';
+import { Badge, Tabs } from 'antd';
+import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { BulkLoad } from './bulk-load.tsx';
+import { InterfaceList } from './interface-list.tsx';
+import { MessageLog } from './message-log.tsx';
+import { Outbox } from './outbox.tsx';
+import { REFRESH_MS } from './parts.tsx';
+import { ReviewList } from './review-list.tsx';
+
+export default function InterfacesPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const list = useQuery({
+    queryKey: ['his-interfaces'],
+    queryFn: () => callApi('GET /api/his/interfaces'),
+    refetchInterval: REFRESH_MS,
+  });
+  const { data: nodes = [] } = useQuery({
+    queryKey: ['his-status'],
+    queryFn: () => callApi('GET /api/his/status'),
+    refetchInterval: REFRESH_MS,
+  });
+  const reviews = useQuery({
+    queryKey: ['his-reviews'],
+    queryFn: () => callApi('GET /api/his/reviews'),
+    refetchInterval: REFRESH_MS,
+  });
+  const names = new Map(list.data?.interfaces.map(({ config }) => [config.id, config.name]));
+  const site = nodes.find(({ result }) => result !== null)?.result;
+  const deadLetters = site?.interfaces.reduce((sum, { backlog }) => sum + backlog.dead, 0);
+  return (
+    <>
+      <h1>{t('nav.interfaces')}</h1>
+      <p className="hint">
+        {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
+      </p>
+      <Tabs
+        items={[
+          {
+            key: 'list',
+            label: t('interfaces.list'),
+            children: <InterfaceList query={list} nodes={nodes} />,
+          },
+          {
+            key: 'review',
+            label: (
+              <>
+                {t('hisReview.title')} <Badge count={reviews.data?.count ?? 0} />
+              </>
+            ),
+            children: <ReviewList query={reviews} names={names} />,
+          },
+          {
+            key: 'outbox',
+            label: (
+              <>
+                {t('outbox.title')} <Badge count={deadLetters ?? 0} />
+              </>
+            ),
+            children: <Outbox names={names} />,
+          },
+          { key: 'log', label: t('messageLog.title'), children: <MessageLog names={names} /> },
+          ...(hasRole(account, ...OPERATOR_ROLES)
+            ? [
+                {
+                  key: 'bulk',
+                  label: t('bulk.title'),
+                  // A load continues while the operator looks at another tab.
+                  destroyOnHidden: false,
+                  children: <BulkLoad interfaces={list.data?.interfaces ?? []} />,
+                },
+              ]
+            : []),
+        ].map((tab) => ({ destroyOnHidden: true, ...tab }))}
+      />
+    </>
+  );
+}

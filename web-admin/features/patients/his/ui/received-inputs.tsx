@@ -1,0 +1,131 @@
+/** Shows the assigning authorities and the unusable values of one interface, and asks which authority is the hospital's. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Popconfirm, Space, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { SavedInterface } from '../api.ts';
+import { REFRESH_MS } from './parts.tsx';
+
+type Config = SavedInterface['config'];
+
+/** Returns whether a config selects an authority, and the config that would. It names the type only where that is needed. */
+function choiceOf(
+  config: Config,
+  name: string,
+  names: readonly string[],
+): { readonly isChosen: boolean; readonly next?: object } {
+  if (config.kind === 'fhir')
+    return { isChosen: config.patientIdSystem === name, next: { ...config, patientIdSystem: name } };
+  if (config.kind !== 'hl7') return { isChosen: false };
+  const [authority = '', type = ''] = name.split('^');
+  const needsType =
+    type !== '' &&
+    names.some((one) => one !== name && one !== `${authority}^` && one.startsWith(`${authority}^`));
+  const { assigningAuthority = '', patientIdType, ...rest } = config;
+  if (authority === '' && !needsType) return { isChosen: false };
+  const hasAuthority = [authority, ...authority.split('&').filter(Boolean)].includes(assigningAuthority);
+  return {
+    isChosen: hasAuthority && (patientIdType === undefined ? !needsType : patientIdType === type),
+    next: {
+      ...rest,
+      ...(authority !== '' && { assigningAuthority: authority }),
+      ...(needsType && { patientIdType: type }),
+    },
+  };
+}
+
+interface Props {
+  readonly config: Config;
+  /** Absent if the user may not change the interface. */
+  readonly save: ((config: object) => void) | undefined;
+}
+
+export function ReceivedInputs({ config, save }: Props): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  const { data = [] } = useQuery({
+    queryKey: ['his-input-counts'],
+    queryFn: () => callApi('GET /api/his/input-counts'),
+    refetchInterval: REFRESH_MS,
+  });
+  const own = data.filter(({ interfaceId }) => interfaceId === config.id);
+  const seen = own.filter(({ kind }) => kind === 'authority');
+  const unusable = own.filter(({ kind }) => kind !== 'authority');
+  const authorities = seen.map((one) => ({
+    ...one,
+    ...choiceOf(
+      config,
+      one.name,
+      seen.map(({ name }) => name),
+    ),
+  }));
+  const isOpen =
+    authorities.some(({ next }) => next !== undefined) && !authorities.some(({ isChosen }) => isChosen);
+  return (
+    <>
+      {isOpen ? (
+        <Alert
+          className="gap-above"
+          type={seen.length > 1 ? 'warning' : 'info'}
+          showIcon
+          title={t('hisInputs.question')}
+        />
+      ) : null}
+      {seen.length === 0 ? null : (
+        <div className="gap-above">
+          <Space wrap size="middle">
+            <b>{t('hisInputs.authorities')}</b>
+            {authorities.map(({ name, count, isChosen, next }) => {
+              const label = name
+                .replace(/^\^/, `${t('hisInputs.noAuthority')}^`)
+                .split('^')
+                .filter(Boolean)
+                .join(' · ');
+              return (
+                <Space key={name}>
+                  <span className="wrap-anywhere">
+                    {label} ({count})
+                  </span>
+                  {isChosen ? (
+                    <Tag color="green">{t('hisInputs.chosen')}</Tag>
+                  ) : (
+                    save &&
+                    next && (
+                      <Popconfirm
+                        title={t('hisInputs.chooseSure', { name: label })}
+                        description={t('hisInputs.chooseEffect')}
+                        onConfirm={() => save(next)}
+                      >
+                        <Button size="small" aria-label={`${t('hisInputs.choose')} ${label}`}>
+                          {t('hisInputs.choose')}
+                        </Button>
+                      </Popconfirm>
+                    )
+                  )}
+                </Space>
+              );
+            })}
+          </Space>
+        </div>
+      )}
+      {unusable.length === 0 ? null : (
+        <div className="gap-above">
+          <Space wrap size="middle">
+            <b>{t('hisInputs.unusable')}</b>
+            {unusable.map(({ kind, count, lastWallMs }) => (
+              <span key={kind}>
+                {t(`hisValue.${kind}`)} ({count}){' '}
+                <span className="hint">
+                  {t('interfaces.last', { time: timeText(lastWallMs, zone, true) })}
+                </span>
+              </span>
+            ))}
+          </Space>
+        </div>
+      )}
+    </>
+  );
+}

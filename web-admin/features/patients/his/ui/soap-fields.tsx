@@ -1,0 +1,138 @@
+/** The fields of a SOAP interface: the envelope, and a template and a mapping for each operation. */
+import { Alert, Button, Card, Dropdown, Form, Input, Select } from 'antd';
+import type { ReactNode } from 'react';
+import {
+  COMMON_PLACEHOLDERS,
+  SOAP_OPERATION_NAMES,
+  SOAP_OPERATIONS,
+  type SoapOperationName,
+} from '#firmware-config/schema/soap-operations.ts';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { WST846_ACTIONS } from '../model/wst846-preset.ts';
+import { CharsetField, Field, SecretField } from './fields.tsx';
+
+const PROTOCOLS = [
+  { value: 'soap11', label: 'SOAP 1.1' },
+  { value: 'soap12', label: 'SOAP 1.2' },
+  { value: 'xml', label: 'XML / HTTP' },
+];
+const TEMPLATE = { rows: 8, wrap: 'off', spellCheck: false, className: 'message-text' };
+
+function OperationCard(props: {
+  readonly index: number;
+  readonly name: SoapOperationName;
+  readonly remove: () => void;
+}): ReactNode {
+  const { index, name, remove } = props;
+  const t = useTexts();
+  const {
+    placeholders,
+    requiredFields = [],
+    optionalFields = [],
+    statuses = [],
+    isQuery,
+  } = SOAP_OPERATIONS[name];
+  const row = ['operations', index] as const;
+  const allowed = [...placeholders, ...COMMON_PLACEHOLDERS].map((one) => `{{${one}}}`).join(' ');
+  return (
+    <Card
+      size="small"
+      className="gap-below"
+      title={t(`soapOperation.${name}`)}
+      extra={
+        <Button size="small" onClick={remove}>
+          {t('interfaces.delete')}
+        </Button>
+      }
+    >
+      <Form.Item hidden name={[index, 'name']}>
+        <Input />
+      </Form.Item>
+      <Field row={row} name="action" />
+      <Form.Item name={[index, 'template']} label={t('interfaceField.operations.template')} extra={allowed}>
+        <Input.TextArea {...TEMPLATE} />
+      </Form.Item>
+      {isQuery === true ? <Field row={row} name="itemsPath" /> : null}
+      <div className="form-grid">
+        {[...requiredFields, ...optionalFields].map((field) => (
+          <Form.Item
+            key={field}
+            name={[index, 'fields', field]}
+            label={t(requiredFields.includes(field) ? 'interfaces.xpathOf' : 'interfaces.optionalXpathOf', {
+              field: codeText(t, 'soapField', field),
+            })}
+          >
+            <Input spellCheck={false} />
+          </Form.Item>
+        ))}
+        {statuses.map((status) => (
+          <Form.Item
+            key={status}
+            name={[index, 'statuses', status]}
+            label={t('interfaces.codesOf', { status: codeText(t, 'soapStatus', status) })}
+          >
+            <Input />
+          </Form.Item>
+        ))}
+      </div>
+    </Card>
+  );
+}
+
+function Operations(): ReactNode {
+  const t = useTexts();
+  const form = Form.useFormInstance();
+  const nameAt = (index: number) => form.getFieldValue(['operations', index, 'name']) as SoapOperationName;
+  return (
+    <Form.List name="operations">
+      {(rows, { add, remove }) => {
+        const unused = SOAP_OPERATION_NAMES.filter((name) => rows.every((row) => nameAt(row.name) !== name));
+        const items = unused.map((name) => ({
+          key: name,
+          label: t(`soapOperation.${name}`),
+          onClick: () => add({ name, action: WST846_ACTIONS[name] }),
+        }));
+        return (
+          <>
+            {rows.map(({ key, name: index }) => (
+              <OperationCard key={key} index={index} name={nameAt(index)} remove={() => remove(index)} />
+            ))}
+            <Dropdown trigger={['click']} disabled={items.length === 0} menu={{ items }}>
+              <Button size="small">{t('interfaces.addOperation')}</Button>
+            </Dropdown>
+          </>
+        );
+      }}
+    </Form.List>
+  );
+}
+
+export function SoapFields(): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <Alert type="warning" showIcon className="gap-below" title={t('interfaces.presetUntested')} />
+      <div className="form-grid">
+        <Field name="url" />
+        <Field name="soapAction" />
+        <Field name="protocol">
+          <Select options={PROTOCOLS} />
+        </Field>
+        <CharsetField />
+        <Field name="username" />
+        <SecretField name="password" />
+      </div>
+      <Field name="envelope">
+        <Input.TextArea {...TEMPLATE} />
+      </Field>
+      <div className="form-grid">
+        <Field name="payloadPath" />
+        <Field name="resultPath" />
+        <Field name="successCodes" />
+        <Field name="emptyCodes" />
+      </div>
+      <h2 className="form-heading">{t('interfaces.operations')}</h2>
+      <Operations />
+    </>
+  );
+}

@@ -1,0 +1,155 @@
+/** The form for a new article or version. */
+import { Alert, AutoComplete, Button, Checkbox, Form, Input, Popconfirm } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
+import type { ArticleContent, ArticleView } from '../api.ts';
+import { ARTICLE_LIMITS } from '../model/articles.ts';
+import { ArticleText } from './article-parts.tsx';
+import { RichText } from './rich-text.tsx';
+
+type Fields = Required<ArticleContent>;
+
+/** An edit in progress. It is kept in memory while the user visits another page. */
+export interface Edit {
+  readonly articleId: string;
+  /** Undefined for a new article. */
+  readonly latestVersionId: number | undefined;
+  readonly fields: Fields;
+}
+
+interface EditorProps {
+  readonly edit: Edit;
+  readonly categories: readonly string[];
+  /** @param saved Undefined if the edit was cancelled. */
+  readonly close: (saved?: ArticleView) => void;
+}
+
+async function readLatest(articleId: string): Promise<ArticleView> {
+  const params = { articleId };
+  const shown = await callApi('GET /api/articles/:articleId', { params, query: {} });
+  const query = { versionId: shown.versions[0]?.versionId ?? shown.versionId };
+  return callApi('GET /api/articles/:articleId', { params, query });
+}
+
+function Conflict({ other }: { readonly other: ArticleView }): ReactNode {
+  const t = useTexts();
+  return (
+    <aside className="article-card" aria-label={t('article.theirs')}>
+      <Alert
+        type="warning"
+        showIcon
+        className="gap-below"
+        title={t('article.conflict', { name: other.author, number: other.number })}
+        description={t('article.conflictHelp')}
+      />
+      <h2>{other.title}</h2>
+      <p className="hint">{[other.category, other.keywords, other.expiresOn].filter(Boolean).join(' · ')}</p>
+      <ArticleText html={other.html} />
+    </aside>
+  );
+}
+
+export default function ArticleEditor({ edit, categories, close }: EditorProps): ReactNode {
+  const t = useTexts();
+  const { accountId } = useSite().account;
+  const [form] = Form.useForm<Fields>();
+  const { isBusy, notice, send } = useSubmission(form);
+  const [other, setOther] = useState<ArticleView>();
+  const { articleId } = edit;
+  const latestVersionId = other?.versionId ?? edit.latestVersionId;
+  const finish = (saved?: ArticleView): void => {
+    keepUnsavedInput('article', accountId, undefined);
+    close(saved);
+  };
+  /** Resolves to undefined after a conflict. */
+  const save = async (
+    { expiresOn, ...fields }: Fields,
+    submit: boolean,
+  ): Promise<ArticleView | undefined> => {
+    const body = {
+      ...fields,
+      submit,
+      ...(expiresOn === '' ? {} : { expiresOn }),
+      ...(latestVersionId === undefined ? {} : { latestVersionId }),
+    };
+    try {
+      return await callApi('POST /api/articles/:articleId/versions', { params: { articleId }, body });
+    } catch (error) {
+      if (toApiError(error).body.code !== 'ARTICLE_CONFLICT') throw error;
+      setOther(await readLatest(articleId));
+      return undefined;
+    }
+  };
+  const validateAndSave = (submit: boolean): void => {
+    form.validateFields().then(
+      (fields) =>
+        send(
+          () => save(fields, submit),
+          (saved) => saved && finish(saved),
+        ),
+      // The form shows the errors.
+      () => undefined,
+    );
+  };
+  const required = [{ required: true, whitespace: true }];
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t(edit.latestVersionId === undefined ? 'article.new' : 'article.editing')}</h1>
+        <span className="row-acts">
+          <Popconfirm title={t('article.cancelSure')} onConfirm={() => finish()}>
+            <Button>{t('article.cancel')}</Button>
+          </Popconfirm>
+          <Button disabled={isBusy} onClick={() => validateAndSave(false)}>
+            {t('article.saveDraft')}
+          </Button>
+          <Button type="primary" loading={isBusy} onClick={() => validateAndSave(true)}>
+            {t('articleAction.submit')}
+          </Button>
+        </span>
+      </div>
+      {notice === null ? null : <div className="gap-below">{notice}</div>}
+      <div className="article-editor">
+        <Form
+          form={form}
+          layout="vertical"
+          requiredMark={false}
+          initialValues={edit.fields}
+          onValuesChange={(_, fields) => keepUnsavedInput('article', accountId, { ...edit, fields })}
+        >
+          <div className="article-fields">
+            <Form.Item name="title" label={t('article.title')} rules={required}>
+              <Input maxLength={ARTICLE_LIMITS.title} autoFocus />
+            </Form.Item>
+            <Form.Item name="category" label={t('article.category')} rules={required}>
+              <AutoComplete
+                maxLength={ARTICLE_LIMITS.category}
+                options={categories.map((value) => ({ value }))}
+              />
+            </Form.Item>
+            <Form.Item name="keywords" label={t('article.keywords')}>
+              <Input maxLength={ARTICLE_LIMITS.keywords} placeholder={t('article.keywordsHelp')} />
+            </Form.Item>
+            <Form.Item name="expiresOn" label={t('article.expiresOn')}>
+              <Input type="date" max="9999-12-31" />
+            </Form.Item>
+          </div>
+          <Form.Item name="html" rules={[{ required: true, message: t('article.textRequired') }]}>
+            <RichText />
+          </Form.Item>
+          <Form.Item name="isMedication" valuePropName="checked" extra={t('article.medicationHelp')}>
+            <Checkbox>{t('article.isMedication')}</Checkbox>
+          </Form.Item>
+          <Form.Item name="isPublic" valuePropName="checked" extra={t('article.publicHelp')}>
+            <Checkbox>{t('article.isPublic')}</Checkbox>
+          </Form.Item>
+        </Form>
+        {other === undefined ? null : <Conflict other={other} />}
+      </div>
+    </>
+  );
+}

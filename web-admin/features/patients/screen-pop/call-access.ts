@@ -1,0 +1,141 @@
+/** Decides whose call an agent may see patient data for. Every refusal is audited. */
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
+import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
+import { findConversation, isHandledBy } from '../../channels/inbox/conversation-store.js';
+import { screenPopErrors } from './errors.js';
+import { findServedCall } from './model/served-call.js';
+
+/** An agent who is still typing when wrap-up ends can send the note for this long after the call. */
+export const LATE_NOTE_MS = 3_600_000;
+
+export interface AgentCall {
+  readonly account: AccountRecord;
+  readonly callId: string;
+  /** The external party's full number; empty if withheld or unknown. */
+  readonly number: string;
+  readonly openedWallMs: number;
+  readonly isAnswered: boolean;
+  /** False if the agent dialled the number, rather than a patient calling or asking for a callback. */
+  readonly isFromPatient: boolean;
+  readonly isRecorded: boolean;
+  /** Present if the contact is a chat or an SMS conversation, whose ID then takes the place of the call ID. */
+  readonly conversation?: Conversation;
+}
+
+/** Audits a refusal and returns its error. */
+export function notServed({ identity }: RouteParts, account: AccountRecord, callId: string): Error {
+  identity.audit(account.accountId, 'patientDenied', callId, 'refused', {});
+  return screenPopErrors.PATIENT_NOT_SERVED();
+}
+
+function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
+  const isFromPatient =
+    cdr.direction === 'inbound' || (cdr.direction === 'outbound' && cdr.department !== null);
+  return {
+    account,
+    callId: cdr.callId,
+    number: isFromPatient || cdr.answeredWallMs !== null ? (findRecordedNumber(cdr) ?? '') : '',
+    openedWallMs: cdr.openedWallMs,
+    isAnswered: true,
+    isFromPatient,
+    isRecorded: cdr.recording === true,
+  };
+}
+
+async function findServedConversation(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall | undefined> {
+  const { live, clock } = parts;
+  // A note on a call that has ended must not fail with the store.
+  const conversation = await findConversation(parts, callId).catch(() => undefined);
+  const agentId = findAgent(live.directory, account.name)?.id;
+  if (conversation === undefined || !isHandledBy(conversation, agentId, clock.wallMs())) return undefined;
+  return {
+    account,
+    callId,
+    number: conversation.phone ?? '',
+    openedWallMs: conversation.createdWallMs,
+    isAnswered: true,
+    isFromPatient: true,
+    isRecorded: false,
+    conversation,
+  };
+}
+
+async function findServed(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall | undefined> {
+  const { live, records } = parts;
+  const snapshot = live.siteSnapshot();
+  const seat = findOwnSeat(live.directory, snapshot, account.name);
+  const served = seat && findServedCall(snapshot.calls, seat);
+  if (served?.callId !== callId) return findServedConversation(parts, account, callId);
+  const { live: call, isAnswered } = served;
+  if (call === undefined) {
+    const history = await records.findCall(callId);
+    return history && agentCallOf(account, history.call);
+  }
+  return {
+    account,
+    callId,
+    number: findExternalNumber(call) ?? '',
+    openedWallMs: call.openedWallMs,
+    isAnswered,
+    isFromPatient: call.direction === 'inbound' || call.departmentId !== null,
+    isRecorded: call.recording === 'recording' || call.recording === 'paused',
+  };
+}
+
+/**
+ * @param callId The ID of a call, or of one of the agent's conversations.
+ * @throws PATIENT_NOT_SERVED unless the call is ringing at the agent's seat, connected to it, or in wrap-up.
+ */
+export async function getServedCall(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall> {
+  const call = await findServed(parts, account, callId);
+  if (call === undefined) throw notServed(parts, account, callId);
+  return call;
+}
+
+/** Like `getServedCall`, but ringing is not enough. */
+export async function getAnsweredCall(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall> {
+  const call = await getServedCall(parts, account, callId);
+  if (!call.isAnswered) throw notServed(parts, account, callId);
+  return call;
+}
+
+/** Like `getAnsweredCall`, but also accepts a call that the agent has handled recently. */
+export async function getCallToNote(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall> {
+  const { live, records, clock } = parts;
+  const served = await findServed(parts, account, callId);
+  if (served?.isAnswered === true) return served;
+  const agent = findAgent(live.directory, account.name);
+  const history = await records.findCall(callId);
+  if (agent === undefined || history === undefined) throw notServed(parts, account, callId);
+  const { call, steps } = history;
+  const hasHandled =
+    call.agent === agent.id ||
+    steps.some(({ kind, detail }) => kind === 'answered' && detail['agent'] === agent.id);
+  const isRecent = call.endedWallMs === null || clock.wallMs() - call.endedWallMs < LATE_NOTE_MS;
+  if (!hasHandled || !isRecent) throw notServed(parts, account, callId);
+  return agentCallOf(account, call);
+}

@@ -1,0 +1,55 @@
+/** Reduces a patient to what an agent sees without a grant. Pure. */
+import { ageRangeOf } from '#cluster/base/written-text.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
+import type { PatientSummary } from '../api.js';
+
+const SHOWN_CHARACTERS = 2;
+/** A shorter identifier keeps only its end. */
+const LONG_IDENTIFIER = 8;
+
+function maskIdentifier(identifier: string): string {
+  const start = identifier.length < LONG_IDENTIFIER ? '' : identifier.slice(0, SHOWN_CHARACTERS);
+  const end = identifier.length > 2 * SHOWN_CHARACTERS ? identifier.slice(-SHOWN_CHARACTERS) : '';
+  return start.padEnd(identifier.length - end.length, '*') + end;
+}
+
+/** Keeps the first character of a name: `张**`. */
+export function maskName(name: string): string {
+  return name.replace(/(?<=^.).*/u, '**');
+}
+
+/** Null if a year or a month of birth leaves the age open. */
+function ageOf(birthDate: string, today: string): number | null {
+  const [lowest, highest] = ageRangeOf(birthDate, today);
+  return lowest === highest && lowest >= 0 ? lowest : null;
+}
+
+/** The date of birth and the ID number's last digits are what the IVR accepts as proof of identity, so neither is sent. */
+export function summaryOf(
+  { ref, patient, isVerified, isMatched = false }: PatientCard,
+  today: string,
+): PatientSummary {
+  const {
+    id,
+    name = '',
+    sex = null,
+    birthDate,
+    idNumber = '',
+    phones = [],
+    isDeceased = false,
+    deathDate,
+  } = patient;
+  return {
+    ref,
+    name,
+    sex,
+    age: birthDate === undefined || isDeceased ? null : ageOf(birthDate, today),
+    patientId: maskIdentifier(id),
+    idNumber: maskIdentifier(idNumber),
+    phones: phones.map(maskNumber),
+    ...(isDeceased && { isDeceased, ...(deathDate !== undefined && { deathDate }) }),
+    isVerified,
+    isMatched,
+  };
+}

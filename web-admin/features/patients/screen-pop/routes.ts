@@ -1,0 +1,145 @@
+/** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
+import type { PatientCard } from '#cluster/contracts/business.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { findRiskWarning } from '../../governance/risk/numbers.js';
+import type { CardView, PatientSummary, PopView } from './api.js';
+import { getAnsweredCall, getCallToNote, getServedCall, notServed, type AgentCall } from './call-access.js';
+import { CallPatients } from './call-patients.js';
+import { findContacts, saveNote } from './contacts.js';
+import { screenPopErrors } from './errors.js';
+import { summaryOf } from './model/mask-patient.js';
+import { addNoteDraftRoutes } from './note-drafts.js';
+import { accessOf, addRecordRoutes } from './record-routes.js';
+
+const HOUR_MS = 3_600_000;
+const SEARCHES_MAX = { perCall: 3, perHour: 20 } as const;
+
+/** Limits each account's searches. Like login attempts, they are counted on each node. */
+class SearchLimit {
+  #recent: readonly { readonly accountId: string; readonly callId: string; readonly atMs: number }[] = [];
+
+  /** Counts a search, unless it would exceed a limit. */
+  take({ account: { accountId }, callId }: AgentCall, nowMs: number): boolean {
+    this.#recent = this.#recent.filter(({ atMs }) => nowMs - atMs < HOUR_MS);
+    const own = this.#recent.filter((one) => one.accountId === accountId);
+    const ofCall = own.filter((one) => one.callId === callId);
+    if (own.length >= SEARCHES_MAX.perHour || ofCall.length >= SEARCHES_MAX.perCall) return false;
+    this.#recent = [...this.#recent, { accountId, callId, atMs: nowMs }];
+    return true;
+  }
+}
+
+function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
+  return {
+    patient,
+    appointments: card.appointments.map(({ ref, startWallMs, department, doctor = '', status }) => ({
+      ref,
+      startWallMs,
+      department: department?.name ?? '',
+      doctor,
+      status,
+    })),
+    reports: card.reports,
+    asOfWallMs: card.asOfWallMs,
+    access,
+  };
+}
+
+export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { identity, commands, clock, settings } = parts;
+  const patients = new CallPatients(parts);
+  const searches = new SearchLimit();
+  const dates = new Intl.DateTimeFormat('sv-SE', { timeZone: settings.zone, dateStyle: 'short' });
+  /** Builds the screen pop, and audits each patient that it shows. */
+  const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
+    const { account, callId } = call;
+    // A warning must not make the agent doubt an emergency.
+    const isEmergency = parts.live
+      .siteSnapshot()
+      .calls.some((one) => one.callId === callId && one.emergency !== null);
+    const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
+      patients.find(call, refresh),
+      call.isFromPatient && !isEmergency ? findRiskWarning(parts, call.number) : undefined,
+    ]);
+    const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
+    const summarise = (card: PatientCard): PatientSummary => summaryOf(card, dates.format(clock.wallMs()));
+    const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
+    const detail = { patient: selected?.ref ?? '', candidates: others.join(', ') };
+    if (cards.length > 0) identity.audit(account.accountId, 'patientViewed', callId, 'done', detail);
+    return {
+      candidates: cards.map(summarise),
+      card:
+        selected === undefined
+          ? null
+          : cardViewOf(selected, summarise(selected), accessOf(parts, account, selected.ref)),
+      isStale,
+      hasInterface,
+      canSearch: hasInterface && call.isFromPatient,
+      ...(riskWarning && { riskWarning }),
+    };
+  };
+  routes.add('GET /api/calls/:callId/patient', async ({ params, session }) =>
+    view(await getServedCall(parts, session.account, params.callId)),
+  );
+  routes.add('POST /api/calls/:callId/patient/refresh', async ({ params, session }) =>
+    view(await getServedCall(parts, session.account, params.callId), true),
+  );
+  routes.add('POST /api/calls/:callId/patient', async ({ params, body, session }) => {
+    const call = await getServedCall(parts, session.account, params.callId);
+    patients.choose(call.callId, (await patients.get(call, body.patientRef)).ref);
+    return view(call);
+  });
+  routes.add(
+    'POST /api/calls/:callId/patient/search',
+    async ({ params: { callId }, body, session: { account } }) => {
+      const call = await getAnsweredCall(parts, account, callId);
+      if (!call.isFromPatient) throw notServed(parts, account, callId);
+      if (!searches.take(call, clock.monotonicMs())) {
+        identity.audit(account.accountId, 'patientSearched', callId, 'refused', { why: 'searchLimit' });
+        throw screenPopErrors.PATIENT_SEARCH_LIMIT(SEARCHES_MAX);
+      }
+      const { cards } = await commands.ask('business', 'patientCards', {
+        identifier: body.identifier.trim(),
+        refresh: false,
+      });
+      const [card] = cards;
+      // The identifier itself is patient data, so only the result is audited.
+      const detail = card === undefined ? { why: 'noPatient' } : { patient: card.ref };
+      identity.audit(account.accountId, 'patientSearched', callId, 'done', detail);
+      if (card === undefined) return { found: null };
+      patients.choose(callId, card.ref);
+      return { found: await view(call) };
+    },
+  );
+  routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
+    const call = await getServedCall(parts, account, callId);
+    const { selected } = await patients.find(call);
+    const contacts = await findContacts(parts, call, selected);
+    if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
+      identity.audit(
+        account.accountId,
+        'callNotesViewed',
+        callId,
+        'done',
+        selected === undefined ? {} : { patient: selected.ref },
+      );
+    return contacts;
+  });
+  routes.add(
+    'POST /api/calls/:callId/patients/:patientRef/notes',
+    async ({ params, body, session, request }) => {
+      const { account } = session;
+      const call = await getCallToNote(parts, account, params.callId);
+      const { ref } = await patients.get(call, params.patientRef);
+      const note = await saveNote(parts, call, {
+        patientRef: ref,
+        text: body.text,
+        panelUrl: `https://${request.host}`,
+      });
+      identity.audit(account.accountId, 'callNoteWritten', call.callId, 'done', { patient: ref });
+      return note;
+    },
+  );
+  addNoteDraftRoutes(routes, parts, patients);
+  addRecordRoutes(routes, parts, patients);
+}

@@ -1,0 +1,164 @@
+/** The patient card. It only displays what it is given, so any page can use it. */
+import { Alert, Button, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { timeText, useTimeOfDay } from '#web-admin/ui/clock.ts';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { CardView, PatientSummary } from '../api.ts';
+import './screen-pop.css';
+
+const ROWS_SHOWN = 3;
+const COLOURS: Readonly<Record<string, string>> = {
+  booked: 'cyan',
+  confirmed: 'green',
+  final: 'green',
+  corrected: 'orange',
+  withdrawn: 'red',
+  pending: 'gold',
+  preliminary: 'gold',
+};
+
+/** Returns a function that formats a time to the minute, in the hospital's time zone. */
+export function useMinuteText(): (wallMs: number) => string {
+  const { zone } = useSite().settings;
+  return (wallMs) => timeText(wallMs, zone, true).slice(0, -':00'.length);
+}
+
+/** The name, sex and age, and whether the caller has proved this identity. */
+export function PatientName({ patient }: { readonly patient: PatientSummary }): ReactNode {
+  const t = useTexts();
+  const { name, sex, age, isVerified, isMatched, isDeceased, deathDate } = patient;
+  const facts = [sex === null ? [] : t(`patientSex.${sex}`), age === null ? [] : t('patient.age', { age })];
+  return (
+    <>
+      <b className="patient-name">{name === '' ? t('patient.noName') : name}</b>
+      <span>{facts.flat().join(' · ')}</span>
+      {isDeceased && (
+        <Tag color="red">
+          {t('patient.deceased')} {deathDate}
+        </Tag>
+      )}
+      {isVerified ? <Tag color="green">{t('patient.verified')}</Tag> : null}
+      {isMatched ? <Tag color="blue">{t('patient.matched')}</Tag> : null}
+    </>
+  );
+}
+
+interface SectionProps {
+  readonly title: string;
+  readonly rows: readonly ReactNode[];
+}
+
+/** A titled list of `li` elements that shows only the first few until the user expands it. */
+export function PatientSection({ title, rows }: SectionProps): ReactNode {
+  const t = useTexts();
+  const [showsAll, setShowsAll] = useState(false);
+  return (
+    <section className="patient-section">
+      <h3>{title}</h3>
+      {rows.length === 0 ? (
+        <p className="hint">{t('patient.none')}</p>
+      ) : (
+        <ul>{showsAll ? rows : rows.slice(0, ROWS_SHOWN)}</ul>
+      )}
+      {showsAll || rows.length <= ROWS_SHOWN ? null : (
+        <Button type="link" size="small" onClick={() => setShowsAll(true)}>
+          {t('patient.showAll', { count: rows.length })}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function DataAge({ asOfWallMs }: Pick<CardView, 'asOfWallMs'>): ReactNode {
+  const t = useTexts();
+  const nowMs = useTimeOfDay();
+  if (asOfWallMs === null) return t('patient.asOfUnknown');
+  const minutes = Math.floor((nowMs - asOfWallMs) / 60_000);
+  if (minutes < 1) return t('patient.asOfNow');
+  if (minutes < 120) return t('patient.asOfMinutes', { count: minutes });
+  const hours = Math.floor(minutes / 60);
+  return hours < 48
+    ? t('patient.asOfHours', { count: hours })
+    : t('patient.asOfDays', { count: Math.floor(hours / 24) });
+}
+
+/** Puts the upcoming appointments first, earliest first, and then the others, latest first. */
+function inOrderOfInterest(appointments: CardView['appointments'], nowMs: number): CardView['appointments'] {
+  const latestFirst = appointments.toSorted((a, b) => b.startWallMs - a.startWallMs);
+  const upcoming = latestFirst.filter(
+    ({ startWallMs, status }) => startWallMs >= nowMs && status !== 'cancelled' && status !== 'requested',
+  );
+  return [...upcoming.toReversed(), ...latestFirst.filter((one) => !upcoming.includes(one))];
+}
+
+interface PatientCardProps {
+  readonly card: CardView;
+  /** Without it, reports cannot be opened. */
+  readonly openReport?: ((reportRef: string) => void) | undefined;
+  /** Shown below the reports. */
+  readonly children?: ReactNode;
+}
+
+export function PatientCard({ card, openReport, children }: PatientCardProps): ReactNode {
+  const t = useTexts();
+  const at = useMinuteText();
+  const { patient, appointments, reports, asOfWallMs } = card;
+  const identifiers = [
+    [t('patient.id'), patient.patientId],
+    [t('patient.idNumber'), patient.idNumber],
+    [t('patient.phones'), patient.phones.join(', ')],
+  ].filter(([, value]) => value !== '');
+  return (
+    <div className="patient-card">
+      <h2>
+        <PatientName patient={patient} />
+        {patient.isVerified ? null : <Tag color="gold">{t('patient.notVerified')}</Tag>}
+      </h2>
+      {patient.isDeceased && (
+        <Alert className="gap-below" type="warning" showIcon title={t('patient.deceasedHint')} />
+      )}
+      <p className="patient-facts hint">
+        {identifiers.map((pair) => (
+          <span key={pair[0]}>{pair.join(' ')}</span>
+        ))}
+        <span>
+          <DataAge asOfWallMs={asOfWallMs} />
+        </span>
+      </p>
+      <PatientSection
+        title={t('patient.appointments')}
+        rows={inOrderOfInterest(appointments, nodeNowMs()).map(
+          ({ ref, startWallMs, department, doctor, status }) => (
+            <li key={ref}>
+              <time>{at(startWallMs)}</time>
+              <span>{[department, doctor].filter(Boolean).join(' · ')}</span>
+              <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'appointmentStatus', status)}</Tag>
+            </li>
+          ),
+        )}
+      />
+      <PatientSection
+        title={t('patient.reports')}
+        rows={reports.map(({ ref, wallMs, date, title, status }) => (
+          <li key={ref}>
+            <time>{date ?? at(wallMs)}</time>
+            <span>{title}</span>
+            {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
+              <Button
+                size="small"
+                aria-label={`${t('patient.open')} ${title}`}
+                onClick={() => openReport(ref)}
+              >
+                {t('patient.open')}
+              </Button>
+            )}
+            <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'reportStatus', status)}</Tag>
+          </li>
+        ))}
+      />
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,136 @@
+/** Dialogs that request access to a patient's reports and medical record, and show them. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Checkbox, Form, Modal, Radio, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { CardView } from '../api.ts';
+import { GRANT_MINUTES, PURPOSES } from '../model/record-grants.ts';
+import { useMinuteText } from './patient-card.tsx';
+
+interface DialogProps {
+  readonly params: { readonly callId: string; readonly patientRef: string };
+  readonly close: () => void;
+}
+
+interface AccessValues {
+  readonly purpose: (typeof PURPOSES)[number];
+  readonly breakGlass: boolean;
+}
+
+export function AccessState({ access: { state, untilWallMs } }: Pick<CardView, 'access'>): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  return (
+    <span className="hint" role="status">
+      {t(`recordAccess.${state}`, { time: timeText(untilWallMs, settings.zone) })}
+    </span>
+  );
+}
+
+export function AccessDialog({
+  params,
+  close,
+  done,
+}: DialogProps & { readonly done: (access: CardView['access']) => void }): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<AccessValues>();
+  const isBreakGlass = Form.useWatch('breakGlass', form);
+  return (
+    <FormFrame<AccessValues>
+      form={form}
+      title={t('recordAccess.title')}
+      initial={{ purpose: 'resultQuery', breakGlass: false }}
+      send={(body) =>
+        callApi('POST /api/calls/:callId/patients/:patientRef/access', { params, body }).then(done)
+      }
+      close={close}
+      // `done` decides what is shown next.
+      onSaved={() => undefined}
+      saveText={t(isBreakGlass ? 'recordAccess.breakGlassConfirm' : 'approval.send')}
+    >
+      <p>{t('recordAccess.help', { minutes: GRANT_MINUTES })}</p>
+      <Form.Item name="purpose" label={t('recordAccess.purpose')}>
+        <Radio.Group
+          vertical
+          options={PURPOSES.map((value) => ({ value, label: t(`recordPurpose.${value}`) }))}
+        />
+      </Form.Item>
+      <Form.Item name="breakGlass" valuePropName="checked">
+        <Checkbox>{t('recordAccess.breakGlass')}</Checkbox>
+      </Form.Item>
+      {isBreakGlass ? <Alert type="warning" showIcon title={t('recordAccess.breakGlassWarning')} /> : null}
+    </FormFrame>
+  );
+}
+
+export function ReportDialog({
+  params,
+  reportRef,
+  close,
+}: DialogProps & { readonly reportRef: string }): ReactNode {
+  const t = useTexts();
+  const at = useMinuteText();
+  const query = useQuery({
+    queryKey: ['patientReport', params, reportRef],
+    queryFn: () =>
+      callApi('GET /api/calls/:callId/patients/:patientRef/reports/:reportRef', {
+        params: { ...params, reportRef },
+      }),
+  });
+  return (
+    <Modal open title={query.data?.title ?? t('patient.reports')} footer={null} onCancel={close} width={640}>
+      <QueryResult query={query}>
+        {({ wallMs, date, status, text }) => (
+          <>
+            <p className="hint">
+              {date ?? at(wallMs)} · {codeText(t, 'reportStatus', status)} · {t('recordAccess.audited')}
+            </p>
+            <p className="patient-text">{text === '' ? t('patient.noFindings') : text}</p>
+          </>
+        )}
+      </QueryResult>
+    </Modal>
+  );
+}
+
+export function RecordDialog({ params, close }: DialogProps): ReactNode {
+  const t = useTexts();
+  const at = useMinuteText();
+  const query = useQuery({
+    queryKey: ['patientRecord', params],
+    queryFn: () => callApi('GET /api/calls/:callId/patients/:patientRef/record', { params }),
+  });
+  return (
+    <Modal open title={t('patient.record')} footer={null} onCancel={close} width={640}>
+      <QueryResult
+        query={query}
+        isEmpty={({ medication }) => medication.length === 0}
+        emptyText={t('patient.noMedication')}
+      >
+        {({ medication }) => (
+          <section className="patient-section">
+            <p className="hint">{t('recordAccess.audited')}</p>
+            <ul>
+              {medication.map(({ ref, wallMs, date, name, instructions, status }) => (
+                <li key={ref}>
+                  <time>{date ?? at(wallMs)}</time>
+                  <span>
+                    <b>{name}</b> {instructions}
+                  </span>
+                  <Tag color={status === 'active' ? 'green' : 'default'}>
+                    {codeText(t, 'medicationStatus', status)}
+                  </Tag>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+      </QueryResult>
+    </Modal>
+  );
+}

@@ -1,0 +1,135 @@
+/** API contract for live transcripts, and for the state and quality of speech recognition. */
+import Type, { type Static } from 'typebox';
+import { SPEECH_PRIORITIES } from '#cluster/contracts/speech.js';
+import { MARK_KINDS } from '#cluster/contracts/transcript.js';
+import { frozen, nullable, strict, text, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
+import { SPEECH_VIEWERS } from './model/roles.js';
+
+const count = (description: string) => Type.Number({ description });
+
+export const TranscriptLineView = Type.Object({
+  id: Type.String(),
+  speaker: Type.Enum(['caller', 'agent'], { description: '`caller` is any party that is not on a seat.' }),
+  startWallMs: Type.Number(),
+  durationMs: Type.Number(),
+  text: Type.String(),
+  marks: Type.Array(
+    Type.Object({ start: Type.Number(), end: Type.Number(), kind: Type.Enum([...MARK_KINDS]) }),
+    {
+      description: 'The keywords, as offsets into the text in UTF-16 code units. `end` is exclusive.',
+    },
+  ),
+  isSkipped: Type.Optional(
+    Type.Boolean({ description: 'Not recognised, because of overload or a failure.' }),
+  ),
+});
+export type TranscriptLineView = Frozen<Static<typeof TranscriptLineView>>;
+
+const LiveTranscriptView = Type.Object({
+  lines: Type.Array(TranscriptLineView),
+  cursor: nullable(
+    Type.String({ description: 'The value of `after` for the next request; null if unchanged.' }),
+  ),
+  disposition: nullable(
+    Type.String({ description: "The disposition code that the caller's words suggest." }),
+  ),
+});
+export type LiveTranscriptView = Frozen<Static<typeof LiveTranscriptView>>;
+
+const SpeechNodeView = Type.Object({
+  nodeId: Type.String(),
+  location: Type.String(),
+  state: Type.Enum(['ready', 'loading', 'failed', 'off', 'unknown'], {
+    description: "off: speech is not enabled on the node. unknown: the node's call control does not respond.",
+  }),
+  problem: nullable(Type.String()),
+  recogniser: nullable(
+    Type.Object({
+      engine: Type.Enum(['local', 'funasr']),
+      model: Type.String(),
+      startedWallMs: Type.Number(),
+      load: count('The share of the last minute, from 0 to 1, during which it was busy.'),
+      backlog: count('Utterances that wait for it.'),
+      rssBytes: Type.Number(),
+      priorities: Type.Array(
+        Type.Object({
+          priority: Type.Enum([...SPEECH_PRIORITIES]),
+          streams: count('Parties that are being listened to.'),
+          recognised: count('Utterances since it started.'),
+          skipped: count('Utterances dropped under overload since it started.'),
+          failed: count('Utterances for which it returned an error since it started.'),
+        }),
+        { description: 'In the order in which they are served.' },
+      ),
+    }),
+  ),
+});
+export type SpeechNodeView = Frozen<Static<typeof SpeechNodeView>>;
+
+const LoadSample = Type.Object({
+  wallMs: Type.Number(),
+  loads: Type.Record(Type.String(), Type.Number(), { description: 'The peak load, by node.' }),
+  skipped: Type.Object(
+    { waiting: Type.Number(), caller: Type.Number(), agent: Type.Number() },
+    { description: 'Utterances that were skipped or failed, on all nodes.' },
+  ),
+});
+export type LoadSample = Frozen<Static<typeof LoadSample>>;
+
+const FIGURES = {
+  hits: count('Emergency keywords that raised a call, raised an alert, or came too late for either.'),
+  falseAlarms: count('Those that a user marked as false.'),
+  tooLate: count('Those that were recognised after the call had ended.'),
+  answered: count('Those that made the call an emergency, which an agent then answered.'),
+  answerMedianMs: nullable(count('From the keyword to that answer.')),
+  answerP95Ms: nullable(Type.Number()),
+};
+
+const KeywordQuality = Type.Object({
+  total: Type.Object(FIGURES),
+  days: Type.Array(Type.Object({ day: Type.String(), ...FIGURES })),
+  places: Type.Array(
+    Type.Object({ place: Type.String({ description: 'ivr, queue or conversation' }), ...FIGURES }),
+  ),
+  phrases: Type.Array(Type.Object({ phrase: Type.String(), ...FIGURES }), {
+    description: 'Most hits first.',
+  }),
+  routed: count('Calls that speech sent to an ordinary department.'),
+});
+export type KeywordQuality = Frozen<Static<typeof KeywordQuality>>;
+
+export const SPEECH_API = {
+  'GET /api/calls/:callId/transcript': {
+    summary: 'Get the live transcript of the call that this agent has answered, until wrap-up ends',
+    // The other roles that take calls can link any agent to their own account.
+    access: ['agent'],
+    params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
+    query: Type.Object(
+      { after: Type.Optional(text(128, 'Use the cursor of the previous response.')) },
+      strict,
+    ),
+    response: frozen(LiveTranscriptView),
+  },
+  'GET /api/speech': {
+    summary:
+      "Get each node's speech recognition, and its load in the last 24 hours or since this panel started",
+    access: SPEECH_VIEWERS,
+    response: frozen(Type.Object({ nodes: Type.Array(SpeechNodeView), history: Type.Array(LoadSample) })),
+  },
+  'GET /api/speech/keywords': {
+    summary: "Get the hits of spoken emergency keywords in the last days, in the hospital's time zone",
+    access: SPEECH_VIEWERS,
+    query: Type.Object(
+      {
+        days: Type.Integer({
+          minimum: 1,
+          maximum: 90,
+          default: 7,
+          description: 'Enter a whole number from 1 to 90.',
+        }),
+      },
+      strict,
+    ),
+    response: frozen(KeywordQuality),
+  },
+} as const satisfies Record<string, Endpoint>;

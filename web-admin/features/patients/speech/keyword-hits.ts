@@ -1,0 +1,45 @@
+/** Reads the keyword hits that call control has written to the trigger log. It needs no store leader. */
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { lastDays, periodOf } from '#cluster/base/whole-days.js';
+import type { KeywordQuality } from './api.js';
+import { summariseHits } from './model/keyword-quality.js';
+
+const DAY_MS = 86_400_000;
+const QUERY_TIMEOUT_MS = 5000;
+
+/** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
+const HITS = `SELECT wall_ms, word, source, outcome, undone_wall_ms,
+    (SELECT MIN(step.wall_ms) FROM call_steps step
+      WHERE step.call_id = hit.call_id AND step.kind = 'answered' AND step.wall_ms >= hit.wall_ms
+        AND (hit.outcome = 'done' OR hit.undone_wall_ms IS NULL AND EXISTS (SELECT 1 FROM trigger_log
+          WHERE call_id = hit.call_id AND input = 'hotKey' AND wall_ms BETWEEN hit.wall_ms AND step.wall_ms))
+    ) - wall_ms AS answer_ms
+  FROM trigger_log hit WHERE wall_ms >= ? AND input = 'speech' AND outcome IN ('done', 'alerted', 'ended')`;
+const ROUTED = `SELECT COUNT(DISTINCT call_id) AS calls FROM trigger_log
+  WHERE wall_ms >= ? AND input = 'speech' AND outcome = 'moved'`;
+
+/** @param dayCount Includes today. */
+export async function readKeywordQuality(
+  { store, clock, settings }: RouteParts,
+  dayCount: number,
+): Promise<KeywordQuality> {
+  const dates = new Intl.DateTimeFormat('sv-SE', { timeZone: settings.zone, dateStyle: 'short' });
+  const period = lastDays(dayCount, clock.wallMs(), settings.zone);
+  const days = Array.from({ length: dayCount }, (_, index) =>
+    new Date(Date.parse(period[0]) + index * DAY_MS).toISOString().slice(0, 10),
+  );
+  const fromWallMs = periodOf(period, settings.zone).from;
+  const [rows, [routed]] = await Promise.all([
+    store.query([HITS, fromWallMs], 'none', QUERY_TIMEOUT_MS),
+    store.query([ROUTED, fromWallMs], 'none', QUERY_TIMEOUT_MS),
+  ]);
+  const hits = rows.map((row) => ({
+    day: dates.format(Number(row['wall_ms'])),
+    phrase: String(row['word']),
+    place: String(row['source']),
+    isFalseAlarm: row['undone_wall_ms'] !== null,
+    isTooLate: row['outcome'] === 'ended',
+    answerMs: row['answer_ms'] === null ? null : Number(row['answer_ms']),
+  }));
+  return { ...summariseHits(hits, days), routed: Number(routed?.['calls'] ?? 0) };
+}

@@ -1,0 +1,157 @@
+/** Hits of spoken emergency keywords, false alarms and the time to answer. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Card, Segmented, Statistic, Table } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { Chart } from '#web-admin/ui/chart.tsx';
+import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import type { KeywordQuality } from '../api.ts';
+
+type Figures = KeywordQuality['total'];
+
+const PERIODS_DAYS = [1, 7, 30, 90];
+const REFRESH_MS = 30_000;
+
+const secondsOf = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 100) / 10);
+
+function secondsText(t: Texts, ms: number | null): string {
+  return ms === null ? '—' : t('speech.seconds', { seconds: (ms / 1000).toFixed(1) });
+}
+
+function falseAlarmsText({ hits, falseAlarms }: Figures): string {
+  return falseAlarms === 0
+    ? '0'
+    : `${String(falseAlarms)} (${String(Math.round((100 * falseAlarms) / hits))}%)`;
+}
+
+function FiguresTable(props: {
+  readonly title: string;
+  readonly rows: readonly (Figures & { readonly name: string })[];
+}): ReactNode {
+  const t = useTexts();
+  return (
+    <Table<Figures & { readonly name: string }>
+      size="small"
+      rowKey="name"
+      dataSource={props.rows}
+      pagination={{ pageSize: 8, hideOnSinglePage: true, showSizeChanger: false }}
+      columns={[
+        { title: props.title, dataIndex: 'name' },
+        { title: t('speech.hits'), dataIndex: 'hits', align: 'right' },
+        {
+          title: t('speech.falseAlarms'),
+          key: 'false',
+          align: 'right',
+          render: (_, row) => falseAlarmsText(row),
+        },
+        {
+          title: t('speech.answerMedian'),
+          key: 'answer',
+          align: 'right',
+          render: (_, { answerMedianMs }) => secondsText(t, answerMedianMs),
+        },
+      ]}
+    />
+  );
+}
+
+function Trends({ days }: Pick<KeywordQuality, 'days'>): ReactNode {
+  const t = useTexts();
+  const categories = days.map(({ day }) => day.slice(5));
+  return (
+    <div className="speech-cards">
+      <div>
+        <b>{t('speech.hitsChart')}</b>
+        <Chart
+          type="bar"
+          label={t('speech.hitsChart')}
+          categories={categories}
+          series={[
+            { name: t('speech.otherHits'), data: days.map(({ hits, falseAlarms }) => hits - falseAlarms) },
+            { name: t('speech.falseAlarms'), data: days.map(({ falseAlarms }) => falseAlarms) },
+          ]}
+        />
+      </div>
+      <div>
+        <b>{t('speech.answerChart')}</b>
+        <Chart
+          type="line"
+          label={t('speech.answerChart')}
+          categories={categories}
+          series={[
+            { name: t('speech.median'), data: days.map(({ answerMedianMs }) => secondsOf(answerMedianMs)) },
+            { name: t('speech.p95'), data: days.map(({ answerP95Ms }) => secondsOf(answerP95Ms)) },
+          ]}
+        />
+      </div>
+    </div>
+  );
+}
+
+function Quality({ total, days, places, phrases, routed }: KeywordQuality): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <div className="speech-figures">
+        <Statistic title={t('speech.hits')} value={total.hits} />
+        <Statistic title={t('speech.falseAlarms')} value={falseAlarmsText(total)} />
+        <Statistic title={t('speech.answerMedian')} value={secondsText(t, total.answerMedianMs)} />
+        <Statistic title={t('speech.answerP95')} value={secondsText(t, total.answerP95Ms)} />
+        <Statistic title={t('speech.tooLate')} value={total.tooLate} />
+        <Statistic title={t('speech.routed')} value={routed} />
+      </div>
+      {total.hits === 0 ? (
+        <p className="hint">{t('speech.noHits')}</p>
+      ) : (
+        <>
+          {days.length > 1 ? <Trends days={days} /> : null}
+          <div className="speech-cards">
+            <FiguresTable
+              title={t('speech.phrase')}
+              rows={phrases.map((row) => ({ ...row, name: row.phrase }))}
+            />
+            <FiguresTable
+              title={t('speech.place')}
+              rows={places.map((row) => ({ ...row, name: codeText(t, 'speechPlace', row.place) }))}
+            />
+          </div>
+          <p className="hint">{t('speech.qualityHelp')}</p>
+        </>
+      )}
+    </>
+  );
+}
+
+export function KeywordQualityCard(): ReactNode {
+  const t = useTexts();
+  const [days, setDays] = useState(7);
+  const query = useQuery({
+    queryKey: ['speech-keywords', days],
+    queryFn: () => callApi('GET /api/speech/keywords', { query: { days } }),
+    placeholderData: keepPreviousData,
+    refetchInterval: REFRESH_MS,
+  });
+  const options = PERIODS_DAYS.map((value) => ({
+    value,
+    label: value === 1 ? t('speech.today') : t('speech.days', { days: value }),
+  }));
+  return (
+    <Card
+      size="small"
+      className="gap-below"
+      title={t('speech.keywords')}
+      extra={
+        <Segmented
+          size="small"
+          aria-label={t('speech.period')}
+          options={options}
+          value={days}
+          onChange={setDays}
+        />
+      }
+    >
+      <QueryResult query={query}>{(quality) => <Quality {...quality} />}</QueryResult>
+    </Card>
+  );
+}

@@ -1,0 +1,167 @@
+/**
+ * This node's copies of the encrypted attachments, named by their SHA-256. An upload is sent to every reachable panel,
+ * and each panel fetches what it has missed. The keys are in the store.
+ *
+ * After a switch of the cryptography profile, each node re-encrypts its own copies. A file keeps its name and its key, so
+ * older backups of the store still match it.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
+import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { toOtherProfile } from './attachment-cipher.js';
+
+/** An upload does not wait longer than this for the other nodes. */
+const PUSH_TIMEOUT_MS = 4000;
+const FETCH_TIMEOUT_MS = 30_000;
+const QUERY_TIMEOUT_MS = 5000;
+const MISSING_ALARM_MS = 15 * 60_000;
+
+export const sha256Of = (content: Buffer): string => createHash('sha256').update(content).digest('hex');
+
+export class AttachmentFiles {
+  readonly #parts: RouteParts;
+  /** Describes the table as of the last complete synchronisation. */
+  #synced = '';
+  #missing = 0;
+
+  constructor(parts: RouteParts) {
+    this.#parts = parts;
+  }
+
+  alarms(): readonly FeatureAlarm[] {
+    if (this.#missing === 0) return [];
+    const params = { node: this.#parts.settings.node, detail: String(this.#missing) };
+    return [{ code: 'attachmentsMissing', severity: 'warning', params }];
+  }
+
+  async put(content: Buffer, name = sha256Of(content)): Promise<void> {
+    const { attachmentFolder } = this.#parts;
+    await mkdir(attachmentFolder, { recursive: true, mode: 0o700 });
+    const temporary = `${attachmentFolder}/${randomUUID()}.new`;
+    try {
+      await writeFile(temporary, content, { mode: 0o600, flush: true });
+      await rename(temporary, `${attachmentFolder}/${name}`);
+    } finally {
+      await rm(temporary, { force: true });
+    }
+  }
+
+  /** Stores a new file here and on every node that can be reached. */
+  async distribute(content: Buffer): Promise<void> {
+    await this.put(content);
+    const body = { base64: content.toString('base64') };
+    const path = '/api/peer/attachments';
+    await Promise.allSettled(
+      this.#peerIds().map((nodeId) =>
+        this.#parts.peers.request({ nodeId, method: 'POST', path, body, timeoutMs: PUSH_TIMEOUT_MS }),
+      ),
+    );
+  }
+
+  /** Returns the file as it was uploaded, or undefined if this node's copy is missing or damaged. */
+  async findLocal(sha256: string): Promise<Buffer | undefined> {
+    const content = await readFile(`${this.#parts.attachmentFolder}/${sha256}`).catch(() => undefined);
+    if (content === undefined || sha256Of(content) === sha256) return content;
+    const original = await this.#toOtherProfile(sha256, content).catch(() => undefined);
+    return original !== undefined && sha256Of(original) === sha256 ? original : undefined;
+  }
+
+  /**
+   * Re-encrypts this node's copies for up to `durationMs`.
+   * @returns The number of files that are still in the other profile, missing or unreadable.
+   */
+  async reencrypt(profile: CryptoProfile, durationMs: number): Promise<number> {
+    const { store, clock } = this.#parts;
+    const sql = 'SELECT sha256 FROM ticket_attachments WHERE removed_wall_ms IS NULL';
+    const endMs = clock.monotonicMs() + durationMs;
+    let left = 0;
+    for (const row of await store.query([sql], 'none', QUERY_TIMEOUT_MS)) {
+      const sha256 = String(row['sha256']);
+      if ((await this.#readProfile(sha256).catch(() => undefined)) === profile) continue;
+      const isDone =
+        clock.monotonicMs() < endMs && (await this.#reencrypt(sha256, profile).catch(() => false));
+      if (!isDone) left += 1;
+    }
+    return left;
+  }
+
+  /** Like `findLocal`, but replaces a missing or damaged copy with another node's. */
+  async find(sha256: string): Promise<Buffer | undefined> {
+    const local = await this.findLocal(sha256);
+    if (local !== undefined) return local;
+    const path = `/api/peer/attachments/${sha256}`;
+    for (const nodeId of this.#peerIds()) {
+      const answer = (await this.#parts.peers
+        .request({ nodeId, method: 'GET', path, timeoutMs: FETCH_TIMEOUT_MS })
+        .catch(() => ({ base64: '' }))) as { readonly base64: string };
+      const content = Buffer.from(answer.base64, 'base64');
+      if (sha256Of(content) !== sha256) continue;
+      await this.put(content);
+      return content;
+    }
+    return undefined;
+  }
+
+  /** Fetches the files that this node lacks, and deletes those that have been removed. */
+  async sync(): Promise<void> {
+    const { store, attachmentFolder, clock } = this.#parts;
+    const query = (sql: string) => store.query([sql], 'none', QUERY_TIMEOUT_MS);
+    const state = JSON.stringify(
+      await query('SELECT COUNT(*), COUNT(removed_wall_ms) FROM ticket_attachments'),
+    );
+    if (state === this.#synced) return;
+    const here = new Set(await readdir(attachmentFolder).catch(() => []));
+    const missingSince: number[] = [];
+    for (const row of await query('SELECT sha256, wall_ms, removed_wall_ms FROM ticket_attachments')) {
+      const sha256 = String(row['sha256']);
+      if (row['removed_wall_ms'] !== null) {
+        if (here.has(sha256)) await rm(`${attachmentFolder}/${sha256}`, { force: true });
+      } else if (!here.has(sha256) && (await this.find(sha256).catch(() => undefined)) === undefined)
+        missingSince.push(Number(row['wall_ms']));
+    }
+    this.#missing = missingSince.filter((wallMs) => clock.wallMs() - wallMs > MISSING_ALARM_MS).length;
+    this.#synced = missingSince.length === 0 ? state : '';
+  }
+
+  async #readProfile(sha256: string): Promise<CryptoProfile> {
+    const file = await open(`${this.#parts.attachmentFolder}/${sha256}`);
+    try {
+      const { buffer } = await file.read(Buffer.alloc(SM4_MAGIC.length));
+      return isSm4Object(buffer) ? 'sm' : 'international';
+    } finally {
+      await file.close();
+    }
+  }
+
+  /** Replaces the file only once the original has been rebuilt from the new content. */
+  async #reencrypt(sha256: string, profile: CryptoProfile): Promise<boolean> {
+    const original = await this.find(sha256);
+    if (original === undefined) return false;
+    const other = await this.#toOtherProfile(sha256, original);
+    if (!original.equals(await this.#toOtherProfile(sha256, other))) return false;
+    await this.put(isSm4Object(original) === (profile === 'sm') ? original : other, sha256);
+    return true;
+  }
+
+  /** @throws Error if the file is damaged, or its key cannot be read. */
+  async #toOtherProfile(sha256: string, file: Buffer): Promise<Buffer> {
+    const { store, dataKey } = this.#parts;
+    const sql = 'SELECT sealed FROM ticket_attachments WHERE sha256 = ?';
+    const [row] = await store.query([sql, sha256], 'none', QUERY_TIMEOUT_MS);
+    const json = dataKey.decrypt('ticket_attachments.sealed', String(row?.['sealed']));
+    return toOtherProfile(Buffer.from((JSON.parse(json) as { key: string }).key, 'base64'), file);
+  }
+
+  #peerIds(): readonly string[] {
+    const { live, settings } = this.#parts;
+    return live
+      .siteSnapshot()
+      .nodes.filter(
+        ({ nodeId, role, state }) => nodeId !== settings.node && role === 'full' && state !== 'silent',
+      )
+      .map(({ nodeId }) => nodeId);
+  }
+}

@@ -1,0 +1,113 @@
+/** The workspace panel that lists the caller's tickets and opens a new one. */
+import { useQuery } from '@tanstack/react-query';
+import { App, Button } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { errorText } from '#web-admin/ui/error-text.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useContact } from '../../../telephony/agents/ui/use-contact.ts';
+import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
+import { TicketDrawer } from './ticket-drawer.tsx';
+import { NewTicket, type NewTicketTarget } from './ticket-forms.tsx';
+import { StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
+
+export function ContactTickets(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { message } = App.useApp();
+  const reload = useReloadTickets();
+  const contact = useContact();
+  const callId = contact?.phase === 'ringing' ? undefined : contact?.callId;
+  // A dialog stays with its call when the next call arrives.
+  const [target, setTarget] = useState<NewTicketTarget>();
+  const [ticketId, setTicketId] = useState<string>();
+  const { data, error } = useQuery({
+    queryKey: ['tickets', 'caller', contact?.callId, contact?.patientRef],
+    queryFn: () => callApi('GET /api/calls/:callId/tickets', { params: { callId: contact?.callId ?? '' } }),
+    enabled: contact !== undefined,
+  });
+  const department = data?.department ?? account.departments[0];
+  const openForm = (): void => {
+    setTarget((shown) => shown ?? { callId, department });
+  };
+  const reportUnreachable = (): void => {
+    if (callId === undefined) return;
+    const body = {
+      requestKey: callId,
+      callId,
+      type: 'unreachable',
+      priority: 'high',
+      department: department ?? '',
+    } as const;
+    callApi('POST /api/tickets', { body }).then(
+      ({ number }) => {
+        void message.success(t('tickets.opened', { number }));
+        void reload();
+      },
+      (problem: unknown) => void message.error(errorText(t, problem)),
+    );
+  };
+  useShortcut('Alt+T', t('tickets.new'), openForm);
+  useShortcut('Alt+J', t('tickets.reportUnreachable'), reportUnreachable);
+  const buttons = (
+    <span className="row-acts">
+      <Button
+        size="small"
+        disabled={callId === undefined}
+        title={t('tickets.reportUnreachable')}
+        onClick={reportUnreachable}
+      >
+        {t('tickets.unreachable')} <kbd>Alt+J</kbd>
+      </Button>
+      <Button size="small" onClick={openForm}>
+        {t('tickets.newShort')} <kbd>Alt+T</kbd>
+      </Button>
+    </span>
+  );
+  return (
+    <WorkspacePanel title={t('nav.tickets')} extra={buttons} isCompact>
+      <div className="caller-tickets">
+        {contact === undefined ? <span className="hint">{t('tickets.noContact')}</span> : null}
+        {error === null ? null : <span className="bad-text">{errorText(t, error)}</span>}
+        {data?.tickets.length === 0 && data.elsewhere === 0 ? (
+          <span className="hint">{t('tickets.noneOfCaller')}</span>
+        ) : null}
+        {data?.tickets.map((ticket) => (
+          <button
+            key={ticket.ticketId}
+            type="button"
+            onClick={() => {
+              setTicketId(ticket.ticketId);
+            }}
+          >
+            <span>
+              #{ticket.number} {titleOf(t, ticket)}
+            </span>
+            <StatusTag ticket={ticket} />
+          </button>
+        ))}
+        {data !== undefined && data.elsewhere > 0 ? (
+          <span className="hint">{t('tickets.elsewhere', { count: data.elsewhere })}</span>
+        ) : null}
+      </div>
+      {target === undefined ? null : (
+        <NewTicket
+          {...target}
+          close={() => {
+            setTarget(undefined);
+          }}
+        />
+      )}
+      {ticketId === undefined ? null : (
+        <TicketDrawer
+          ticketId={ticketId}
+          close={() => {
+            setTicketId(undefined);
+          }}
+        />
+      )}
+    </WorkspacePanel>
+  );
+}

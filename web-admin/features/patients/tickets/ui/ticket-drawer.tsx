@@ -1,0 +1,234 @@
+/** One ticket, with the actions that take it from open to closed. */
+import { useQuery } from '@tanstack/react-query';
+import { App, Button, Drawer, Input } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
+import { isMasked } from '#web-admin/auth/model/mask-numbers.ts';
+import { PlayMessage } from '../../voicemail/ui/standing-grants.tsx';
+import type { TicketChange, TicketView } from '../api.ts';
+import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
+import { CallButton } from './call-button.tsx';
+import { CloseTicket, EditTicket } from './ticket-forms.tsx';
+import { Attachments, History } from './ticket-history.tsx';
+import { Due, minuteText, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
+
+interface TicketProps {
+  readonly ticket: TicketView;
+}
+
+const DRAWER_WIDTH = 680;
+
+function Phone({ ticket: { ticketId, phone } }: TicketProps): ReactNode {
+  const t = useTexts();
+  const { notice, send } = useSubmission();
+  const [full, setFull] = useState<string>();
+  const reveal = (): void => {
+    send(
+      () => callApi('POST /api/tickets/:ticketId/number', { params: { ticketId } }),
+      ({ number }) => {
+        setFull(number);
+      },
+    );
+  };
+  return (
+    <>
+      {full ?? phone}{' '}
+      {full === undefined && isMasked(phone) ? (
+        <Button size="small" title={t('calls.revealHelp')} onClick={reveal}>
+          {t('calls.reveal')}
+        </Button>
+      ) : null}
+      {notice}
+    </>
+  );
+}
+
+function Facts({ ticket }: TicketProps): ReactNode {
+  const { t, language } = useI18n();
+  const { settings, directory } = useSite();
+  const time = (wallMs: number): string => minuteText(wallMs, settings.zone);
+  const target = (dueWallMs: number, doneWallMs: number | null): ReactNode => (
+    <>
+      {time(dueWallMs)}{' '}
+      {doneWallMs === null ? null : (
+        <span className={doneWallMs > dueWallMs ? 'bad-text' : 'hint'}>
+          {t(doneWallMs > dueWallMs ? 'tickets.missed' : 'tickets.met')}
+        </span>
+      )}
+    </>
+  );
+  const facts: readonly (readonly [string, ReactNode])[] = [
+    [t('ticketField.type'), t(`ticketType.${ticket.type}`)],
+    [t('tickets.channel'), codeText(t, 'ticketChannel', ticket.channel)],
+    [t('ticketField.department'), departmentName(directory, ticket.department, language)],
+    [t('ticketField.assignee'), ticket.assignee === '' ? t('tickets.unassigned') : ticket.assigneeName],
+    [t('tickets.patient'), ticket.patientName ?? '—'],
+    [t('ticketField.phone'), ticket.phone === '' ? '—' : <Phone key={ticket.phone} ticket={ticket} />],
+    [t('tickets.responseDue'), target(ticket.responseDueWallMs, ticket.respondedWallMs)],
+    [t('tickets.resolutionDue'), target(ticket.resolutionDueWallMs, ticket.resolvedWallMs)],
+  ];
+  return (
+    <dl className="ticket-facts">
+      {facts.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Actions({ ticket }: TicketProps): ReactNode {
+  const t = useTexts();
+  const { accountId } = useSite().account;
+  const { message } = App.useApp();
+  const reload = useReloadTickets();
+  const { isBusy, notice, send } = useSubmission();
+  const [dialog, setDialog] = useState<'edit' | 'close'>();
+  const { ticketId, revision, status, assignee } = ticket;
+  const action = (label: string, onClick: () => void, isNext = false): ReactNode => (
+    <Button type={isNext ? 'primary' : 'default'} disabled={isBusy} onClick={onClick}>
+      {label}
+    </Button>
+  );
+  const apply = (change: TicketChange) => () => {
+    const request = { params: { ticketId }, body: { revision, change } };
+    send(
+      () => callApi('PATCH /api/tickets/:ticketId', request).finally(() => void reload()),
+      () => void message.success(t('tickets.saved')),
+    );
+  };
+  const show = (name?: 'edit' | 'close') => () => {
+    setDialog(name);
+  };
+  const isActive = status === 'open' || status === 'inProgress';
+  return (
+    <>
+      <div className="ticket-actions">
+        {status === 'open' || (isActive && assignee !== accountId)
+          ? action(t('tickets.take'), apply({ status: 'inProgress', assignee: accountId }), status === 'open')
+          : null}
+        {isActive
+          ? action(t('tickets.resolve'), apply({ status: 'resolved' }), status === 'inProgress')
+          : null}
+        {status === 'closed' ? null : action(t('tickets.close'), show('close'), status === 'resolved')}
+        {isActive ? null : action(t('tickets.reopen'), apply({ status: 'inProgress' }))}
+        {ticket.phone === '' ? null : (
+          <CallButton
+            label={t('tickets.call')}
+            dial={() =>
+              callApi('POST /api/tickets/:ticketId/call', { params: { ticketId } }).finally(
+                () => void reload(),
+              )
+            }
+          />
+        )}
+        {action(t('tickets.edit'), show('edit'))}
+      </div>
+      {notice}
+      {dialog === 'edit' ? <EditTicket ticket={ticket} close={show()} /> : null}
+      {dialog === 'close' ? <CloseTicket ticket={ticket} close={show()} /> : null}
+    </>
+  );
+}
+
+/** The text is kept until it has been saved, also while the ticket is closed in between. */
+function Comment({ ticket: { ticketId } }: TicketProps): ReactNode {
+  const t = useTexts();
+  const { accountId } = useSite().account;
+  const reload = useReloadTickets();
+  const { isBusy, notice, send } = useSubmission();
+  const key = `ticket comment ${ticketId}`;
+  const [text, setText] = useState(() => (findUnsavedInput(key, accountId) as string | undefined) ?? '');
+  const [requestKey, setRequestKey] = useState(() => crypto.randomUUID());
+  const edit = (typed: string): void => {
+    setText(typed);
+    keepUnsavedInput(key, accountId, typed === '' ? undefined : typed);
+  };
+  const save = (): void => {
+    if (text.trim() === '') return;
+    send(
+      () =>
+        callApi('POST /api/tickets/:ticketId/comments', { params: { ticketId }, body: { requestKey, text } }),
+      () => {
+        edit('');
+        setRequestKey(crypto.randomUUID());
+        void reload();
+      },
+    );
+  };
+  return (
+    <>
+      <div className="ticket-comment">
+        <Input.TextArea
+          aria-label={t('tickets.comment')}
+          placeholder={t('tickets.commentHint')}
+          rows={3}
+          count={{ max: TEXT_LENGTH_MAX }}
+          readOnly={isBusy}
+          value={text}
+          onChange={({ target }) => {
+            edit(target.value);
+          }}
+          onPressEnter={({ ctrlKey }) => {
+            if (ctrlKey) save();
+          }}
+        />
+        <Button loading={isBusy} disabled={text.trim() === ''} onClick={save}>
+          {t('tickets.comment')}
+        </Button>
+      </div>
+      {notice}
+    </>
+  );
+}
+
+export function TicketDrawer({
+  ticketId,
+  close,
+}: {
+  readonly ticketId: string;
+  readonly close: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const mayEdit = hasRole(useSite().account, ...AGENT_ROLES);
+  const query = useQuery({
+    queryKey: ['tickets', ticketId],
+    queryFn: () => callApi('GET /api/tickets/:ticketId', { params: { ticketId } }),
+  });
+  const title =
+    query.data === undefined ? t('nav.tickets') : `#${String(query.data.number)} ${titleOf(t, query.data)}`;
+  return (
+    <Drawer open size={DRAWER_WIDTH} title={title} onClose={close}>
+      <QueryResult query={query}>
+        {(ticket) => (
+          <div className="ticket">
+            <div className="ticket-state">
+              <StatusTag ticket={ticket} />
+              <PriorityTag ticket={ticket} />
+              <Due ticket={ticket} />
+            </div>
+            {mayEdit ? <Actions ticket={ticket} /> : null}
+            <Facts ticket={ticket} />
+            {ticket.description === '' ? null : <div className="ticket-text">{ticket.description}</div>}
+            {mayEdit && ticket.channel === 'voicemail' ? (
+              <div>
+                <PlayMessage callId={ticket.contactId ?? ''} />
+              </div>
+            ) : null}
+            <Attachments ticket={ticket} mayEdit={mayEdit} />
+            {mayEdit ? <Comment ticket={ticket} /> : null}
+            <History events={ticket.events} />
+          </div>
+        )}
+      </QueryResult>
+    </Drawer>
+  );
+}

@@ -1,0 +1,258 @@
+/** The dialogs that open, edit and close a ticket. */
+import { Alert, App, Form, Input, Radio, Select, type FormInstance } from 'antd';
+import { useEffect, useState, type ReactNode } from 'react';
+import { TICKET_PRIORITIES, TICKET_TYPES } from '#firmware-config/schema/tickets.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
+import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
+import type { TicketView } from '../api.ts';
+import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
+import { useReloadTickets, useTicketSettings } from './ticket-parts.tsx';
+
+const FIELDS = ['subject', 'description', 'type', 'priority', 'department', 'assignee', 'phone'] as const;
+type Values = Pick<TicketView, (typeof FIELDS)[number]>;
+
+const DIALOG_WIDTH = 640;
+const RATINGS = [1, 2, 3, 4, 5];
+
+function TicketFields(props: {
+  readonly form: FormInstance<Values>;
+  readonly phoneHint?: string;
+}): ReactNode {
+  const { form, phoneHint } = props;
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const department = Form.useWatch('department', form);
+  const assignees = (useTicketSettings().data?.assignees ?? [])
+    .filter(({ departments }) => departments.includes(department))
+    .map(({ accountId, name }) => ({ value: accountId, label: name }));
+  const subject = useDialogFocus();
+  const searchable = { optionFilterProp: 'label' };
+  return (
+    <>
+      <Form.Item name="subject" label={t('ticketField.subject')}>
+        <Input
+          ref={subject}
+          autoComplete="off"
+          maxLength={SUBJECT_LENGTH_MAX}
+          onPressEnter={(event) => {
+            if (!event.nativeEvent.isComposing) form.submit();
+          }}
+        />
+      </Form.Item>
+      <Form.Item name="description" label={t('ticketField.description')} extra={t('tickets.saveKeys')}>
+        <Input.TextArea
+          rows={4}
+          count={{ max: TEXT_LENGTH_MAX }}
+          onPressEnter={(event) => {
+            if (event.ctrlKey) form.submit();
+          }}
+        />
+      </Form.Item>
+      <div className="ticket-fields">
+        <Form.Item name="type" label={t('ticketField.type')}>
+          <Select options={TICKET_TYPES.map((value) => ({ value, label: t(`ticketType.${value}`) }))} />
+        </Form.Item>
+        <Form.Item name="priority" label={t('ticketField.priority')}>
+          <Select
+            options={TICKET_PRIORITIES.map((value) => ({ value, label: t(`ticketPriority.${value}`) }))}
+          />
+        </Form.Item>
+        <Form.Item
+          name="phone"
+          label={t('ticketField.phone')}
+          normalize={(text: string) => text.replaceAll(/[\s-]/g, '')}
+        >
+          <Input autoComplete="off" inputMode="tel" placeholder={phoneHint ?? ''} />
+        </Form.Item>
+        <Form.Item name="department" label={t('ticketField.department')}>
+          <Select
+            showSearch={searchable}
+            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+            onChange={() => {
+              form.setFieldValue('assignee', '');
+            }}
+          />
+        </Form.Item>
+        <Form.Item name="assignee" label={t('ticketField.assignee')}>
+          <Select
+            showSearch={searchable}
+            options={[{ value: '', label: t('tickets.unassigned') }, ...assignees]}
+          />
+        </Form.Item>
+      </div>
+    </>
+  );
+}
+
+/** Keeps typed text when its dialog is closed. Returns the function that discards it once it has been saved. */
+function useKeptText(key: string, form: FormInstance<Values>, saved?: Values): () => void {
+  const { accountId } = useSite().account;
+  const subject = Form.useWatch('subject', form) as string | undefined;
+  const description = Form.useWatch('description', form) as string | undefined;
+  const [kept] = useState(() => findUnsavedInput(key, accountId) as Partial<Values> | undefined);
+  const [savedSubject, savedDescription] = [saved?.subject ?? '', saved?.description ?? ''];
+  useEffect(() => {
+    if (kept !== undefined) form.setFieldsValue(kept);
+  }, [form, kept]);
+  useEffect(() => {
+    if (subject === undefined || description === undefined) return;
+    const typed = {
+      ...(subject === savedSubject ? {} : { subject }),
+      ...(description === savedDescription ? {} : { description }),
+    };
+    keepUnsavedInput(key, accountId, Object.keys(typed).length === 0 ? undefined : typed, true);
+  }, [key, accountId, subject, description, savedSubject, savedDescription]);
+  return () => {
+    keepUnsavedInput(key, accountId, undefined);
+  };
+}
+
+export interface NewTicketTarget {
+  /** The ticket is for the caller of this call. */
+  readonly callId?: string | undefined;
+  readonly department?: string | undefined;
+}
+
+export function NewTicket({
+  callId,
+  department,
+  close,
+}: NewTicketTarget & { readonly close: () => void }): ReactNode {
+  const t = useTexts();
+  const { account, directory } = useSite();
+  const { message } = App.useApp();
+  const reload = useReloadTickets();
+  const [form] = Form.useForm<Values>();
+  const [requestKey] = useState(() => crypto.randomUUID());
+  const discardText = useKeptText(`new ticket ${callId ?? ''}`, form);
+  const initial: Values = {
+    subject: '',
+    description: '',
+    type: 'enquiry',
+    priority: 'normal',
+    department: department ?? account.departments[0] ?? directory.departments[0]?.id ?? '',
+    assignee: '',
+    phone: '',
+  };
+  const send = async (values: Values): Promise<void> => {
+    const body = { ...values, requestKey, ...(callId === undefined ? {} : { callId }) };
+    const { number } = await callApi('POST /api/tickets', { body });
+    discardText();
+    void message.success(t('tickets.opened', { number }));
+    void reload();
+  };
+  return (
+    <FormFrame
+      title={t('tickets.new')}
+      width={DIALOG_WIDTH}
+      form={form}
+      initial={initial}
+      send={send}
+      close={close}
+    >
+      <TicketFields form={form} phoneHint={callId === undefined ? '' : t('tickets.callersNumber')} />
+    </FormFrame>
+  );
+}
+
+interface TicketDialogProps {
+  /** The latest version that the page has read. */
+  readonly ticket: TicketView;
+  readonly close: () => void;
+}
+
+/** Lists what another user has saved since `base`. */
+function Conflict({ base, ticket }: { readonly base: TicketView; readonly ticket: TicketView }): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const shown = {
+    subject: ticket.subject,
+    description: ticket.description,
+    type: t(`ticketType.${ticket.type}`),
+    priority: t(`ticketPriority.${ticket.priority}`),
+    department: departmentName(directory, ticket.department, language),
+    assignee: ticket.assigneeName,
+    phone: ticket.phone,
+    status: t(`ticketStatus.${ticket.status}`),
+  };
+  const changed = [...FIELDS, 'status' as const].filter((name) => base[name] !== ticket[name]);
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      className="gap-below"
+      title={t('tickets.conflict')}
+      description={changed.map((name) => (
+        <div key={name} className="ticket-text">
+          <b>{t(`ticketField.${name}`)}</b> {shown[name]}
+        </div>
+      ))}
+    />
+  );
+}
+
+/** Sends only the fields that the user has changed. After a conflict the form keeps them, and can be saved again. */
+export function EditTicket({ ticket, close }: TicketDialogProps): ReactNode {
+  const t = useTexts();
+  const reload = useReloadTickets();
+  const [form] = Form.useForm<Values>();
+  const [base] = useState(ticket);
+  const discardText = useKeptText(`ticket ${ticket.ticketId}`, form, base);
+  const send = async (values: Values): Promise<void> => {
+    const edited = FIELDS.filter((name) => values[name] !== base[name]);
+    const change = Object.fromEntries(edited.map((name) => [name, values[name]]));
+    const params = { ticketId: ticket.ticketId };
+    try {
+      await callApi('PATCH /api/tickets/:ticketId', { params, body: { revision: ticket.revision, change } });
+    } catch (error) {
+      if (toApiError(error).body.code === 'TICKET_CHANGED') await reload();
+      throw error;
+    }
+    discardText();
+    void reload();
+  };
+  return (
+    <FormFrame<Values>
+      title={t('tickets.edit')}
+      width={DIALOG_WIDTH}
+      form={form}
+      initial={base}
+      send={send}
+      close={close}
+    >
+      {ticket.revision === base.revision ? null : <Conflict base={base} ticket={ticket} />}
+      <TicketFields form={form} />
+    </FormFrame>
+  );
+}
+
+export function CloseTicket({ ticket: { ticketId, revision }, close }: TicketDialogProps): ReactNode {
+  const t = useTexts();
+  const reload = useReloadTickets();
+  const send = ({ rating }: { readonly rating: number }): Promise<unknown> =>
+    callApi('PATCH /api/tickets/:ticketId', {
+      params: { ticketId },
+      body: { revision, change: { status: 'closed', ...(rating === 0 ? {} : { rating }) } },
+    }).finally(() => void reload());
+  const options = [
+    ...RATINGS.map((value) => ({ value, label: String(value) })),
+    { value: 0, label: t('tickets.noRating') },
+  ];
+  return (
+    <FormFrame
+      title={t('tickets.close')}
+      saveText={t('tickets.close')}
+      initial={{ rating: 0 }}
+      send={send}
+      close={close}
+    >
+      <Form.Item name="rating" label={t('ticketField.rating')} extra={t('tickets.ratingHelp')}>
+        <Radio.Group optionType="button" options={options} />
+      </Form.Item>
+    </FormFrame>
+  );
+}

@@ -1,0 +1,141 @@
+/** A ticket's attachments, comments and history. */
+import { DeleteOutlined, PaperClipOutlined } from '@ant-design/icons';
+import { App, Button, Popconfirm, Timeline } from 'antd';
+import { useRef, type ReactNode } from 'react';
+import { callApi, download } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, fixText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { toBase64 } from '#web-admin/ui/upload.ts';
+import type { TicketEvent, TicketView } from '../api.ts';
+import { ATTACHMENT_BYTES_MAX, ATTACHMENT_EXTENSIONS, SIZE_FIX } from '../model/attachment-types.ts';
+import { minuteText, useReloadTickets } from './ticket-parts.tsx';
+
+const VALUE_TEXTS: Readonly<Record<string, string>> = {
+  status: 'ticketStatus',
+  type: 'ticketType',
+  priority: 'ticketPriority',
+};
+
+export function Attachments({
+  ticket,
+  mayEdit,
+}: {
+  readonly ticket: TicketView;
+  readonly mayEdit: boolean;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { message } = App.useApp();
+  const reload = useReloadTickets();
+  const { isBusy, notice, send } = useSubmission();
+  const picker = useRef<HTMLInputElement>(null);
+  const { ticketId, attachments } = ticket;
+  const change = (work: () => Promise<unknown>): void => {
+    send(work, () => void reload());
+  };
+  const attach = (file: File): void => {
+    if (file.size > ATTACHMENT_BYTES_MAX) void message.error(fixText(language, SIZE_FIX));
+    else
+      change(async () =>
+        callApi('POST /api/tickets/:ticketId/attachments', {
+          params: { ticketId },
+          body: { name: file.name, base64: await toBase64(file) },
+        }),
+      );
+  };
+  return (
+    <div className="ticket-files">
+      {attachments.map(({ sha256, name, bytes }) => {
+        const params = { ticketId, sha256 };
+        return (
+          <span key={sha256}>
+            <Button
+              size="small"
+              icon={<PaperClipOutlined aria-hidden />}
+              onClick={() => {
+                send(
+                  () => download('GET /api/tickets/:ticketId/attachments/:sha256', { params }, name),
+                  () => undefined,
+                );
+              }}
+            >
+              {name} ({Math.ceil(bytes / 1024)} KB)
+            </Button>
+            {mayEdit ? (
+              <Popconfirm
+                title={t('tickets.removeFile', { name })}
+                onConfirm={() => {
+                  change(() => callApi('DELETE /api/tickets/:ticketId/attachments/:sha256', { params }));
+                }}
+              >
+                <Button
+                  size="small"
+                  type="text"
+                  icon={<DeleteOutlined />}
+                  aria-label={t('tickets.removeFile', { name })}
+                />
+              </Popconfirm>
+            ) : null}
+          </span>
+        );
+      })}
+      {mayEdit ? (
+        <Button size="small" type="dashed" loading={isBusy} onClick={() => picker.current?.click()}>
+          {t('tickets.attach')}
+        </Button>
+      ) : null}
+      <input
+        ref={picker}
+        hidden
+        type="file"
+        accept={ATTACHMENT_EXTENSIONS.map((extension) => `.${extension}`).join()}
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) attach(file);
+          target.value = '';
+        }}
+      />
+      {notice}
+    </div>
+  );
+}
+
+function Entry({ event }: { readonly event: TicketEvent }): ReactNode {
+  const { t, language } = useI18n();
+  const { settings, directory } = useSite();
+  const { kind, actorName, wallMs, detail, text } = event;
+  const describe = ({ name, value }: TicketEvent['detail'][number]): string => {
+    if (name === 'stage') return codeText(t, 'ticketStage', value);
+    const field = codeText(t, 'ticketField', name);
+    if (value === '') return name === 'assignee' ? t('tickets.unassigned') : field;
+    const shown = name === 'department' ? departmentName(directory, value, language) : value;
+    return `${field} → ${codeText(t, VALUE_TEXTS[name] ?? '', shown)}`;
+  };
+  return (
+    <>
+      <div className="hint">
+        {minuteText(wallMs, settings.zone)} · {actorName === '' ? t('tickets.system') : actorName}
+      </div>
+      {kind === 'comment' ? null : (
+        <div>{[codeText(t, 'ticketEvent', kind), ...detail.map(describe)].join(' · ')}</div>
+      )}
+      {kind === 'changed' && text !== '' ? (
+        <details>
+          <summary className="hint">{t('tickets.earlierText')}</summary>
+          <div className="ticket-text">{text}</div>
+        </details>
+      ) : (
+        <div className="ticket-text">{text}</div>
+      )}
+    </>
+  );
+}
+
+export function History({ events }: Pick<TicketView, 'events'>): ReactNode {
+  const items = events.toReversed().map((event) => ({
+    key: event.eventId,
+    color: { escalated: 'red', comment: 'blue' }[event.kind] ?? 'gray',
+    content: <Entry event={event} />,
+  }));
+  return <Timeline className="gap-above" items={items} />;
+}

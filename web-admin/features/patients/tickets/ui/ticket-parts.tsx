@@ -1,0 +1,76 @@
+/** What the ticket views share: labels, tags and queries. */
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
+import { Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { TicketFilter, TicketSummary } from '../api.ts';
+import { findDueWallMs } from '../model/ticket-rules.ts';
+import './tickets.css';
+
+interface TicketProps {
+  readonly ticket: TicketSummary;
+}
+
+const REFRESH_MS = 15_000;
+const PRIORITY_COLOURS = { urgent: 'red', high: 'orange', normal: 'default', low: 'default' } as const;
+const STATUS_COLOURS = { open: 'gold', inProgress: 'blue', resolved: 'green', closed: 'default' } as const;
+
+export function useTicketSearch(filter: TicketFilter) {
+  return useQuery({
+    queryKey: ['tickets', filter],
+    queryFn: () => callApi('POST /api/tickets/search', { body: filter }),
+    placeholderData: keepPreviousData,
+    // Each search for a patient is audited.
+    refetchInterval: filter.search === undefined ? REFRESH_MS : false,
+  });
+}
+
+export function useTicketSettings() {
+  return useQuery({ queryKey: ['ticket-settings'], queryFn: () => callApi('GET /api/ticket-settings') });
+}
+
+/** Returns a function that reloads every list and ticket on the page. */
+export function useReloadTickets(): () => Promise<void> {
+  const client = useQueryClient();
+  return () => client.invalidateQueries({ queryKey: ['tickets'] });
+}
+
+export function titleOf(t: Texts, { subject, type }: TicketSummary): string {
+  return subject === '' ? t(`ticketType.${type}`) : subject;
+}
+
+/** Formats a time as `2026-11-26 08:30`. */
+export function minuteText(wallMs: number, zone: string): string {
+  return timeText(wallMs, zone, true).slice(0, -3);
+}
+
+export function PriorityTag({ ticket: { priority } }: TicketProps): ReactNode {
+  const t = useTexts();
+  return <Tag color={PRIORITY_COLOURS[priority]}>{t(`ticketPriority.${priority}`)}</Tag>;
+}
+
+export function StatusTag({ ticket: { status } }: TicketProps): ReactNode {
+  const t = useTexts();
+  return <Tag color={STATUS_COLOURS[status]}>{t(`ticketStatus.${status}`)}</Tag>;
+}
+
+/** The next SLA deadline, or the rating once there is none. */
+export function Due({ ticket }: TicketProps): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  const dueWallMs = findDueWallMs(ticket);
+  if (dueWallMs === undefined)
+    return ticket.rating === null ? null : <span>{t('tickets.rated', { rating: ticket.rating })}</span>;
+  const time = minuteText(dueWallMs, zone).slice('2026-'.length);
+  if (dueWallMs <= nodeNowMs())
+    return (
+      <span className="bad-text">
+        {t(ticket.isEscalated ? 'tickets.escalated' : 'tickets.overdue', { time })}
+      </span>
+    );
+  return <span>{t(ticket.status === 'open' ? 'tickets.respondBy' : 'tickets.resolveBy', { time })}</span>;
+}

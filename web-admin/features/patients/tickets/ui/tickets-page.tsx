@@ -1,0 +1,281 @@
+/** The tickets of the user's departments, as a list or a board. `#/tickets/<ID>` also opens one of them. */
+import { Button, Checkbox, Empty, Input, Segmented, Select, Table } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { useLocation, useRoute } from 'wouter';
+import {
+  TICKET_PRIORITIES,
+  TICKET_STATUSES,
+  TICKET_TYPES,
+  type TicketStatus,
+} from '#firmware-config/schema/tickets.ts';
+import { AGENT_ROLES, callerScopeOf, isInScope } from '#web-admin/auth/model/roles.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { TicketFilter, TicketSummary } from '../api.ts';
+import { SLA_EDITORS } from '../model/ticket-rules.ts';
+import { SlaDialog } from './sla-dialog.tsx';
+import { TicketDrawer } from './ticket-drawer.tsx';
+import { NewTicket } from './ticket-forms.tsx';
+import { Due, minuteText, PriorityTag, StatusTag, titleOf, useTicketSearch } from './ticket-parts.tsx';
+
+const PAGE_SIZE = 20;
+const UNCLOSED: TicketStatus[] = ['open', 'inProgress', 'resolved'];
+
+const linkTo = ({ ticketId }: TicketSummary): string => `#/tickets/${ticketId}`;
+
+interface FiltersProps {
+  readonly filter: TicketFilter;
+  readonly hasStatus: boolean;
+  readonly onChange: (filter: TicketFilter) => void;
+}
+
+function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const set = (change: Partial<Record<keyof TicketFilter, unknown>>): void => {
+    const entries = Object.entries({ ...filter, ...change }).filter(([, value]) => value !== undefined);
+    onChange(Object.fromEntries(entries));
+  };
+  const select = (
+    name: 'type' | 'priority' | 'department' | 'assignee',
+    options: { value: string; label: string }[],
+  ) => (
+    <Select<string>
+      allowClear
+      aria-label={t(`ticketField.${name}`)}
+      placeholder={t(`ticketField.${name}`)}
+      popupMatchSelectWidth={false}
+      options={options}
+      onChange={(value) => {
+        set({ [name]: value });
+      }}
+    />
+  );
+  const scope = callerScopeOf(account);
+  const departments = directory.departments.filter(({ id }) => isInScope(scope, id));
+  const statusOptions = [
+    { value: UNCLOSED.join(), label: t('tickets.unclosed') },
+    ...TICKET_STATUSES.map((value) => ({ value, label: t(`ticketStatus.${value}`) })),
+    { value: '', label: t('tickets.anyStatus') },
+  ];
+  return (
+    <div className="ticket-filters">
+      <Input.Search
+        allowClear
+        maxLength={40}
+        aria-label={t('tickets.search')}
+        placeholder={t('tickets.search')}
+        onSearch={(text) => {
+          // A search also finds closed tickets.
+          set(
+            text.trim() === ''
+              ? { search: undefined, statuses: UNCLOSED }
+              : { search: text, statuses: undefined },
+          );
+        }}
+      />
+      {hasStatus ? (
+        <Select
+          aria-label={t('ticketField.status')}
+          popupMatchSelectWidth={false}
+          value={filter.statuses?.join() ?? ''}
+          options={statusOptions}
+          onChange={(value) => {
+            set({ statuses: value === '' ? undefined : value.split(',') });
+          }}
+        />
+      ) : null}
+      {select(
+        'department',
+        departments.map(({ id, names }) => ({ value: id, label: names[language] })),
+      )}
+      {select('assignee', [
+        { value: account.accountId, label: t('tickets.mine') },
+        { value: '', label: t('tickets.unassigned') },
+      ])}
+      {select(
+        'type',
+        TICKET_TYPES.map((value) => ({ value, label: t(`ticketType.${value}`) })),
+      )}
+      {select(
+        'priority',
+        TICKET_PRIORITIES.map((value) => ({ value, label: t(`ticketPriority.${value}`) })),
+      )}
+      <Checkbox
+        onChange={({ target }) => {
+          set({ isOverdue: target.checked });
+        }}
+      >
+        {t('tickets.onlyOverdue')}
+      </Checkbox>
+    </div>
+  );
+}
+
+function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
+  const { t, language } = useI18n();
+  const { settings, directory } = useSite();
+  const [page, setPage] = useState(1);
+  const query = useTicketSearch({
+    ...filter,
+    order: 'due',
+    offset: (page - 1) * PAGE_SIZE,
+    limit: PAGE_SIZE,
+  });
+  const column = (
+    title: string,
+    width: number | undefined,
+    render: (ticket: TicketSummary) => ReactNode,
+  ) => ({
+    title,
+    key: title,
+    ellipsis: true,
+    ...(width === undefined ? {} : { width }),
+    render: (_: unknown, ticket: TicketSummary) => render(ticket),
+  });
+  const columns = [
+    column(t('ticketField.subject'), undefined, (ticket) => (
+      <a href={linkTo(ticket)}>
+        #{ticket.number} {titleOf(t, ticket)}
+      </a>
+    )),
+    column(t('ticketField.type'), 100, ({ type }) => t(`ticketType.${type}`)),
+    column(t('ticketField.priority'), 80, (ticket) => <PriorityTag ticket={ticket} />),
+    column(t('ticketField.status'), 100, (ticket) => <StatusTag ticket={ticket} />),
+    column(t('ticketField.department'), 115, ({ department }) =>
+      departmentName(directory, department, language),
+    ),
+    column(t('ticketField.assignee'), 100, ({ assigneeName }) => assigneeName),
+    column(t('tickets.created'), 105, ({ createdWallMs }) =>
+      minuteText(createdWallMs, settings.zone).slice('2026-'.length),
+    ),
+    column(t('tickets.due'), 190, (ticket) => <Due ticket={ticket} />),
+  ];
+  return (
+    <QueryResult query={query}>
+      {({ tickets, total }) => (
+        <Table<TicketSummary>
+          size="small"
+          rowKey="ticketId"
+          columns={columns}
+          dataSource={tickets}
+          pagination={{
+            current: page,
+            pageSize: PAGE_SIZE,
+            total,
+            showSizeChanger: false,
+            showTotal: (count) => t('tickets.total', { count }),
+            onChange: setPage,
+          }}
+          locale={{ emptyText: <Empty description={t('tickets.none')} /> }}
+        />
+      )}
+    </QueryResult>
+  );
+}
+
+function BoardColumn({
+  filter,
+  status,
+}: {
+  readonly filter: TicketFilter;
+  readonly status: TicketStatus;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const query = useTicketSearch({ ...filter, statuses: [status], order: 'due', limit: PAGE_SIZE });
+  return (
+    <section aria-label={t(`ticketStatus.${status}`)}>
+      <h2>
+        {t(`ticketStatus.${status}`)} <span className="hint">{query.data?.total}</span>
+      </h2>
+      <QueryResult query={query}>
+        {({ tickets, total }) => (
+          <>
+            {tickets.map((ticket) => (
+              <a key={ticket.ticketId} className="ticket-card" href={linkTo(ticket)}>
+                <span className="ticket-state">
+                  <span className="hint">#{ticket.number}</span>
+                  <PriorityTag ticket={ticket} />
+                </span>
+                <b>{titleOf(t, ticket)}</b>
+                <span className="hint">
+                  {departmentName(directory, ticket.department, language)} ·{' '}
+                  {ticket.assignee === '' ? t('tickets.unassigned') : ticket.assigneeName}
+                </span>
+                <Due ticket={ticket} />
+              </a>
+            ))}
+            {total > tickets.length ? (
+              <p className="hint">{t('tickets.more', { count: total - tickets.length })}</p>
+            ) : null}
+          </>
+        )}
+      </QueryResult>
+    </section>
+  );
+}
+
+export default function TicketsPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const [, navigate] = useLocation();
+  const ticketId = useRoute('/tickets/:ticketId')[1]?.ticketId;
+  const [view, setView] = useState<'list' | 'board'>('list');
+  const [filter, setFilter] = useState<TicketFilter>({ statuses: UNCLOSED });
+  const [dialog, setDialog] = useState<'new' | 'sla'>();
+  const show = (name?: 'new' | 'sla') => () => {
+    setDialog(name);
+  };
+  const mayOpen = hasRole(account, ...AGENT_ROLES);
+  useShortcut('Alt+T', t('tickets.new'), show('new'), mayOpen);
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('nav.tickets')}</h1>
+        <span className="row-acts">
+          <Segmented
+            aria-label={t('tickets.view')}
+            value={view}
+            onChange={setView}
+            options={[
+              { value: 'list', label: t('tickets.list') },
+              { value: 'board', label: t('tickets.board') },
+            ]}
+          />
+          {hasRole(account, ...SLA_EDITORS) ? (
+            <Button onClick={show('sla')}>{t('tickets.sla')}</Button>
+          ) : null}
+          {mayOpen ? (
+            <Button type="primary" onClick={show('new')}>
+              {t('tickets.new')}
+            </Button>
+          ) : null}
+        </span>
+      </div>
+      <Filters filter={filter} hasStatus={view === 'list'} onChange={setFilter} />
+      {view === 'list' ? (
+        <List key={JSON.stringify(filter)} filter={filter} />
+      ) : (
+        <div className="ticket-board">
+          {TICKET_STATUSES.map((status) => (
+            <BoardColumn key={status} filter={filter} status={status} />
+          ))}
+        </div>
+      )}
+      {ticketId === undefined ? null : (
+        <TicketDrawer
+          key={ticketId}
+          ticketId={ticketId}
+          close={() => {
+            navigate('/tickets');
+          }}
+        />
+      )}
+      {dialog === 'new' ? <NewTicket close={show()} /> : null}
+      {dialog === 'sla' ? <SlaDialog close={show()} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,131 @@
+/** API contract for voicemail and missed calls. */
+import Type, { type Static } from 'typebox';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { RequestView } from '../../recording/recordings/api.js';
+import { DialResult } from '../tickets/api.js';
+import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
+import { RENEWAL_REASONS } from './model/standing-grant.js';
+
+const VoicemailView = Type.Object({
+  /** Also identifies the recording. */
+  callId: Type.String(),
+  wallMs: Type.Number(),
+  department: Type.String(),
+  /** Masked according to the account's roles; empty if withheld. */
+  caller: Type.String(),
+  /** Null if no audio has been stored. */
+  durationMs: nullable(Type.Number()),
+  /** `none` if no callback was requested, for example because the number is withheld. */
+  callback: Type.Enum(['none', 'waiting', 'calling', 'done', 'givenUp']),
+  handled: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number() })),
+});
+export type VoicemailView = Static<typeof VoicemailView>;
+
+const MissedCall = Type.Object({
+  /** The latest of the caller's missed calls. */
+  callId: Type.String(),
+  wallMs: Type.Number(),
+  department: Type.String(),
+  /** Masked according to the account's roles. */
+  caller: Type.String(),
+  endReason: Type.String(),
+  calls: Type.Integer(),
+  attempts: Type.Integer({ description: 'Unanswered calls to this number since then.' }),
+});
+export type MissedCall = Static<typeof MissedCall>;
+
+const params = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
+const listed = text(64, 'Choose one of the listed values.');
+
+export const VOICEMAIL_API = {
+  'GET /api/voicemails': {
+    summary:
+      "List the messages of the account's departments: the oldest 500 open ones, and the newest 100 handled ones",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Object({ open: Type.Array(VoicemailView), handled: Type.Array(VoicemailView) }),
+  },
+  'POST /api/voicemails/:callId/handled': {
+    summary:
+      'Mark a message as handled, resolve its ticket, and cancel its callback if that is still waiting',
+    access: AGENT_ROLES,
+    params,
+    response: Done,
+  },
+  'POST /api/voicemails/:callId/audio': {
+    summary: 'Get a message as a WAV file, under a standing grant that names the account; audited',
+    access: AGENT_ROLES,
+    params,
+    produces: 'audio/wav',
+    response: Type.String({ format: 'binary' }),
+  },
+  'GET /api/voicemail-grants': {
+    summary: "List the departments' standing grants that are in force",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(
+      Type.Object({
+        department: Type.String(),
+        signerName: Type.String(),
+        approverName: nullable(Type.String({ description: 'Null for a grant of release 1.0.' })),
+        listenerNames: Type.Array(Type.String(), { description: 'The listeners who can use the grant now.' }),
+        renewalReason: nullable(Type.Enum([...RENEWAL_REASONS])),
+        expiresWallMs: Type.Number(),
+        mayPlay: Type.Boolean({ description: 'This account may use the grant.' }),
+      }),
+    ),
+  },
+  'GET /api/voicemail-grants/:department/members': {
+    summary: "List the accounts that a department's standing grant can name",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    response: Type.Array(
+      Type.Object({
+        accountId: Type.String(),
+        name: Type.String(),
+        displayName: Type.String(),
+        isListener: Type.Boolean({ description: 'The account can use the present grant.' }),
+      }),
+    ),
+  },
+  'POST /api/voicemail-grants/:department/requests': {
+    summary:
+      "Request a department's standing grant for a year; it is signed and approved like a request for a recording",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    body: Type.Object(
+      {
+        listenerIds: Type.Array(listed, {
+          minItems: 1,
+          maxItems: 300,
+          uniqueItems: true,
+          description: 'Choose 1 to 300 members of the department.',
+        }),
+      },
+      strict,
+    ),
+    response: frozen(RequestView),
+  },
+  'DELETE /api/voicemail-grants/:department': {
+    summary: "Revoke a department's standing grant",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    response: Done,
+  },
+  'GET /api/missed-calls': {
+    summary: "List the callers of the last 7 days whom the account's departments have not spoken to since",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(MissedCall),
+  },
+  'POST /api/missed-calls/:callId/call': {
+    summary: "Call the caller back from the agent's desk phone",
+    access: AGENT_ROLES,
+    params,
+    response: DialResult,
+  },
+  'POST /api/missed-calls/:callId/dismiss': {
+    summary: 'Remove a caller from the list without calling back',
+    access: AGENT_ROLES,
+    params,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,58 @@
+/** The standing grants that two people have signed. Every function may throw STORE_... */
+import type { Grant, GrantApproval } from '#cluster/contracts/key-vault.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { StandingGrant } from './model/standing-grant.js';
+
+/** Returns the grants that have neither expired nor been revoked. */
+export async function readStandingGrants(parts: RouteParts): Promise<readonly StandingGrant[]> {
+  return (await parts.seals.read('voicemail_grants', 'latest'))
+    .filter((row) => row['revoked_wall_ms'] === null && Number(row['expires_wall_ms']) > parts.clock.wallMs())
+    .toSorted((a, b) => Number(b['expires_wall_ms']) - Number(a['expires_wall_ms']))
+    .map((row) => {
+      const grant = JSON.parse(String(row['statement'])) as Grant;
+      const { approved_by: approverId, legacy_listeners: legacy } = row;
+      return {
+        grant,
+        approval: JSON.parse(String(row['approval'])) as GrantApproval,
+        approverId: typeof approverId === 'string' ? approverId : undefined,
+        listenerIds:
+          grant.listenerIds ?? (typeof legacy === 'string' ? (JSON.parse(legacy) as string[]) : []),
+      };
+    });
+}
+
+/** Puts the grant of an approved request in the place of its department's earlier one. Idempotent. */
+export async function addStandingGrant(
+  parts: RouteParts,
+  grant: Grant,
+  { details, decidedBy }: ApprovalRecord,
+): Promise<void> {
+  const { grantId, mailbox = '', expiresWallMs } = grant;
+  await parts.seals.add('voicemail_grants', {
+    grant_id: grantId,
+    department: mailbox,
+    statement: JSON.stringify(grant),
+    approval: details['approval'],
+    expires_wall_ms: expiresWallMs,
+    revoked_wall_ms: null,
+    approved_by: decidedBy,
+  });
+  await revokeStandingGrant(parts, mailbox, grantId);
+  parts.identity.audit(decidedBy ?? '', 'voicemailGranted', mailbox, 'done', { grantId });
+}
+
+export async function revokeStandingGrant(
+  { seals, clock }: RouteParts,
+  department: string,
+  exceptGrantId = '',
+): Promise<void> {
+  for (const row of await retryDuringElection(clock, () => seals.read('voicemail_grants', 'weak')))
+    if (
+      row['department'] === department &&
+      row['grant_id'] !== exceptGrantId &&
+      row['revoked_wall_ms'] === null
+    )
+      await seals.setOnce('voicemail_grants', row, { revoked_wall_ms: Math.floor(clock.wallMs()) });
+}

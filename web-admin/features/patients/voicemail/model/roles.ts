@@ -1,0 +1,8 @@
+import type { Role } from '#firmware-config/schema/roles.js';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+
+/** Roles that see the lists of messages and missed calls. */
+export const VOICEMAIL_VIEWERS = [...AGENT_ROLES, 'complianceOfficer'] as const satisfies readonly Role[];
+
+/** Roles that may request and revoke a department's standing grant. */
+export const GRANT_SIGNERS = ['dutyManager', 'complianceOfficer'] as const satisfies readonly Role[];

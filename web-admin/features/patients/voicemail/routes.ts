@@ -1,0 +1,81 @@
+/** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import { changeTicket } from '../tickets/change-ticket.js';
+import { findTicket } from '../tickets/ticket-store.js';
+import type { VoicemailView } from './api.js';
+import { addGrantRoutes } from './grant-routes.js';
+import { handleVoicemail } from './handle-voicemail.js';
+import { addMissedCallRoutes } from './missed-call-routes.js';
+import { findVoicemail, listVoicemails, listWaiting, type VoicemailRow } from './voicemail-store.js';
+
+function viewVoicemail(
+  { dataKey, identity }: RouteParts,
+  { roles }: AccountRecord,
+  row: VoicemailRow,
+): VoicemailView {
+  const caller = showNumber(dataKey, 'calls.caller', row.caller);
+  const { handled_by: accountId, handled_wall_ms: wallMs } = row;
+  return {
+    callId: row.call_id,
+    wallMs: row.wall_ms,
+    department: row.department,
+    caller: seesFullNumbers(roles) ? caller : maskNumber(caller),
+    durationMs: row.duration_ms,
+    callback: row.callback_state,
+    handled: accountId === null ? null : { by: identity.options.cache.nameOf(accountId), wallMs },
+  };
+}
+
+/** Call control keeps the list only in memory, so it is sent again for as long as it is not empty. */
+function scheduleLamps({ store, commands, schedule, log }: RouteParts): void {
+  let isCleared = false;
+  const update = async (): Promise<void> => {
+    const voicemails = await listWaiting(store);
+    if (isCleared && voicemails.length === 0) return;
+    isCleared = false;
+    await commands.ask('calls', 'setVoicemails', { voicemails });
+    isCleared = voicemails.length === 0;
+  };
+  schedule({
+    name: 'message-lamps',
+    expression: '*/10 * * * * *',
+    isOurs: () => true,
+    // The store and call control have their own alarms.
+    run: () =>
+      update().catch((error: unknown) => {
+        log.debug({ err: error }, 'cannot update the message lamps');
+      }),
+  });
+}
+
+export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { store } = parts;
+  scheduleLamps(parts);
+  addGrantRoutes(routes, parts);
+  addMissedCallRoutes(routes, parts);
+  routes.add('GET /api/voicemails', async ({ session: { account } }) => {
+    const list = async (name: 'open' | 'handled'): Promise<VoicemailView[]> =>
+      (await listVoicemails(store, callerScopeOf(account), name)).map((row) =>
+        viewVoicemail(parts, account, row),
+      );
+    return { open: await list('open'), handled: await list('handled') };
+  });
+  routes.add('POST /api/voicemails/:callId/handled', async ({ params: { callId }, session: { account } }) => {
+    const message = await findVoicemail(store, callerScopeOf(account), callId);
+    if (message === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
+    await handleVoicemail(parts, account.accountId, callId);
+    const ticket = await findTicket(parts, voicemailTicketId(callId));
+    if (ticket?.resolved_wall_ms === null && isInScope(callerScopeOf(account), ticket.department))
+      await changeTicket(parts, account.accountId, ticket, {
+        revision: ticket.revision,
+        change: { status: 'resolved' },
+      });
+    return { done: true };
+  });
+}

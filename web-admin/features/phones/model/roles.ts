@@ -1,4 +1,0 @@
-import { OPERATOR_ROLES } from '../../../auth/model/roles.js';
-
-/** Roles that may see the phones and trunks, without their secrets. */
-export const DEVICE_READERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'] as const;

@@ -1,0 +1,191 @@
+/** API contract for accounts and two-person approvals. */
+import Type, { type Static } from 'typebox';
+import { ROLES } from '#firmware-config/schema/roles.js';
+import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '#web-admin/auth/model/approval-actions.js';
+import { Done, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { accountName, AccountView, newPassword } from '../login/api.js';
+import { CONFIRMER_ROLES } from '#web-admin/auth/model/roles.js';
+
+const accountFields = {
+  displayName: text(64, 'Enter a display name of at most 64 characters.'),
+  roles: Type.Array(Type.Enum([...ROLES], { description: `Use ${ROLES.join(', ')}.` }), {
+    minItems: 1,
+    maxItems: ROLES.length,
+    uniqueItems: true,
+    description: 'List at least one role.',
+  }),
+  departments: Type.Array(text(64, 'Enter a department ID.'), {
+    maxItems: 200,
+    description: 'List department IDs.',
+  }),
+};
+
+const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') }, strict);
+
+export const ApprovalView = Type.Object({
+  approvalId: Type.String(),
+  revision: Type.Integer(),
+  /** A node of a later release may report other kinds (auth/model/approval-actions.ts). */
+  kind: Type.String(),
+  /** The ID of the action's target, or a free-text description of the action. */
+  subject: Type.String(),
+  reason: Type.String(),
+  requestedBy: Type.String(),
+  requestedByName: Type.String(),
+  requestedWallMs: Type.Number(),
+  expiresWallMs: Type.Number(),
+  state: Type.Enum(['pending', 'approved', 'refused', 'withdrawn', 'expired']),
+  decidedBy: nullable(Type.String()),
+  decidedByName: nullable(Type.String()),
+  decidedWallMs: nullable(Type.Number()),
+  decisionNote: nullable(Type.String()),
+  isUsable: Type.Boolean({ description: 'The requester can now repeat the approved request, once.' }),
+});
+export type ApprovalView = Static<typeof ApprovalView>;
+
+const Person = Type.Object({ accountId: Type.String(), displayName: Type.String() });
+
+const WaitingAccount = Type.Object({
+  account: AccountView,
+  isEnrolled: Type.Boolean({ description: 'The owner has chosen a password and enrolled a second factor.' }),
+  sponsors: Type.Array(Type.String(), { description: 'Who created, reset or re-enabled the account.' }),
+  voters: Type.Array(Person),
+  votesNeeded: Type.Integer(),
+});
+export type WaitingAccount = Static<typeof WaitingAccount>;
+
+const SavedAccount = Type.Object({
+  ...AccountView.properties,
+  enrolmentCode: Type.Optional(
+    Type.String({ description: 'For a new or reset account. It is shown once and valid for 72 hours.' }),
+  ),
+});
+
+/** Pagination parameters; results are newest first. */
+const pageQuery = Type.Object(
+  {
+    before: Type.Optional(Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' })),
+    limit: Type.Integer({
+      minimum: 1,
+      maximum: 500,
+      default: 100,
+      description: 'Enter a number from 1 to 500.',
+    }),
+  },
+  strict,
+);
+
+export const ACCOUNTS_API = {
+  'GET /api/accounts': {
+    summary: 'List accounts',
+    access: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+    response: Type.Array(AccountView),
+  },
+  'POST /api/accounts': {
+    summary: 'Create an account; most roles take effect only once two people have confirmed it',
+    access: ['securityAdministrator'],
+    body: Type.Object(
+      {
+        name: accountName,
+        /** Without it, the account gets an enrolment code, unless it is an API client's. */
+        password: Type.Optional(newPassword),
+        ...accountFields,
+      },
+      strict,
+    ),
+    response: SavedAccount,
+  },
+  'PATCH /api/accounts/:accountId': {
+    summary: 'Update an account',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    body: Type.Object(
+      {
+        revision: Type.Integer({ minimum: 1, description: 'Enter the revision that you last read.' }),
+        ...Type.Partial(Type.Object(accountFields)).properties,
+        isDisabled: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        /** Replaces the password and 2FA with an enrolment code, and ends the account's confirmation. */
+        resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+      },
+      strict,
+    ),
+    response: SavedAccount,
+  },
+  'POST /api/accounts/:accountId/revoke': {
+    summary: 'End all sessions of an account',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    response: Done,
+  },
+  'POST /api/accounts/:accountId/key': {
+    summary: 'Create an API key; it is shown once and replaces the previous key',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    response: Type.Object({ key: Type.String() }),
+  },
+  'DELETE /api/accounts/:accountId/key': {
+    summary: 'Revoke an API key',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    response: Done,
+  },
+  'GET /api/confirmations': {
+    summary: 'List the accounts that await confirmation or review, and the unreviewed console overrides',
+    access: APPROVAL_READERS,
+    response: Type.Object({
+      waiting: Type.Array(WaitingAccount),
+      confirmers: Type.Array(Person),
+      overrides: Type.Array(ApprovalView),
+    }),
+  },
+  'POST /api/accounts/:accountId/confirmation': {
+    summary: "Vouch for another person's account; its roles take effect when a second person has done so",
+    access: CONFIRMER_ROLES,
+    params: accountParams,
+    body: Type.Object(
+      { checkCode: text(20, 'Enter the check code that the owner sees after logging in.') },
+      strict,
+    ),
+    response: AccountView,
+  },
+  'GET /api/approvals': {
+    summary: 'List pending and decided approval requests, newest first',
+    access: APPROVAL_READERS,
+    query: pageQuery,
+    response: Type.Array(ApprovalView),
+  },
+  'POST /api/approvals': {
+    summary: 'Request approval from a second person',
+    access: APPROVAL_ROLES,
+    body: Type.Object(
+      {
+        kind: Type.Enum(APPROVAL_KINDS, { description: `Use ${APPROVAL_KINDS.join(' or ')}.` }),
+        /** For an action that is executed automatically, the ID of its target. */
+        subject: text(200, 'Describe the requested action in at most 200 characters.'),
+        reason: text(500, 'Enter a reason of at most 500 characters.'),
+        hours: Type.Integer({
+          minimum: 1,
+          maximum: 168,
+          description: 'Enter a whole number of hours from 1 to 168.',
+        }),
+      },
+      strict,
+    ),
+    response: ApprovalView,
+  },
+  'POST /api/approvals/:approvalId/decision': {
+    summary: "Approve or refuse another user's request, or withdraw your own",
+    access: APPROVAL_ROLES,
+    params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
+    body: Type.Object(
+      {
+        decision: Type.Enum(['approve', 'refuse', 'withdraw'], {
+          description: 'Use "approve", "refuse" or "withdraw".',
+        }),
+        note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
+      },
+      strict,
+    ),
+    response: ApprovalView,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,154 @@
+/** The accounts that await confirmation or review, and the explanation of the two-person rule. */
+import { Alert, Button, Collapse, Form, Input, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { AccountView } from '../../login/api.ts';
+import { useHasSpeech } from '../../../patients/speech/ui/use-has-speech.ts';
+import type { WaitingAccount } from '../api.ts';
+
+const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;
+
+const namesOf = (people: WaitingAccount['voters']): string =>
+  people.map(({ displayName }) => displayName).join(', ');
+
+export function TwoPeopleHelp(): ReactNode {
+  const t = useTexts();
+  const children = TOPICS.map((topic) => (
+    <p key={topic}>
+      <b>{t(`twoPeople.${topic}`)}</b> {t(`twoPeople.${topic}.text`)}
+    </p>
+  ));
+  return <Collapse size="small" className="gap-below" items={[{ label: t('twoPeople.title'), children }]} />;
+}
+
+export function RoleTags({ account }: { readonly account: AccountView }): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      {account.roles.map((role) => (
+        <Tag key={role}>{codeText(t, 'role', role)}</Tag>
+      ))}
+      {account.pendingRoles.map((role) => (
+        <Tag key={role} color="gold">
+          {t('confirmation.pendingRole', { role: codeText(t, 'role', role) })}
+        </Tag>
+      ))}
+    </>
+  );
+}
+
+function ConfirmDialog({
+  account,
+  close,
+}: {
+  readonly account: AccountView;
+  readonly close: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { accountId, displayName: name } = account;
+  return (
+    <FormFrame<{ readonly checkCode: string }>
+      title={t('confirmation.of', { name })}
+      initial={{}}
+      send={(body) => callApi('POST /api/accounts/:accountId/confirmation', { params: { accountId }, body })}
+      close={close}
+      saveText={t('confirmation.confirm')}
+    >
+      <p>
+        {account.name} <RoleTags account={account} />
+      </p>
+      <p>{t('confirmation.ask', { name })}</p>
+      <Form.Item
+        name="checkCode"
+        label={t('confirmation.checkCode')}
+        rules={[{ required: true, message: t('login.needed') }]}
+      >
+        <Input autoComplete="off" autoFocus maxLength={20} />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+export function Confirmations(props: {
+  readonly view: ApiResponse<'GET /api/confirmations'>;
+  readonly done: () => void;
+}): ReactNode {
+  const { waiting, confirmers } = props.view;
+  const t = useTexts();
+  const { account: own } = useSite();
+  const hasSpeech = useHasSpeech();
+  const [confirming, setConfirming] = useState<AccountView>();
+  const nextStepOf = ({ account, isEnrolled, voters, votesNeeded }: WaitingAccount): ReactNode => {
+    if (!isEnrolled) return t('confirmation.notEnrolled');
+    const remaining = confirmers.filter(({ accountId }) =>
+      [account, ...voters].every((one) => one.accountId !== accountId),
+    );
+    if (voters.length + remaining.length < votesNeeded)
+      return (
+        <>
+          {t('confirmation.atConsole')}{' '}
+          <code>wardline account confirm {account.name} --by … --check-code …</code>
+        </>
+      );
+    if (remaining.every(({ accountId }) => accountId !== own.accountId))
+      return t('confirmation.waitingFor', { names: namesOf(remaining) });
+    return (
+      <Button size="small" type="primary" onClick={() => setConfirming(account)}>
+        {t('confirmation.confirm')}
+      </Button>
+    );
+  };
+  const section = (awaits: NonNullable<AccountView['awaits']>): ReactNode => {
+    const rows = waiting.filter(({ account }) => account.awaits === awaits);
+    if (rows.length === 0) return null;
+    return (
+      <section className="gap-below">
+        <h2>{t(`confirmation.list.${awaits}`)}</h2>
+        <p className="hint">{t(`confirmation.list.${awaits}.help`)}</p>
+        <Table<WaitingAccount>
+          size="small"
+          rowKey={({ account }) => account.accountId}
+          dataSource={rows}
+          pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+          columns={[
+            {
+              title: t('first.displayName'),
+              render: (_, { account }) => `${account.displayName} (${account.name})`,
+            },
+            { title: t('account.roles'), render: (_, { account }) => <RoleTags account={account} /> },
+            { title: t('confirmation.sponsors'), render: (_, { sponsors }) => sponsors.join(', ') },
+            {
+              title: t('confirmation.votes'),
+              render: (_, { voters, votesNeeded }) =>
+                `${String(voters.length)}/${String(votesNeeded)} ${namesOf(voters)}`,
+            },
+            { title: t('confirmation.next'), width: '34%', render: (_, one) => nextStepOf(one) },
+          ]}
+        />
+      </section>
+    );
+  };
+  return (
+    <>
+      {confirmers.length < 2 ? (
+        <Alert showIcon type="warning" className="gap-below" title={t('confirmation.alone')} />
+      ) : null}
+      {section('confirmation')}
+      {section('review')}
+      {hasSpeech ? section('transcripts') : null}
+      {confirming === undefined ? null : (
+        <ConfirmDialog
+          account={confirming}
+          close={() => {
+            setConfirming(undefined);
+            props.done();
+          }}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+/** Words alert messages in a channel's language. */
+import type { Directory } from '#web-admin/site-state/directory.js';
+import { en, zh } from '#web-admin/ui/messages.js';
+import type { Alert, ChannelInput, Delivery } from './api.js';
+import { describeAlarm } from './model/alarm-text.js';
+
+export interface Message {
+  /** The same for every attempt, so that a receiver can drop duplicates. */
+  readonly id: string;
+  readonly subject: string;
+  readonly text: string;
+  /** The body of a generic webhook (docs/integrator/monitoring.md). */
+  readonly json: object;
+  /** Only for e-mail. */
+  readonly attachments?: readonly { filename: string; contentType: string; content: Buffer }[];
+}
+
+export interface MessageContext {
+  readonly siteId: string;
+  readonly zone: string;
+  readonly node: string;
+  readonly directory: Pick<Directory, 'departments'>;
+}
+
+type Language = ChannelInput['language'];
+
+const TEXTS = { zh, en };
+
+function wordsOf(alert: Alert, language: Language, { departments }: MessageContext['directory']) {
+  const nameOf = (id: string): string => departments.find((one) => one.id === id)?.names[language] ?? id;
+  return describeAlarm(alert, TEXTS[language], nameOf);
+}
+
+/** Returns the lower-case text in which the history is searched. It covers both languages. */
+export function searchTextOf(alert: Alert, directory: MessageContext['directory']): string {
+  const { code, acknowledgement } = alert;
+  const titles = (['zh', 'en'] as const).map((language) => wordsOf(alert, language, directory).title);
+  return [code, ...titles, acknowledgement?.by, acknowledgement?.note].join('\n').toLowerCase();
+}
+
+export function composeMessage(
+  alert: Alert,
+  event: Delivery['event'] | 'test',
+  language: Language,
+  { siteId, zone, node, directory }: MessageContext,
+): Message {
+  const texts = TEXTS[language];
+  const { alertId, code, severity, params, raisedWallMs } = alert;
+  const clearedWallMs = event === 'cleared' ? alert.clearedWallMs : null;
+  const { title, next } = wordsOf(alert, language, directory);
+  const format = new Intl.DateTimeFormat('sv-SE', { timeZone: zone, dateStyle: 'short', timeStyle: 'long' });
+  const id = `${alertId}-${event}`;
+  const subject = `[Wardline ${siteId}] [${texts[`alertEvent.${event}`]}] ${title}`;
+  const lines = [
+    subject,
+    texts['alertMessage.raised'] + format.format(raisedWallMs),
+    clearedWallMs === null
+      ? texts['alertMessage.next'] + next
+      : texts['alertMessage.cleared'] + format.format(clearedWallMs),
+    texts['alertMessage.node'] + node.toUpperCase(),
+  ];
+  const json = {
+    id,
+    alertId,
+    event: event === 'cleared' || event === 'test' ? event : 'raised',
+    siteId,
+    node,
+    code,
+    severity,
+    params,
+    title,
+    nextAction: next,
+    raisedAt: new Date(raisedWallMs).toISOString(),
+    clearedAt: clearedWallMs === null ? null : new Date(clearedWallMs).toISOString(),
+  };
+  return { id, subject, text: lines.join('\n'), json };
+}

@@ -1,0 +1,25 @@
+/** Words an alarm, for the pages and for alert messages alike. Pure. */
+import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
+
+const NODE_PARAMS = new Set(['node', 'homeNodeId', 'holder', 'from', 'to']);
+
+/**
+ * Returns the alarm's title and the operator's next action.
+ * @param texts The messages of one language.
+ */
+export function describeAlarm(
+  { code, params }: Pick<Alarm, 'code' | 'params'>,
+  texts: Readonly<Record<string, string>>,
+  departmentName: (id: string) => string,
+): { readonly title: string; readonly next: string } {
+  const valueOf = (name: string): string => {
+    const value = params[name] ?? (name === 'code' ? code : '');
+    if (NODE_PARAMS.has(name)) return value.toUpperCase();
+    if (name === 'department') return departmentName(value);
+    if (name === 'drill') return texts[`drill.${value}`] ?? value;
+    return name === 'of' ? (texts[`certificateOf.${value}`] ?? value) : value;
+  };
+  const key = Object.hasOwn(texts, `alarm.${code}`) ? `alarm.${code}` : 'alarm.unknown';
+  const fill = (text = ''): string => text.replaceAll(/\{(\w+)\}/g, (_, name: string) => valueOf(name));
+  return { title: fill(texts[key]), next: fill(texts[`${key}.next`]) };
+}

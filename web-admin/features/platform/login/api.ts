@@ -1,0 +1,201 @@
+/** API contract for login, logout, 2FA and the user's own credentials. */
+import Type, { type Static } from 'typebox';
+import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
+import { Done, strict, text, opaqueObject, type Endpoint } from '#web-admin/http/endpoint.js';
+
+const name = Type.String({
+  pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',
+  description: 'Enter 2 to 32 letters, digits, ".", "_" or "-", starting with a letter or digit.',
+});
+export const newPassword = text(128, 'Enter a password of 12 to 128 characters.', 12);
+const totpCode = Type.String({
+  pattern: '^\\d{6}$',
+  description: 'Enter the six-digit code from your authenticator app.',
+});
+const passkeyAnswer = Type.Object(
+  {
+    response: Type.Unsafe<object>({
+      type: 'object',
+      description: 'Send the WebAuthn response from the browser.',
+    }),
+  },
+  strict,
+);
+
+export const AccountView = Type.Object({
+  accountId: Type.String(),
+  name: Type.String(),
+  displayName: Type.String(),
+  /** The roles in effect. */
+  roles: Type.Array(Type.String()),
+  /** The roles that take effect once two other people have confirmed the account. */
+  pendingRoles: Type.Array(Type.String()),
+  awaits: Type.Optional(Type.Enum(['confirmation', 'review', 'transcripts'])),
+  /** Only in the user's own session: the code that a confirmer asks for. */
+  checkCode: Type.Optional(Type.String()),
+  /** Only in the user's own session: a recent reset. */
+  reset: Type.Optional(Type.Object({ byName: Type.String(), wallMs: Type.Number() })),
+  departments: Type.Array(Type.String()),
+  hasTotp: Type.Boolean(),
+  passkeys: Type.Array(Type.Object({ id: Type.String(), name: Type.String(), addedWallMs: Type.Number() })),
+  /** Whether the account has an API key. */
+  hasKey: Type.Boolean(),
+  isDisabled: Type.Boolean(),
+  /** The password was assigned by an administrator and must be changed before anything else is allowed. */
+  isPasswordGiven: Type.Boolean(),
+  /** Where the account is managed. The roles and password of a non-local account cannot be changed in the panel. */
+  origin: Type.Enum(['local', 'ldap', 'oidc']),
+  revision: Type.Integer(),
+});
+export type AccountView = Static<typeof AccountView>;
+
+export const SessionView = Type.Object({
+  /** `none`: not logged in. `twoFactor`: password verified, 2FA pending. `open`: logged in. */
+  state: Type.Enum(['none', 'twoFactor', 'open']),
+  /** True if no account exists yet. The first one is created with the site's one-time code. */
+  isFirst: Type.Boolean(),
+  node: Type.String(),
+  /** In state `twoFactor`: the available 2FA methods, and whether one must be enrolled first. */
+  twoFactor: Type.Optional(
+    Type.Object({ totp: Type.Boolean(), passkey: Type.Boolean(), enrol: Type.Boolean() }),
+  ),
+  /** Label of the single sign-on button, if single sign-on is configured. */
+  signInPage: Type.Optional(Type.Object({ zh: Type.String(), en: Type.String() })),
+  /** In the lab only: the roles that have a one-click demo account. */
+  demoRoles: Type.Optional(Type.Array(Type.Enum(DEMO_ROLES))),
+  account: Type.Optional(AccountView),
+  expiresWallMs: Type.Optional(Type.Number()),
+});
+export type SessionView = Static<typeof SessionView>;
+
+export const SESSION_API = {
+  'GET /api/session': { summary: 'Get the current session', access: 'public', response: SessionView },
+  'POST /api/session': {
+    summary: 'Log in with username and password',
+    access: 'public',
+    body: Type.Object(
+      { name: text(64, 'Enter your username.'), password: text(128, 'Enter your password.') },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/first': {
+    summary: "Create a founder's account with a one-time code from the console",
+    access: 'public',
+    body: Type.Object(
+      {
+        code: text(40, 'Enter the one-time code that the console has shown.'),
+        name,
+        displayName: text(64, 'Enter a display name of at most 64 characters.'),
+        password: newPassword,
+      },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/enrolment': {
+    summary: 'Open a new or reset account with its enrolment code; a directory account sends no password',
+    access: 'public',
+    body: Type.Object(
+      {
+        name: text(64, 'Enter your username.'),
+        code: text(40, 'Enter the enrolment code that the security administrator gave you.'),
+        password: Type.Optional(newPassword),
+      },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/demo': {
+    summary: 'Log in to a demo account (lab only; 404 in production)',
+    access: 'public',
+    body: Type.Object(
+      { role: Type.Enum(DEMO_ROLES, { description: 'Choose one of the demo accounts.' }) },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/sso': {
+    summary: 'Start single sign-on and get the authorisation URL (OpenID Connect)',
+    access: 'public',
+    response: Type.Object({ url: Type.String() }),
+  },
+  'POST /api/session/sso/answer': {
+    summary: "Complete single sign-on with the provider's redirect",
+    access: 'public',
+    body: Type.Object(
+      {
+        query: Type.String({
+          pattern: '^\\?[!-~]+$',
+          maxLength: 4096,
+          description: 'Send the query string of the redirect URL, starting with "?".',
+        }),
+      },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'DELETE /api/session/two-factor': {
+    summary: 'Cancel the pending 2FA step and return to the login form',
+    access: 'twoFactor',
+    response: Done,
+  },
+  'POST /api/session/totp/enrol': {
+    summary: 'Create a TOTP secret for enrolment',
+    access: 'twoFactor',
+    response: Type.Object({ key: Type.String(), uri: Type.String() }),
+  },
+  'POST /api/session/totp': {
+    summary: 'Verify a TOTP code',
+    access: 'twoFactor',
+    body: Type.Object({ code: totpCode }, strict),
+    response: SessionView,
+  },
+  'POST /api/session/passkey/options': {
+    summary: 'Get the options for passkey authentication',
+    access: 'twoFactor',
+    response: opaqueObject<object>(),
+  },
+  'POST /api/session/passkey': {
+    summary: 'Verify a passkey response',
+    access: 'twoFactor',
+    body: passkeyAnswer,
+    response: SessionView,
+  },
+  'POST /api/session/renew': { summary: 'Keep the session alive', access: 'anyone', response: SessionView },
+  'DELETE /api/session': { summary: 'Log out', access: 'anyone', response: Done },
+  'DELETE /api/session/others': {
+    summary: 'End all other sessions of your account',
+    access: 'anyone',
+    response: Done,
+  },
+  'POST /api/session/password': {
+    summary: 'Change your password and end your other sessions',
+    access: 'anyone',
+    body: Type.Object({ old: text(128, 'Enter your current password.'), password: newPassword }, strict),
+    response: Done,
+  },
+  'POST /api/passkeys/options': {
+    summary: 'Get the options for passkey registration',
+    access: 'owner',
+    response: opaqueObject<object>(),
+  },
+  'POST /api/passkeys': {
+    summary: 'Add a passkey',
+    access: 'owner',
+    body: Type.Object(
+      { name: text(40, 'Enter a name for the passkey.'), response: passkeyAnswer.properties.response },
+      strict,
+    ),
+    response: Done,
+  },
+  // The ID is sent in the body because it can be too long for a path parameter.
+  'POST /api/passkeys/remove': {
+    summary: 'Remove a passkey',
+    access: 'owner',
+    body: Type.Object({ id: text(2000, "Enter the ID of one of the account's passkeys.") }, strict),
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;
+
+export { name as accountName };

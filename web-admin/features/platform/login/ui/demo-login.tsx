@@ -1,0 +1,56 @@
+/** One-click login to the lab's demo accounts. */
+import { Button, Typography } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { SessionView } from '../api.ts';
+import type { DemoRole } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
+import { enrolBrowserKey } from '../../../recording/keys/ui/browser-key.ts';
+
+interface DemoLoginProps {
+  readonly roles: readonly DemoRole[];
+  readonly setSession: (session: SessionView) => void;
+}
+
+/** Also enrols this browser's approval key, which the lab's vaults pin as soon as they are running. */
+async function logInToDemo(role: DemoRole): Promise<SessionView> {
+  const session = await callApi('POST /api/session/demo', { body: { role } });
+  if (session.account !== undefined && KEY_HOLDER_ROLES.some((holder) => holder === role))
+    // The login must work without a quorum. A page that needs the key offers to enrol it.
+    await enrolBrowserKey(session.account.accountId, window.location.host).catch(() => undefined);
+  return session;
+}
+
+export function DemoLogin({ roles, setSession }: DemoLoginProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  const [chosen, setChosen] = useState<DemoRole>();
+  const logIn = (role: DemoRole): void => {
+    if (isBusy) return;
+    setChosen(role);
+    send(() => logInToDemo(role), setSession);
+  };
+  return (
+    <>
+      <Typography.Paragraph>{t('demo.intro')}</Typography.Paragraph>
+      <div className="demo-accounts gap-below">
+        {roles.map((role, index) => (
+          <Button
+            key={role}
+            type={index === 0 ? 'primary' : 'default'}
+            loading={isBusy && role === chosen}
+            onClick={() => {
+              logIn(role);
+            }}
+          >
+            {t(`role.${role}`)}
+          </Button>
+        ))}
+      </div>
+      {notice}
+      <p className="hint">{t('demo.approvals')}</p>
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+/**
+ * Describes an operation for the panel, the report and the command line. Pure. A plan's feature defines these texts:
+ *
+ *     operationKind.<kind>    the title, with the operation's parameters
+ *     operationStep.<id>      a step; for the ID `restart:a:calls`, {node} is A and {name} is calls
+ *     finding.<name>          a finding, with {value}; finding.<name>.<id> overrides it for one step
+ *     findingValue.<value>    optional, for a finding whose value is a code
+ *     error.<code>            a failure, with {message}, {action} and the error's details
+ *
+ * A finding named `...WallMs` is shown as a time, and any other `...Ms` as seconds. `rtoMs` and `rpoMs` are the
+ * measured RTO and RPO in the report.
+ */
+import type { StepText } from '#ops/runner/contract.js';
+import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
+
+export interface OperationTexts {
+  /** Returns the filled text, or undefined if the key has none. */
+  readonly find: (key: string, params?: Readonly<Record<string, string>>) => string | undefined;
+  readonly zone: string;
+}
+
+export function secondsText(ms: number, { find }: OperationTexts): string {
+  const value = (ms / 1000).toFixed(ms < 1000 ? 2 : 1);
+  return find('operation.seconds', { value }) ?? value;
+}
+
+export function wallTimeText(wallMs: number, { zone }: OperationTexts): string {
+  const format = new Intl.DateTimeFormat('sv-SE', {
+    timeZone: zone,
+    dateStyle: 'short',
+    timeStyle: 'medium',
+  });
+  return format.format(wallMs);
+}
+
+export function describeKind(
+  { kind, params }: Pick<Operation, 'kind' | 'params'>,
+  texts: OperationTexts,
+): string {
+  return (
+    texts.find(`operationKind.${kind}`, { ...params, node: params['node']?.toUpperCase() ?? '' }) ?? kind
+  );
+}
+
+function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
+  let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
+  if (typeof raw === 'number' && name.endsWith('WallMs')) value = wallTimeText(raw, texts);
+  else if (typeof raw === 'number' && name.endsWith('Ms')) value = secondsText(raw, texts);
+  const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
+  return text ?? `${name}: ${value}`;
+}
+
+function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
+  const text = texts.find(`error.${code}`, { ...details, message, action });
+  return `${text ?? `${message}. ${action}`} (${code})`;
+}
+
+export function describeStep(step: StepRecord, texts: OperationTexts): StepText {
+  const { id, state, durationMs, findings = {}, failure } = step;
+  const [word = '', node = '', name = ''] = id.split(':');
+  return {
+    id,
+    state,
+    title: texts.find(`operationStep.${word}`, { node: node.toUpperCase(), name }) ?? id,
+    duration: durationMs === undefined ? '' : secondsText(durationMs, texts),
+    findings: Object.entries(findings).map(([key, value]) => describeFinding(word, key, value, texts)),
+    failure: failure === undefined ? '' : describeFailure(failure, texts),
+  };
+}

@@ -1,0 +1,55 @@
+/**
+ * Signed reports. A report is rendered and signed when it is first requested, and then kept in the store, so that every
+ * node and every later release returns the same bytes.
+ */
+import type { ReadLevel } from '#cluster/store/store-port.js';
+import { reportErrors } from '#ops/report/errors.js';
+import { buildReport, findAuditCosigners, renderJson } from '#ops/report/report.js';
+import { signFile } from '#ops/report/signed-file.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { renderPdf } from './report-pdf.js';
+import { textsOf } from './texts.js';
+
+/** JSON, or a PDF in that language. */
+type Format = 'json' | 'zh' | 'en';
+type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings'>;
+
+const STORE_TIMEOUT_MS = 5000;
+
+async function render(
+  { operations, credentials, settings }: Parts,
+  operationId: string,
+  format: Format,
+): Promise<Buffer> {
+  const { proof, ...record } = await operations.get(operationId);
+  if (proof === undefined) throw reportErrors.REPORT_NOT_READY();
+  const report = buildReport(settings.siteId, { ...record, proof });
+  const signer = await credentials();
+  const cosigners = findAuditCosigners(report.operation, signer.ca);
+  if (cosigners === undefined) throw reportErrors.REPORT_RECORD_CHANGED();
+  const file =
+    format === 'json'
+      ? renderJson(report)
+      : await renderPdf(report, { language: format, texts: textsOf(format, settings.zone), cosigners });
+  return signFile(file, signer);
+}
+
+/** @throws OPERATION_UNKNOWN, REPORT_..., PKI_UNREADABLE, or STORE_... for the first download without a quorum. */
+export async function getReport(parts: Parts, operationId: string, format: Format): Promise<Buffer> {
+  const { store } = parts;
+  const find = async (level: ReadLevel): Promise<Buffer | undefined> => {
+    const [row] = await store.query(
+      ['SELECT base64 FROM operation_reports WHERE operation_id = ? AND format = ?', operationId, format],
+      level,
+      STORE_TIMEOUT_MS,
+    );
+    return row === undefined ? undefined : Buffer.from(String(row['base64']), 'base64');
+  };
+  const stored = await find('none');
+  if (stored !== undefined) return stored;
+  const file = await render(parts, operationId, format);
+  const insert = 'INSERT OR IGNORE INTO operation_reports (operation_id, format, base64) VALUES (?, ?, ?)';
+  await store.execute([[insert, operationId, format, file.toString('base64')]], STORE_TIMEOUT_MS);
+  // Another node may have been faster.
+  return (await find('strong')) ?? file;
+}

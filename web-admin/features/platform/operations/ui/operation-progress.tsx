@@ -1,0 +1,146 @@
+/** The steps of an operation: before it starts, while it runs, and afterwards. */
+import { LoadingOutlined } from '@ant-design/icons';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert, Button, Flex, Popconfirm, Steps, Tag, Typography } from 'antd';
+import { useEffect, type ReactNode } from 'react';
+import type { Operation, Params, StepRecord } from '#ops/runner/plan.ts';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { describeStep, secondsText, wallTimeText } from '../model/describe-operation.ts';
+import { ReportButtons } from './report-buttons.tsx';
+import { useOperationTexts } from './use-operation-texts.ts';
+
+const POLL_INTERVAL_MS = 700;
+
+const STEP_STATUS = {
+  pending: 'wait',
+  running: 'process',
+  done: 'finish',
+  failed: 'error',
+  undone: 'wait',
+  undoFailed: 'error',
+} as const;
+
+const STATE_COLOR = {
+  running: 'processing',
+  undoing: 'warning',
+  passed: 'success',
+  failed: 'error',
+  aborted: 'default',
+} as const;
+
+export function OperationState({ state }: Pick<Operation, 'state'>): ReactNode {
+  const t = useTexts();
+  return <Tag color={STATE_COLOR[state]}>{t(`operationState.${state}`)}</Tag>;
+}
+
+function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNode {
+  const t = useTexts();
+  const texts = useOperationTexts();
+  const items = steps.map((step) => {
+    const { state, title, duration, findings, failure } = describeStep(step, texts);
+    return {
+      title,
+      subTitle: state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : duration,
+      status: STEP_STATUS[state],
+      ...(state === 'running' ? { icon: <LoadingOutlined /> } : {}),
+      content: (
+        <>
+          {findings.join(' · ')}
+          {failure === '' ? null : <div role="alert">{failure}</div>}
+        </>
+      ),
+    };
+  });
+  return <Steps orientation="vertical" size="small" current={-1} items={items} />;
+}
+
+/** The steps that an operation with these parameters would run. */
+export function OperationPreview(props: { readonly kind: string; readonly params: Params }): ReactNode {
+  const { kind, params } = props;
+  const query = useQuery({
+    queryKey: ['operation-preview', kind, params],
+    queryFn: () => callApi('POST /api/operations/preview', { body: { kind, params } }),
+  });
+  return (
+    <QueryResult query={query}>
+      {({ steps }) => <StepList steps={steps.map((id) => ({ id, state: 'pending' }))} />}
+    </QueryResult>
+  );
+}
+
+function Summary({ operation }: { readonly operation: Operation }): ReactNode {
+  const t = useTexts();
+  const texts = useOperationTexts();
+  const { account } = useSite();
+  const { operationId, state, participants, startedWallMs, endedWallMs, abortedBy, nodeId } = operation;
+  const abort = useMutation({
+    mutationFn: () => callApi('POST /api/operations/:operationId/abort', { params: { operationId } }),
+    networkMode: 'always',
+  });
+  const facts = [
+    wallTimeText(startedWallMs, texts),
+    participants.join(', ') || t('operation.scheduled'),
+    t('operation.runBy', { node: nodeId.toUpperCase() }),
+    ...(endedWallMs === undefined ? [] : [secondsText(endedWallMs - startedWallMs, texts)]),
+    ...(abortedBy === undefined ? [] : [t('operation.abortedBy', { name: abortedBy })]),
+  ];
+  return (
+    <Flex vertical gap="small" className="gap-below">
+      <Flex wrap gap="small" align="center" justify="space-between">
+        <span role="status">
+          <OperationState state={state} />{' '}
+          <Typography.Text type="secondary">{facts.join(' · ')}</Typography.Text>
+        </span>
+        <ReportButtons operation={operation} />
+        {state === 'running' && hasRole(account, ...OPERATOR_ROLES) ? (
+          <Popconfirm
+            title={t('operation.abortQuestion')}
+            okText={t('operation.abort')}
+            onConfirm={() => {
+              abort.mutate();
+            }}
+          >
+            <Button danger loading={abort.isPending}>
+              {t('operation.abort')}
+            </Button>
+          </Popconfirm>
+        ) : null}
+      </Flex>
+      {abort.error === null ? null : <ErrorNotice error={toApiError(abort.error)} />}
+    </Flex>
+  );
+}
+
+/** Follows an operation until it has finished, from any node and across restarts of the panel. */
+export function OperationProgress(props: {
+  readonly operationId: string;
+  readonly onFinished?: () => void;
+}): ReactNode {
+  const { operationId, onFinished } = props;
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['operation', operationId],
+    queryFn: () => callApi('GET /api/operations/:operationId', { params: { operationId } }),
+    refetchInterval: ({ state }) => (state.data?.endedWallMs === undefined ? POLL_INTERVAL_MS : false),
+  });
+  const { data: operation, isError } = query;
+  const isFinished = operation?.endedWallMs !== undefined;
+  useEffect(() => {
+    if (isFinished) onFinished?.();
+    // The callback is not a dependency: it is called once for each operation.
+  }, [isFinished, operationId]);
+  if (operation === undefined) return <QueryResult query={query}>{() => null}</QueryResult>;
+  return (
+    <>
+      {isError ? (
+        <Alert type="info" showIcon className="gap-below" title={t('operation.reconnecting')} />
+      ) : null}
+      <Summary operation={operation} />
+      <StepList steps={operation.steps} />
+    </>
+  );
+}

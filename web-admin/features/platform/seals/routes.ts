@@ -1,0 +1,20 @@
+/** Routes and the scheduled check for sealed rows. */
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { SealMonitor } from './seal-monitor.js';
+
+export function addSealRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { identity, live, schedule } = parts;
+  const monitor = new SealMonitor(parts);
+  schedule({ name: 'seals', expression: '*/10 * * * * *', isOurs: () => true, run: () => monitor.tick() });
+  live.addAlarms(() => monitor.alarms());
+  routes.add('GET /api/seals', () => monitor.broadcast());
+  routes.add('POST /api/seals/clear', async ({ session: { account } }) => {
+    await monitor.clear().catch((error: unknown) => {
+      identity.audit(account.accountId, 'sealAlarmCleared', '', 'failed', {});
+      throw error;
+    });
+    identity.audit(account.accountId, 'sealAlarmCleared', '', 'done', {});
+    return { done: true };
+  });
+  routes.add('POST /api/peer/seals', ({ body }) => monitor.receive(body));
+}

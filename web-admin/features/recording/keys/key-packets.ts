@@ -1,0 +1,148 @@
+/**
+ * Gives every vault a key packet for every recording. One is missing if the recorder did not know the vault's
+ * certificate at the time, or if the vault's token has been replaced.
+ */
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import type { VaultKey } from '#cluster/contracts/key-vault.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { PanelDependencies } from '#web-admin/http/route-registry.js';
+import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import type { Vaults } from '#web-admin/site-state/service-group.js';
+import { LISTED, Tables } from './tables.js';
+
+type Vault = Vaults['all'][number];
+
+interface PartId {
+  readonly callId: string;
+  readonly partId: string;
+}
+
+/** The queries scan the whole index. */
+const TIMEOUT_MS = 60_000;
+const PAGE_SIZE = 200;
+/** Ends a run in which the vaults refuse everything, because each refusal is written to their journal. */
+const FAILURES_MAX = 50;
+
+/** Updates the index, which the recorder also does, but later. */
+export function planIndexUpdate(partId: string, { vaultId, fingerprint }: KeyPacket): Statement {
+  const sql = `INSERT OR REPLACE INTO recording_keys (part_id, vault_id, fingerprint)
+    SELECT part_id, ?, ? FROM recording_parts WHERE part_id = ?`;
+  return [sql, vaultId, fingerprint, partId];
+}
+
+function liveKeysOf({ status }: Vault): readonly VaultKey[] {
+  return status?.keys.filter(({ destroyedWallMs }) => destroyedWallMs === null) ?? [];
+}
+
+function fingerprintsOf(...vaults: readonly Vault[]): string {
+  return JSON.stringify(vaults.flatMap(liveKeysOf).map(({ fingerprint }) => fingerprint));
+}
+
+export class KeyPacketJob {
+  readonly #deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner'>;
+  readonly #tables: Tables;
+  /** The first failure of the last run, by vault ID. */
+  readonly #problems = new Map<string, string>();
+
+  constructor(deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store'>) {
+    this.#deps = deps;
+    this.#tables = new Tables(deps.store, TIMEOUT_MS);
+  }
+
+  alarms(): readonly FeatureAlarm[] {
+    if (!this.#deps.isTaskRunner()) return [];
+    return [...this.#problems].map(([node, detail]) => ({
+      code: 'keyPacketsMissing',
+      severity: 'warning',
+      params: { node, detail },
+    }));
+  }
+
+  /** Counts the parts that each vault cannot decrypt. Omits vaults whose keys are unknown. */
+  backlog(): Promise<readonly { readonly vaultId: string; readonly parts: number }[]> {
+    const sql = `SELECT (SELECT COUNT(*) FROM recording_parts)
+      - (SELECT COUNT(*) FROM recording_keys WHERE fingerprint IN ${LISTED}) AS parts`;
+    const known = this.#deps.vaults.all.filter((vault) => liveKeysOf(vault).length > 0);
+    return Promise.all(
+      known.map(async (vault) => {
+        const [row] = await this.#tables.read<{ parts: number }>('none', [sql, fingerprintsOf(vault)]);
+        return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) };
+      }),
+    );
+  }
+
+  async run(): Promise<void> {
+    const vaults = await this.#deps.vaults.refresh();
+    const backlog = await this.backlog();
+    for (const target of vaults) {
+      const sources = vaults.filter((vault) => vault !== target && vault.status?.state === 'unsealed');
+      const isBehind = backlog.some(({ vaultId, parts }) => vaultId === target.id && parts > 0);
+      const problem = isBehind && sources.length > 0 ? await this.#fill(target, sources) : undefined;
+      if (problem === undefined) this.#problems.delete(target.id);
+      else this.#problems.set(target.id, problem);
+    }
+  }
+
+  /** @returns The first failure. */
+  async #fill(target: Vault, sources: readonly Vault[]): Promise<string | undefined> {
+    const { identity, isTaskRunner } = this.#deps;
+    const sql = `SELECT part_id AS partId, call_id AS callId FROM recording_parts part WHERE part_id > ?
+      AND NOT EXISTS (SELECT 1 FROM recording_keys WHERE part_id = part.part_id AND +fingerprint IN ${LISTED})
+      AND NOT EXISTS (SELECT 1 FROM expired_recordings WHERE call_id = part.call_id)
+      ORDER BY part_id LIMIT ?`;
+    const problems: string[] = [];
+    let added = 0;
+    let after: string | undefined = '';
+    while (after !== undefined && problems.length < FAILURES_MAX && isTaskRunner()) {
+      const parts: readonly PartId[] = await this.#tables.read('weak', [
+        sql,
+        after,
+        fingerprintsOf(target),
+        PAGE_SIZE,
+      ]);
+      for (const part of parts) {
+        if (problems.length >= FAILURES_MAX) break;
+        const problem = await this.#add(part, target, sources).catch(describeErrorChain);
+        if (problem === undefined) added += 1;
+        else problems.push(`call ${part.callId}: ${problem}`);
+      }
+      after = parts.at(-1)?.partId;
+    }
+    if (added > 0) identity.audit('', 'keyPacketsAdded', target.id, 'done', { parts: String(added) });
+    return problems[0];
+  }
+
+  /** @returns Why the packet cannot be made, or undefined once a recorder has it. That recorder replicates it. */
+  async #add(
+    { callId, partId }: PartId,
+    target: Vault,
+    sources: readonly Vault[],
+  ): Promise<string | undefined> {
+    for (const archive of this.#deps.archives.preferred) {
+      const found = await archive.ask('parts', { callId }).catch((error: unknown) => {
+        if (isOperatingError(error, 'PKI_PEER_UNREACHABLE')) return { parts: [] };
+        throw error;
+      });
+      const packets = found.parts.find(({ manifest }) => manifest.partId === partId)?.keyPackets ?? [];
+      for (const source of sources) {
+        const packet = packets.find(({ vaultId }) => vaultId === source.id);
+        const key = liveKeysOf(source).find(({ fingerprint }) => fingerprint === packet?.fingerprint);
+        if (packet === undefined || key === undefined) continue;
+        const { retentionClass, period } = key;
+        const keyPacket = await source.ask('rewrap', {
+          keyPacket: packet,
+          toVaultId: target.id,
+          retentionClass,
+          period,
+        });
+        if (!liveKeysOf(target).some(({ fingerprint }) => fingerprint === keyPacket.fingerprint))
+          return `vault ${source.id} has an outdated certificate of vault ${target.id}`;
+        await archive.ask('putKeyPacket', { callId, partId, keyPacket });
+        await this.#tables.write(planIndexUpdate(partId, keyPacket));
+        return undefined;
+      }
+    }
+    return 'no responding recorder has a key packet that another vault can decrypt';
+  }
+}

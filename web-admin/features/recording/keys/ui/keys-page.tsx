@@ -1,0 +1,201 @@
+/** The Keys page: the key vaults, their encryption keys, and everyone's approval keys. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, App, Button, Card, Dropdown, Popconfirm, Table, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi, download } from '#web-admin/ui/api.ts';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { CLASSES } from '../../retention/model/retention-rules.ts';
+import type { VaultView } from '../api.ts';
+import { ApprovalKeyTable, PinningHelp } from './approval-key-table.tsx';
+
+type Key = VaultView['keys'][number];
+
+const POLL_INTERVAL_MS = 3000;
+/** Counting scans the whole index. */
+const BACKLOG_INTERVAL_MS = 60_000;
+const DAY_MS = 86_400_000;
+
+function stateOf(key: Key, all: readonly Key[]): 'destroyed' | 'current' | 'retired' {
+  if (key.destroyedWallMs !== null) return 'destroyed';
+  return all.findLast(({ retentionClass }) => retentionClass === key.retentionClass) === key
+    ? 'current'
+    : 'retired';
+}
+
+function KeyTable({ keys }: Pick<VaultView, 'keys'>): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  return (
+    <Table<Key>
+      size="small"
+      scroll={{ x: true }}
+      rowKey="fingerprint"
+      pagination={{ hideOnSinglePage: true, pageSize: 9, showSizeChanger: false }}
+      dataSource={keys.toReversed()}
+      columns={[
+        { title: t('retention.quarter'), dataIndex: 'period' },
+        { title: t('retention.class'), render: (_, key) => t(`retentionClass.${key.retentionClass}`) },
+        {
+          title: t('daemon.state'),
+          render: (_, key) => {
+            const state = stateOf(key, keys);
+            return <Tag color={state === 'current' ? 'green' : 'default'}>{t(`vaultKeyState.${state}`)}</Tag>;
+          },
+        },
+        {
+          title: t('vault.ageDays'),
+          render: (_, key) => Math.max(0, Math.floor((nodeNowMs() - key.createdWallMs) / DAY_MS)),
+        },
+        { title: t('vault.encryptsUntil'), render: (_, key) => dateText(key.expiresWallMs, zone) },
+        {
+          title: t('retention.destruction'),
+          render: (_, key) => dateText(key.destroyedWallMs ?? key.destroyableWallMs, zone),
+        },
+        {
+          title: t('vault.fingerprint'),
+          render: (_, { fingerprint }) => <code title={fingerprint}>{fingerprint.slice(0, 16)}</code>,
+        },
+      ]}
+    />
+  );
+}
+
+interface VaultProps {
+  readonly vault: VaultView;
+  readonly missingParts: number | undefined;
+  readonly done: () => void;
+}
+
+function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { message } = App.useApp();
+  const { isBusy, notice, send } = useSubmission();
+  const { vaultId, state, token, keys } = vault;
+  const isReady = state === 'unsealed';
+  const certificates = ([...CLASSES, 'signing', 'destruction'] as const).map((kind) => ({
+    key: kind,
+    label: t(`vaultCertificate.${kind}`),
+    onClick: () => {
+      const input = { params: { vaultId, kind } };
+      send(
+        () => download('GET /api/vaults/:vaultId/certificates/:kind', input, `vault-${vaultId}-${kind}.asc`),
+        done,
+      );
+    },
+  }));
+  const rotate = (): void => {
+    send(
+      () => callApi('POST /api/vaults/:vaultId/rotate', { params: { vaultId } }),
+      () => {
+        void message.success(t('vault.rotated'));
+        done();
+      },
+    );
+  };
+  return (
+    <Card
+      size="small"
+      className="gap-below"
+      title={
+        <>
+          {t('vault.title', { id: vaultId.toUpperCase() })} · {codeText(t, 'location', vault.location)}{' '}
+          <Tag color={isReady ? 'green' : 'red'}>{codeText(t, 'vaultState', state)}</Tag>
+        </>
+      }
+      extra={
+        <span className="row-acts">
+          <Dropdown menu={{ items: certificates }} trigger={['click']} disabled={keys.length === 0}>
+            <Button size="small">{t('vault.download')}</Button>
+          </Dropdown>
+          {hasRole(account, 'securityAdministrator') ? (
+            <Popconfirm title={t('vault.rotateSure')} onConfirm={rotate} disabled={!isReady}>
+              <Button size="small" disabled={!isReady} loading={isBusy}>
+                {t('vault.rotate')}
+              </Button>
+            </Popconfirm>
+          ) : null}
+        </span>
+      }
+    >
+      {notice}
+      {isReady ? null : (
+        <Alert
+          showIcon
+          type="warning"
+          className="gap-below"
+          title={codeText(t, 'vaultNext', state)}
+          description={vault.problem}
+        />
+      )}
+      {token === null ? null : (
+        <p>
+          <Tag color={token.isSoftware ? 'gold' : 'green'}>
+            {t(token.isSoftware ? 'vault.software' : 'vault.hardware')}
+          </Tag>{' '}
+          {token.model} · {token.label}{' '}
+          <span className="hint">{token.isSoftware ? t('vault.softwareHelp') : ''}</span>
+        </p>
+      )}
+      {missingParts === undefined ? null : (
+        <p className={missingParts === 0 ? 'hint' : 'bad-text'}>
+          {missingParts === 0 ? t('vault.noBacklog') : t('vault.backlog', { count: missingParts })}
+        </p>
+      )}
+      {keys.length === 0 ? null : <KeyTable keys={keys} />}
+    </Card>
+  );
+}
+
+export default function KeysPage(): ReactNode {
+  const t = useTexts();
+  const vaults = useQuery({
+    queryKey: ['vaults'],
+    queryFn: () => callApi('GET /api/vaults'),
+    refetchInterval: POLL_INTERVAL_MS,
+  });
+  const backlog = useQuery({
+    queryKey: ['vaults', 'backlog'],
+    queryFn: () => callApi('GET /api/vaults/backlog'),
+    refetchInterval: BACKLOG_INTERVAL_MS,
+  });
+  const approvalKeys = useQuery({
+    queryKey: ['approvalKeys'],
+    queryFn: () => callApi('GET /api/approval-keys'),
+    refetchInterval: POLL_INTERVAL_MS,
+  });
+  return (
+    <>
+      <h1>{t('nav.keys')}</h1>
+      <p className="hint">{t('vault.help')}</p>
+      <QueryResult query={vaults}>
+        {(all) =>
+          all.map((vault) => (
+            <Vault
+              key={vault.vaultId}
+              vault={vault}
+              missingParts={backlog.data?.find(({ vaultId }) => vaultId === vault.vaultId)?.parts}
+              done={() => void vaults.refetch()}
+            />
+          ))
+        }
+      </QueryResult>
+      <Card size="small" title={t('approvalKey.title')}>
+        <p className="hint">{t('approvalKey.help')}</p>
+        <QueryResult query={approvalKeys}>
+          {(keys) => (
+            <>
+              <ApprovalKeyTable keys={keys} done={() => void approvalKeys.refetch()} />
+              <PinningHelp keys={keys} />
+            </>
+          )}
+        </QueryResult>
+      </Card>
+    </>
+  );
+}

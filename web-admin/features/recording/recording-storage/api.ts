@@ -1,0 +1,101 @@
+/** API contract for the storage of call recordings: disk usage, replication and S3. */
+import Type, { type Static } from 'typebox';
+import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { STORAGE_EDITORS, STORAGE_VIEWERS } from './model/roles.js';
+
+const matching = (pattern: string, maxLength: number, description: string) =>
+  Type.String({ pattern, maxLength, description });
+
+const S3_FIELDS = {
+  endpoint: matching(
+    '^https?://[^/?#@\\s]+/?$',
+    300,
+    'Enter an address without a path, such as https://s3.example.org:9000.',
+  ),
+  region: matching('^[\\w-]+$', 64, 'Enter a region, such as us-east-1.'),
+  bucket: matching(
+    '^[a-z0-9][a-z0-9.-]+[a-z0-9]$',
+    63,
+    'Enter a bucket name of 3 to 63 lower-case letters, digits, dots or hyphens.',
+  ),
+  accessKeyId: matching('^[!-~]+$', 128, 'Enter the access key ID, without spaces.'),
+  caCertificate: Type.Optional(
+    matching('-----BEGIN CERTIFICATE-----', 8000, 'Paste a certificate in PEM format, or leave it empty.'),
+  ),
+  ageDays: Type.Integer({
+    minimum: 1,
+    maximum: 36_500,
+    description: 'Enter a number of days from 1 to 36500.',
+  }),
+};
+
+const S3Input = Type.Object(
+  {
+    ...S3_FIELDS,
+    secretAccessKey: Type.Optional(text(256, 'Enter the secret access key, or leave it empty to keep it.')),
+  },
+  strict,
+);
+
+export type S3Input = Static<typeof S3Input>;
+
+const NodeStorage = frozen(
+  Type.Object({
+    nodeId: Type.String(),
+    /** Why the node's recorder cannot be asked. The other fields are then empty. */
+    problem: nullable(Type.String()),
+    disk: nullable(
+      Type.Object({
+        usedBytes: Type.Number(),
+        freeBytes: Type.Number(),
+        daily: Type.Array(Type.Object({ day: Type.String(), bytes: Type.Number() })),
+        fullWallMs: nullable(Type.Number()),
+      }),
+    ),
+    backlog: Type.Array(
+      Type.Object({
+        target: Type.String(),
+        parts: Type.Number(),
+        bytes: Type.Number(),
+        oldestAgeMs: Type.Number(),
+      }),
+    ),
+  }),
+);
+
+export type NodeStorage = Static<typeof NodeStorage>;
+
+export const RECORDING_STORAGE_API = {
+  'GET /api/recording-storage': {
+    summary: "Get each node's disk usage, forecast and replication backlog",
+    access: STORAGE_VIEWERS,
+    response: Type.Array(NodeStorage),
+  },
+  'GET /api/recording-storage/s3': {
+    summary: 'Get the S3 settings, without the secret',
+    access: STORAGE_VIEWERS,
+    response: Type.Object({ settings: nullable(Type.Object(S3_FIELDS)) }),
+  },
+  'POST /api/recording-storage/s3/test': {
+    summary: 'Test S3 settings from every node, without saving them',
+    access: STORAGE_EDITORS,
+    body: S3Input,
+    response: Type.Array(
+      Type.Object({
+        nodeId: Type.String(),
+        error: nullable(Type.Object({ code: Type.String(), message: Type.String(), action: Type.String() })),
+      }),
+    ),
+  },
+  'POST /api/recording-storage/s3': {
+    summary: 'Test and save the S3 settings',
+    access: STORAGE_EDITORS,
+    body: S3Input,
+    response: Done,
+  },
+  'DELETE /api/recording-storage/s3': {
+    summary: 'Remove the S3 settings; refused once recordings have been moved',
+    access: STORAGE_EDITORS,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

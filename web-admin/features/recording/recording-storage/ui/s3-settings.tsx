@@ -1,0 +1,150 @@
+/** Shows the S3 settings, and lets an administrator test, change and remove them. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Descriptions, Form, Input, InputNumber, Popconfirm } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { S3Input } from '../api.ts';
+import { STORAGE_EDITORS } from '../model/roles.ts';
+import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { knownErrorText } from '#web-admin/ui/error-text.ts';
+import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+
+type TestResults = ApiResponse<'POST /api/recording-storage/s3/test'>;
+
+const NEW_SETTINGS = { region: 'us-east-1', ageDays: 90 };
+
+/** Trims pasted text and leaves out the empty fields. */
+function bodyOf(values: S3Input): S3Input {
+  const trimmed = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? value.trim() : value,
+  ]);
+  return Object.fromEntries(trimmed.filter(([, value]) => value !== '')) as S3Input;
+}
+
+function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly close: () => void }): ReactNode {
+  const t = useTexts();
+  const [form] = Form.useForm<S3Input>();
+  const [results, setResults] = useState<TestResults>([]);
+  const testing = useSubmission(form);
+  const test = (): void => {
+    setResults([]);
+    const body = bodyOf(form.getFieldsValue());
+    testing.send(() => callApi('POST /api/recording-storage/s3/test', { body }), setResults);
+  };
+  return (
+    <FormFrame<S3Input>
+      title={t('storage.s3')}
+      form={form}
+      initial={saved ?? NEW_SETTINGS}
+      send={(values) => callApi('POST /api/recording-storage/s3', { body: bodyOf(values) })}
+      close={close}
+      extra={
+        <Button loading={testing.isBusy} onClick={test}>
+          {t('storage.test')}
+        </Button>
+      }
+    >
+      <Form.Item name="endpoint" label={t('storage.endpoint')}>
+        <Input placeholder="https://s3.example.org:9000" />
+      </Form.Item>
+      <Form.Item name="bucket" label={t('storage.bucket')}>
+        <Input />
+      </Form.Item>
+      <Form.Item name="region" label={t('storage.region')}>
+        <Input />
+      </Form.Item>
+      <Form.Item name="accessKeyId" label={t('storage.accessKeyId')}>
+        <Input autoComplete="off" />
+      </Form.Item>
+      <Form.Item
+        name="secretAccessKey"
+        label={t('storage.secretAccessKey')}
+        extra={saved === null ? undefined : t('storage.secretKept')}
+      >
+        <Input.Password autoComplete="new-password" />
+      </Form.Item>
+      <Form.Item name="caCertificate" label={t('storage.caCertificate')} extra={t('storage.caHelp')}>
+        <Input.TextArea rows={2} />
+      </Form.Item>
+      <Form.Item name="ageDays" label={t('storage.ageDays')}>
+        <InputNumber min={1} precision={0} />
+      </Form.Item>
+      {testing.notice}
+      {results.map(({ nodeId, error }) => {
+        const problem = error && (knownErrorText(t, { ...error, retryable: false }) ?? error.message);
+        return (
+          <Alert
+            key={nodeId}
+            showIcon
+            className="gap-below"
+            type={problem === null ? 'success' : 'error'}
+            title={t('storage.testResult', {
+              node: nodeId.toUpperCase(),
+              result: problem ?? t('storage.testPassed'),
+            })}
+          />
+        );
+      })}
+    </FormFrame>
+  );
+}
+
+export function S3Settings(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const query = useQuery({
+    queryKey: ['recording-storage-s3'],
+    queryFn: () => callApi('GET /api/recording-storage/s3'),
+  });
+  const [isEditing, setEditing] = useState(false);
+  const removal = useSubmission();
+  const reload = (): void => {
+    setEditing(false);
+    void query.refetch();
+  };
+  const remove = (): void => {
+    removal.send(() => callApi('DELETE /api/recording-storage/s3'), reload);
+  };
+  return (
+    <QueryResult query={query}>
+      {({ settings }) => (
+        <>
+          {settings === null ? (
+            <p>{t('storage.noS3')}</p>
+          ) : (
+            <Descriptions
+              size="small"
+              column={1}
+              className="gap-below"
+              items={(['endpoint', 'bucket', 'region', 'accessKeyId', 'ageDays'] as const).map((key) => ({
+                key,
+                label: t(`storage.${key}`),
+                children: settings[key],
+              }))}
+            />
+          )}
+          {hasRole(account, ...STORAGE_EDITORS) ? (
+            <div className="row-acts gap-below">
+              <Button type="primary" onClick={() => setEditing(true)}>
+                {t(settings === null ? 'storage.setUp' : 'storage.edit')}
+              </Button>
+              {settings === null ? null : (
+                <Popconfirm title={t('storage.removeSure')} onConfirm={remove}>
+                  <Button loading={removal.isBusy}>{t('storage.remove')}</Button>
+                </Popconfirm>
+              )}
+            </div>
+          ) : (
+            <p className="hint">{t('storage.editors')}</p>
+          )}
+          {removal.notice}
+          {isEditing ? <S3Form saved={settings} close={reload} /> : null}
+        </>
+      )}
+    </QueryResult>
+  );
+}

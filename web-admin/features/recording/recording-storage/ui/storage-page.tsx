@@ -1,0 +1,93 @@
+/** Page that shows where recordings are stored, how fast the disks fill and what has not been copied yet. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Card, Col, Descriptions, Progress, Row } from 'antd';
+import type { ReactNode } from 'react';
+import type { NodeStorage } from '../api.ts';
+import { bytesText } from '#cluster/base/bytes-text.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { Chart } from '#web-admin/ui/chart.tsx';
+import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { S3Settings } from './s3-settings.tsx';
+
+const REFRESH_MS = 5000;
+
+function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeStorage }): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  if (disk === null)
+    return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
+  const { usedBytes, freeBytes, daily, fullWallMs } = disk;
+  const forecast =
+    fullWallMs === null ? t('storage.neverFull') : timeText(fullWallMs, settings.zone, true).slice(0, 10);
+  const backlogItems = backlog.map(({ target, parts, bytes, oldestAgeMs }) => ({
+    label: target === 's3' ? t('storage.toS3') : t('storage.toNode', { node: target.toUpperCase() }),
+    children:
+      parts === 0
+        ? t('storage.upToDate')
+        : t('storage.backlog', { parts, size: bytesText(bytes), age: durationText(oldestAgeMs) }),
+  }));
+  return (
+    <>
+      <Progress
+        aria-label={t('storage.used')}
+        percent={freeBytes === 0 ? 100 : Math.round((100 * usedBytes) / (usedBytes + freeBytes))}
+        status={freeBytes === 0 ? 'exception' : 'normal'}
+      />
+      <Descriptions
+        size="small"
+        column={1}
+        className="gap-above gap-below"
+        items={[
+          { label: t('storage.used'), children: bytesText(usedBytes) },
+          { label: t('storage.free'), children: bytesText(freeBytes) },
+          { label: t('storage.fullOn'), children: freeBytes === 0 ? t('storage.fullNow') : forecast },
+          ...backlogItems,
+        ]}
+      />
+      <p className="hint">{t(daily.length === 0 ? 'storage.nothingYet' : 'storage.daily')}</p>
+      {daily.length === 0 ? null : (
+        <Chart
+          type="bar"
+          label={t('storage.daily')}
+          categories={daily.map(({ day }) => day.slice(5))}
+          series={[{ name: t('storage.used'), data: daily.map(({ bytes }) => bytes) }]}
+          format={bytesText}
+        />
+      )}
+    </>
+  );
+}
+
+export default function StoragePage(): ReactNode {
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['recording-storage'],
+    queryFn: () => callApi('GET /api/recording-storage'),
+    refetchInterval: REFRESH_MS,
+  });
+  return (
+    <>
+      <h1>{t('nav.recordingStorage')}</h1>
+      <p className="hint">{t('storage.help')}</p>
+      <QueryResult query={query} isEmpty={(nodes) => nodes.length === 0}>
+        {(nodes) => (
+          <Row gutter={[14, 14]}>
+            {nodes.map((node) => (
+              <Col key={node.nodeId} xs={24} lg={12} xl={8}>
+                <Card size="small" title={t('storage.node', { node: node.nodeId.toUpperCase() })}>
+                  <NodeUsage node={node} />
+                </Card>
+              </Col>
+            ))}
+          </Row>
+        )}
+      </QueryResult>
+      <Card size="small" className="gap-above" title={t('storage.s3')}>
+        <S3Settings />
+      </Card>
+    </>
+  );
+}

@@ -1,0 +1,198 @@
+/** Routes that create, list and decide requests for recordings. */
+import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
+import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
+import type { Body, Query } from '#web-admin/http/contract.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { badField, enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
+import { decideRequest, saveRequest } from './decide-request.js';
+import {
+  covers,
+  KINDS,
+  REQUEST_READER_ROLES,
+  requestsIn,
+  type AccessRequest,
+} from './model/access-request.js';
+import type { Recording } from './recording-index.js';
+
+const HOUR_MS = 3_600_000;
+const QUERY_TIMEOUT_MS = 5000;
+/** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
+const LISTED_CALLS_MAX = 500;
+/** How often each vault opens a recording under one grant. */
+const USES_MAX = { oneCall: 20, range: 1000 } as const;
+/** A grant is valid from slightly before the request, so that a vault whose clock is behind accepts it. */
+const CLOCK_SKEW_MS = 60_000;
+
+type Asked = Body<'POST /api/recording-requests'>;
+
+interface Scope {
+  readonly range: Pick<Grant, 'callIds' | 'fromWallMs' | 'toWallMs'>;
+  readonly departments: readonly string[];
+  readonly recordedWallMs?: number;
+}
+
+async function scopeOfCall(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+  { from = 0, to = Math.floor(parts.clock.wallMs()) + 24 * HOUR_MS }: Asked,
+): Promise<Scope> {
+  const recording = await getVisible(parts, account, callId);
+  const range = { callIds: [callId], fromWallMs: from, toWallMs: to };
+  if (!covers(range, recording))
+    throw badField('from', 'the range is outside the recording', 'Choose a range within the recording.');
+  return { range, departments: recording.departments, recordedWallMs: recording.startedWallMs };
+}
+
+async function scopeOfCalls(parts: RouteParts, account: AccountRecord, callIds: string[]): Promise<Scope> {
+  const recordings: Recording[] = [];
+  for (const callId of callIds) recordings.push(await getVisible(parts, account, callId));
+  const fromWallMs = Math.min(...recordings.map(({ startedWallMs }) => startedWallMs));
+  const toWallMs = Math.max(...recordings.map(({ endedWallMs }) => endedWallMs));
+  const departments = [...new Set(recordings.flatMap((recording) => recording.departments))];
+  return { range: { callIds, fromWallMs, toWallMs }, departments };
+}
+
+/** A vault knows no departments, so a request for one department lists its calls. */
+async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+  const { from, department } = asked;
+  if (from === undefined || asked.to === undefined || asked.breakGlass === true)
+    throw badField('callId', 'no recording was named', 'Enter a call ID.');
+  // A grant must not include calls that have not happened yet.
+  const to = Math.min(asked.to, Math.floor(parts.clock.wallMs()));
+  const limit = department === undefined ? 1 : LISTED_CALLS_MAX + 1;
+  const found = await findVisible(parts, account, { from, to, department, limit });
+  if (found.length === 0 || from >= to)
+    throw badField('from', 'the range has no recordings', 'Choose a range that contains recordings.');
+  if (department === undefined) return { range: { fromWallMs: from, toWallMs: to }, departments: [] };
+  if (found.length > LISTED_CALLS_MAX)
+    throw badField('from', 'the range has too many calls', 'Choose a range with at most 500 recordings.');
+  const callIds = found.map(({ callId }) => callId);
+  return { range: { callIds, fromWallMs: from, toWallMs: to }, departments: [department] };
+}
+
+function scopeOf(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+  if (asked.callIds !== undefined) return scopeOfCalls(parts, account, asked.callIds);
+  if (asked.callId !== undefined) return scopeOfCall(parts, account, asked.callId, asked);
+  return scopeOfRange(parts, account, asked);
+}
+
+function checkFields(asked: Asked): void {
+  const { callId, callIds, from, to, caseNumber = '', breakGlass, export: isExport } = asked;
+  if (
+    callIds !== undefined &&
+    ((callId ?? from ?? to ?? asked.department) !== undefined || breakGlass === true)
+  )
+    throw badField('callIds', 'it cannot be combined with another scope or with break-glass', 'Remove it.');
+  if (from !== undefined && to !== undefined && from >= to)
+    throw badField('to', 'the range is empty', 'Enter an end that is after the start.');
+  if (breakGlass === true && isExport === true)
+    throw badField('export', 'break-glass access cannot export', 'Remove it.');
+  if (breakGlass !== true && caseNumber.trim() === '')
+    throw badField('caseNumber', 'it is missing', 'Enter a case number of at most 100 characters.');
+}
+
+function actionOf(asked: Asked): 'request' | 'requestExport' | 'breakGlass' {
+  if (asked.breakGlass === true) return 'breakGlass';
+  if (asked.export === true) return 'requestExport';
+  return 'request';
+}
+
+function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, scope: Scope): ApprovalRecord {
+  const { nextId, siteId } = parts.identity.options;
+  const nowWallMs = Math.floor(parts.clock.wallMs());
+  const isBreakGlass = asked.breakGlass === true;
+  const notBeforeWallMs = nowWallMs - CLOCK_SKEW_MS;
+  const grant: Grant = {
+    kind: 'grant',
+    grantId: nextId(),
+    siteId,
+    requesterId: account.accountId,
+    ...scope.range,
+    actions: asked.export === true ? ['play', 'export'] : ['play'],
+    reason: asked.reason.trim(),
+    caseNumber: asked.caseNumber?.trim() ?? '-',
+    notBeforeWallMs,
+    expiresWallMs: isBreakGlass
+      ? notBeforeWallMs + BREAK_GLASS_LIFETIME_MS_MAX
+      : nowWallMs + asked.hours * HOUR_MS,
+    usesMax: asked.callId === undefined ? USES_MAX.range : USES_MAX.oneCall,
+    isBreakGlass,
+  };
+  return {
+    approvalId: grant.grantId,
+    revision: 1,
+    kind: isBreakGlass ? KINDS.breakGlass : KINDS.request,
+    summary: asked.callId ?? 'time range',
+    // The reason is only in the grant, because operators can read the general list of approvals.
+    reason: '',
+    details: {
+      grant: JSON.stringify(grant),
+      departments: JSON.stringify(scope.departments),
+      ...(scope.recordedWallMs === undefined ? {} : { recordedWallMs: String(scope.recordedWallMs) }),
+    },
+    requestedBy: account.accountId,
+    requestedWallMs: nowWallMs,
+    expiresWallMs: grant.expiresWallMs,
+    state: 'pending',
+    decidedBy: null,
+    decidedWallMs: null,
+    decisionNote: null,
+  };
+}
+
+/** An approved voicemail request is left out, because the Voicemail page lists it as a standing grant. */
+async function listRequests(
+  { seals, identity }: RouteParts,
+  account: AccountRecord,
+  { whose, before, limit }: Query<'GET /api/recording-requests'>,
+): Promise<readonly AccessRequest[]> {
+  const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
+  const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;
+  const sql = `SELECT * FROM approvals WHERE requested_wall_ms < ?
+    AND (json_extract(json, '$.kind') IN (?, ?)
+      OR (json_extract(json, '$.kind') = ? AND json_extract(json, '$.state') <> 'approved'))
+    AND (? OR json_extract(json, '$.requestedBy') = ?) ORDER BY requested_wall_ms DESC LIMIT ?`;
+  const values = [
+    beforeWallMs,
+    KINDS.request,
+    KINDS.breakGlass,
+    KINDS.voicemail,
+    Number(isAll),
+    account.accountId,
+    limit,
+  ];
+  const rows = await seals
+    .readWithHistory('approvals', [sql, ...values], QUERY_TIMEOUT_MS)
+    .catch((error: unknown) => {
+      // The cache has the recent requests, so the first page works without the store.
+      if (before !== undefined) throw error;
+      return [];
+    });
+  const stored = rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord);
+  return requestsIn(mergeApprovals(identity.options.cache.approvals, stored))
+    .filter(({ record }) => record.requestedWallMs < beforeWallMs)
+    .filter(({ record }) => isAll || record.requestedBy === account.accountId)
+    .filter(({ record }) => record.kind !== KINDS.voicemail || record.state !== 'approved')
+    .slice(0, limit);
+}
+
+export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  routes.add('POST /api/recording-requests', async ({ body, session: { account } }) => {
+    checkFields(body);
+    const scope = await scopeOf(parts, account, body);
+    const record = planRecord(parts, account, body, scope);
+    await enforce(parts, account, record.summary, { action: actionOf(body), departments: scope.departments });
+    const view = await requestViewer(parts, account);
+    return view(saveRequest(parts, record, account.accountId, 'recordingRequested'));
+  });
+  routes.add('GET /api/recording-requests', async ({ query, session: { account } }) =>
+    (await listRequests(parts, account, query)).map(await requestViewer(parts, account)),
+  );
+  routes.add('POST /api/recording-requests/:requestId/decision', async ({ params, body, session }) => {
+    const { account } = session;
+    const view = await requestViewer(parts, account);
+    return view(await decideRequest(parts, account, params.requestId, body));
+  });
+}

@@ -1,0 +1,236 @@
+/** One recording: the player, the user's requests, and where and how long the recording is kept. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Card, Descriptions, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { AUDIT_READERS } from '#web-admin/auth/model/roles.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
+import { describeStep } from '../../../telephony/calls/model/describe-call.ts';
+import { CallRetention } from '../../retention/ui/call-retention.tsx';
+import type { RecordingView, RequestView } from '../api.ts';
+import { ExportDialog } from './export-dialog.tsx';
+import { bytesText } from '#cluster/base/bytes-text.ts';
+import { Player } from './player.tsx';
+import { copiesText } from './recording-search.tsx';
+import './recordings.css';
+import { RequestCard } from './request-card.tsx';
+import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
+
+type Part = RecordingView['parts'][number];
+
+function Facts({ recording }: { readonly recording: RecordingView }): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const { seat } = useTranslator();
+  const { call, callId, durationMs } = recording;
+  const ofCall =
+    call === null
+      ? [{ label: t('calls.caller'), children: <Tag>{t('callAudio.noCdr')}</Tag> }]
+      : [
+          {
+            label: t('calls.caller'),
+            children: call.caller === '' ? t('calls.withheld') : seat(call.caller),
+          },
+          { label: t('calls.dialled'), children: call.dialled },
+          {
+            label: t('calls.department'),
+            children: (
+              <span>
+                {call.isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}{' '}
+                {departmentName(directory, call.department, language)}
+              </span>
+            ),
+          },
+          { label: t('records.agent'), children: agentName(directory, call.agent) },
+        ];
+  const items = [
+    ...ofCall,
+    { label: t('callAudio.duration'), children: durationText(durationMs) },
+    { label: t('callAudio.callId'), children: callId },
+  ];
+  return <Descriptions size="small" column={1} items={items} />;
+}
+
+/** The consent and the other recording steps of the CDR. */
+function Consent({ callId }: { readonly callId: string }): ReactNode {
+  const translator = useTranslator();
+  const { settings } = useSite();
+  const query = useQuery({
+    queryKey: ['call', callId],
+    queryFn: () => callApi('GET /api/calls/:callId', { params: { callId } }),
+    select: ({ steps }) => steps.filter(({ kind }) => kind.startsWith('recording')),
+  });
+  return (
+    <QueryResult query={query} isEmpty={(steps) => steps.length === 0}>
+      {(steps) => (
+        <Descriptions
+          size="small"
+          column={1}
+          colon={false}
+          items={steps.map((step) => ({
+            label: timeText(step.wallMs, settings.zone),
+            children: [translator.word('step', step.kind), describeStep(step, translator)]
+              .filter(Boolean)
+              .join(' · '),
+          }))}
+        />
+      )}
+    </QueryResult>
+  );
+}
+
+function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const column = (title: string, text: (part: Part) => string) => ({
+    title,
+    key: title,
+    render: (_: unknown, part: Part) => text(part),
+  });
+  const columns = [
+    column(t('records.opened'), ({ startedWallMs }) => timeText(startedWallMs, settings.zone)),
+    column(t('calls.node'), ({ node }) => node.toUpperCase()),
+    column(t('callAudio.duration'), ({ durationMs, isTranscript }) =>
+      isTranscript ? t('transcript.stored') : durationText(durationMs),
+    ),
+    column(t('callAudio.size'), ({ bytes }) => bytesText(bytes)),
+    column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
+  ];
+  return <Table<Part> size="small" rowKey="partId" columns={columns} dataSource={parts} pagination={false} />;
+}
+
+interface AccessProps {
+  readonly recording: RecordingView;
+  readonly requests: readonly RequestView[];
+  readonly playsAtOnce: boolean;
+  readonly reload: () => Promise<unknown>;
+}
+
+function Access({ recording, requests, playsAtOnce, reload }: AccessProps): ReactNode {
+  const t = useTexts();
+  const { callId, access } = recording;
+  const [isOpen, setOpen] = useState(playsAtOnce);
+  const [dialog, setDialog] = useState<'request' | 'breakGlass' | 'export'>();
+  const close = (): void => setDialog(undefined);
+  const isGranted = access === 'approved';
+  if (isOpen && !isGranted) setOpen(false);
+  const again = (): void => void reload();
+  const openAfter = (): void => void reload().then(() => setOpen(true));
+  const mayExport = requests.some(
+    ({ state, grant }) => state === 'approved' && grant.actions.includes('export'),
+  );
+  const isWaiting = access === 'pending' || access === 'unsigned';
+  const hint = isWaiting ? (`callAudio.${access}` as const) : 'callAudio.needsGrant';
+  return (
+    <Card size="small" className="gap-below">
+      {isOpen ? <Player callId={callId} /> : <p>{t(isGranted ? 'callAudio.granted' : hint)}</p>}
+      <span className="recording-acts">
+        {isGranted && !isOpen ? (
+          <Button type="primary" onClick={() => setOpen(true)}>
+            {t('callAudio.play')}
+          </Button>
+        ) : null}
+        {mayExport ? <Button onClick={() => setDialog('export')}>{t('callAudio.export')}</Button> : null}
+        {isWaiting ? null : (
+          <Button type={isGranted ? 'default' : 'primary'} onClick={() => setDialog('request')}>
+            {t(isGranted ? 'callAudio.requestAgain' : 'callAudio.request')}
+          </Button>
+        )}
+        {isGranted ? null : <Button onClick={() => setDialog('breakGlass')}>{t('breakGlass.title')}</Button>}
+      </span>
+      {dialog === 'request' ? <RequestDialog recording={recording} close={close} done={again} /> : null}
+      {dialog === 'breakGlass' ? (
+        <BreakGlassDialog recording={recording} close={close} done={openAfter} />
+      ) : null}
+      {dialog === 'export' ? <ExportDialog callId={callId} close={close} /> : null}
+    </Card>
+  );
+}
+
+function useRecording(callId: string) {
+  const query = useQuery({
+    queryKey: ['recording', callId],
+    queryFn: () => callApi('GET /api/recordings/:callId', { params: { callId } }),
+  });
+  useReloadOnChange(() => void query.refetch());
+  return query;
+}
+
+/** The player and the access request, for use on other pages. */
+export function RecordingAccess({ callId }: { readonly callId: string }): ReactNode {
+  const t = useTexts();
+  const query = useRecording(callId);
+  if (query.error !== null && toApiError(query.error).status === 404)
+    return <p className="hint">{t('callAudio.gone')}</p>;
+  return (
+    <QueryResult query={query}>
+      {({ recording, requests }) => (
+        <Access recording={recording} requests={requests} playsAtOnce={false} reload={query.refetch} />
+      )}
+    </QueryResult>
+  );
+}
+
+export function RecordingDetail(props: {
+  readonly callId: string;
+  readonly playsAtOnce: boolean;
+}): ReactNode {
+  const { callId, playsAtOnce } = props;
+  const t = useTexts();
+  const { account, settings } = useSite();
+  const query = useRecording(callId);
+  const again = (): void => void query.refetch();
+  const started = query.data?.recording.startedWallMs;
+  return (
+    <>
+      <div className="page-head">
+        <h1>
+          {started === undefined
+            ? t('nav.recordings')
+            : t('callAudio.title', { time: timeText(started, settings.zone, true) })}
+        </h1>
+        <a href="#/recordings">{t('callAudio.back')}</a>
+      </div>
+      <QueryResult query={query}>
+        {({ recording, requests }) => (
+          <>
+            <Access
+              recording={recording}
+              requests={requests}
+              playsAtOnce={playsAtOnce}
+              reload={query.refetch}
+            />
+            <div className="recording-cards">
+              <Card size="small" title={t('callAudio.details')}>
+                <Facts recording={recording} />
+              </Card>
+              {recording.call === null ? null : (
+                <Card size="small" title={t('callAudio.consent')}>
+                  <Consent callId={callId} />
+                </Card>
+              )}
+              <Card size="small" title={t('callAudio.parts')}>
+                <Parts parts={recording.parts} />
+              </Card>
+              <CallRetention callId={callId} />
+            </div>
+            {hasRole(account, ...AUDIT_READERS) ? (
+              <Card size="small" className="gap-below" title={t('callAudio.heardBy')}>
+                <RecordingAccesses callId={callId} />
+              </Card>
+            ) : null}
+            {requests.map((one) => (
+              <RequestCard key={one.requestId} request={one} done={again} />
+            ))}
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

@@ -1,0 +1,132 @@
+/** Lists of requests for recordings: the user's own, and the approvers' inbox with break-glass reviews. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Form, Input } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import type { BreakGlassView, RequestView } from '../api.ts';
+import { RequestCard } from './request-card.tsx';
+
+export function RequestList({ whose }: { readonly whose: 'own' | 'all' }): ReactNode {
+  const t = useTexts();
+  const [showsAll, setShowsAll] = useState(whose === 'own');
+  const read = (last: RequestView | undefined): Promise<readonly RequestView[]> => {
+    const before = last === undefined ? {} : { before: last.requestedWallMs + 1 };
+    return callApi('GET /api/recording-requests', { query: { ...before, whose, limit: PAGE_SIZE } });
+  };
+  const { query, found, isWhole, readOlder } = useLongList(
+    ['recordingRequests', whose],
+    read,
+    ({ requestId }) => requestId,
+  );
+  const again = (): void => void query.refetch();
+  useReloadOnChange(again);
+  const open = (['pending', 'unsigned', 'approved'] as const).flatMap((name) =>
+    found.filter(({ state }) => state === name),
+  );
+  const closed = found.filter((one) => !open.includes(one));
+  return (
+    <QueryResult query={query}>
+      {() => (
+        <div className="gap-below">
+          {found.length === 0 ? <p className="hint">{t('grant.none')}</p> : null}
+          {[...open, ...(showsAll ? closed : [])].map((one) => (
+            <RequestCard key={one.requestId} request={one} done={again} />
+          ))}
+          {!showsAll && closed.length > 0 ? (
+            <Button onClick={() => setShowsAll(true)}>{t('grant.showAll', { count: closed.length })}</Button>
+          ) : (
+            !isWhole && <LoadOlder isWhole={isWhole} readOlder={readOlder} />
+          )}
+        </div>
+      )}
+    </QueryResult>
+  );
+}
+
+function BreakGlass({
+  access,
+  done,
+}: {
+  readonly access: BreakGlassView;
+  readonly done: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const [isReviewing, setReviewing] = useState(false);
+  const { grantId, mayReview, requesterName, callId, wallMs, reason } = access;
+  const title = t(access.isPatientRecord === true ? 'breakGlass.usedForRecord' : 'breakGlass.used', {
+    name: requesterName,
+    callId,
+    time: timeText(wallMs, settings.zone, true),
+  });
+  return (
+    <>
+      <Alert
+        type={reason === null ? 'error' : 'warning'}
+        showIcon
+        className="gap-below"
+        title={title}
+        description={
+          <>
+            {reason === null ? t('breakGlass.noRequest') : codeText(t, 'recordPurpose', reason)}
+            {mayReview ? null : <div>{t('breakGlass.needsOther')}</div>}
+          </>
+        }
+        action={
+          mayReview ? <Button onClick={() => setReviewing(true)}>{t('breakGlass.review')}</Button> : null
+        }
+      />
+      {isReviewing ? (
+        <FormFrame<{ readonly note: string }>
+          title={t('breakGlass.review')}
+          initial={{}}
+          send={(body) =>
+            callApi('POST /api/break-glass/:requestId/review', { params: { requestId: grantId }, body }).then(
+              done,
+            )
+          }
+          close={() => setReviewing(false)}
+        >
+          <p>{title}</p>
+          <Form.Item
+            name="note"
+            label={t('breakGlass.finding')}
+            rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
+          >
+            <Input.TextArea rows={3} maxLength={500} autoFocus />
+          </Form.Item>
+        </FormFrame>
+      ) : null}
+    </>
+  );
+}
+
+/** The recordings section of the Approvals page. */
+export function RecordingInbox(): ReactNode {
+  const t = useTexts();
+  const count = useLivePart(
+    ({ snapshot }) => snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'],
+  );
+  const query = useQuery({
+    queryKey: ['breakGlass', count],
+    queryFn: () => callApi('GET /api/break-glass'),
+  });
+  return (
+    <>
+      <h2 className="gap-below">{t('grant.inbox')}</h2>
+      {query.data?.map((access) => (
+        <BreakGlass key={access.grantId} access={access} done={() => void query.refetch()} />
+      ))}
+      <RequestList whose="all" />
+      <h2 className="gap-below">{t('grant.otherApprovals')}</h2>
+    </>
+  );
+}

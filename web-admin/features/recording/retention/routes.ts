@@ -1,0 +1,91 @@
+/** Routes and scheduled tasks for retention periods, legal holds and expiry. */
+import { panelErrors } from '#web-admin/errors.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
+import { ExpiryLedger } from './expiry-ledger.js';
+import { Holds } from './holds.js';
+import { Periods } from './periods.js';
+
+const UPCOMING_MAX = 12;
+
+function addPeriodRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { schedule, isTaskRunner, live } = parts;
+  const periods = new Periods(parts);
+  schedule({
+    name: 'retention-periods',
+    expression: '*/5 * * * *',
+    isOurs: isTaskRunner,
+    run: () => periods.sync(),
+  });
+  live.addAlarms(() => (isTaskRunner() ? periods.alarms() : []));
+  routes.add('GET /api/retention/periods', () => periods.describe());
+  routes.add('POST /api/retention/periods', async ({ body: { reason, ...years }, session }) => {
+    await periods.propose(session.account.accountId, years, reason);
+    return { done: true };
+  });
+  routes.add('POST /api/retention/periods/sign', async ({ body, session }) => {
+    await periods.sign(session.account.accountId, body.wallMs, body.approval);
+    return { done: true };
+  });
+  routes.add('DELETE /api/retention/periods/pending', async ({ session }) => {
+    await periods.withdraw(session.account.accountId);
+    return { done: true };
+  });
+}
+
+function addHoldRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const holds = new Holds(parts);
+  routes.add('GET /api/retention/holds', () => holds.list());
+  routes.add('POST /api/retention/holds', ({ body, session }) =>
+    holds.place(session.account.accountId, body),
+  );
+  routes.add('GET /api/retention/calls/:callId', ({ params }) => holds.describeCall(params.callId));
+  routes.add('POST /api/retention/calls/:callId/class', async ({ params, body, session }) => {
+    await holds.raiseClass(session.account.accountId, params.callId, body);
+    return { done: true };
+  });
+}
+
+function addExpiryRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { schedule, isTaskRunner, live, vaults, store } = parts;
+  const job = new ExpiryJob(parts);
+  const run = (): Promise<void> => job.run();
+  schedule({ name: 'expiry', expression: '40 3 * * *', isOurs: isTaskRunner, run });
+  schedule({
+    name: 'expiry-retry',
+    expression: '10 * * * *',
+    isOurs: () => job.hasFailed && isTaskRunner(),
+    run,
+  });
+  live.addAlarms(() => job.alarms());
+  const ledger = new ExpiryLedger(store);
+  routes.add('GET /api/retention/expiry', async () => {
+    const next = keysOf(vaults)
+      .filter(({ destroyedWallMs }) => destroyedWallMs === null)
+      .sort((a, b) => a.destroyableWallMs - b.destroyableWallMs)
+      .slice(0, UPCOMING_MAX);
+    const [counts, destructions, lateErasures] = await Promise.all([
+      ledger.countParts(next),
+      ledger.listDestructions(),
+      ledger.listLateErasures(),
+    ]);
+    const upcoming = next.map((key) => ({ ...key, parts: counts.get(key.fingerprint) ?? 0 }));
+    return { upcoming, destructions, lateErasures };
+  });
+  routes.add('GET /api/retention/certificates/:fingerprint/:file', async ({ params, reply }) => {
+    const { fingerprint, file } = params;
+    const certificate = await ledger.findCertificate(fingerprint);
+    if (certificate === undefined)
+      throw panelErrors.PANEL_NOT_FOUND({ what: 'certificate', id: fingerprint });
+    const { statement, signature, publicKey } = certificate;
+    const files = { 'statement.json': statement, 'statement.json.asc': signature, 'vault.asc': publicKey };
+    const content = file === 'calls.txt' ? formatCallIds(await ledger.callIdsOf(fingerprint)) : files[file];
+    return reply.type('text/plain; charset=utf-8').send(content);
+  });
+}
+
+export function addRetentionRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  addPeriodRoutes(routes, parts);
+  addHoldRoutes(routes, parts);
+  addExpiryRoutes(routes, parts);
+}

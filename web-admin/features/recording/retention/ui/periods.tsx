@@ -1,0 +1,170 @@
+/** The retention periods, and the signing of a change that shortens one. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Card, Form, InputNumber, Space, Statistic } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
+import type { PeriodsView } from '../api.ts';
+import { CLASSES, RETENTION_APPROVER_ROLES, type Years } from '../model/retention-rules.ts';
+import { DialogButton, ReasonField, type DialogProps } from './holds.tsx';
+
+const POLL_INTERVAL_MS = 5000;
+
+function PeriodsForm({ years, close, done }: DialogProps & { readonly years: Years }): ReactNode {
+  const t = useTexts();
+  return (
+    <FormFrame<Years & { readonly reason: string }>
+      title={t('retention.change')}
+      initial={years}
+      send={(body) => callApi('POST /api/retention/periods', { body }).then(done)}
+      close={close}
+    >
+      <p className="hint">{t('retention.changeHelp')}</p>
+      <Space wrap size="large">
+        {CLASSES.map((name) => (
+          <Form.Item
+            key={name}
+            name={name}
+            label={t(`retentionClass.${name}`)}
+            rules={[{ required: true, message: t('login.needed') }]}
+          >
+            <InputNumber min={2} max={100} precision={0} suffix={t('retention.years')} />
+          </Form.Item>
+        ))}
+      </Space>
+      <ReasonField />
+    </FormFrame>
+  );
+}
+
+interface PendingProps {
+  readonly pending: NonNullable<PeriodsView['pending']>;
+  readonly years: Years | null;
+  readonly done: () => void;
+}
+
+function PendingChange({
+  pending: { change, reason, proposedByName, signers },
+  years,
+  done,
+}: PendingProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { signStatement } = useApprovalKey();
+  const { isBusy, notice, send } = useSubmission();
+  const sign = async (): Promise<unknown> =>
+    callApi('POST /api/retention/periods/sign', {
+      body: { wallMs: change.wallMs, approval: await signStatement(change) },
+    });
+  // With two signatures the change is still pending only if the vaults were unreachable, so it can be sent again.
+  const isWaitingForOther = signers.length === 1 && signers[0]?.id === account.accountId;
+  const actions = (
+    <Space wrap align="start" className="gap-above">
+      {isWaitingForOther ? null : (
+        <ApprovalKeyGuard>
+          <Button
+            size="small"
+            type="primary"
+            loading={isBusy}
+            onClick={() => {
+              send(sign, done);
+            }}
+          >
+            {t('retention.sign')}
+          </Button>
+        </ApprovalKeyGuard>
+      )}
+      <Button
+        size="small"
+        disabled={isBusy}
+        onClick={() => {
+          send(() => callApi('DELETE /api/retention/periods/pending'), done);
+        }}
+      >
+        {t('retention.discard')}
+      </Button>
+    </Space>
+  );
+  return (
+    <Alert
+      showIcon
+      type="warning"
+      className="gap-above"
+      title={t('retention.pending', { name: proposedByName, count: signers.length })}
+      description={
+        <>
+          {CLASSES.filter((name) => change.years[name] !== years?.[name]).map((name) => (
+            <div key={name}>
+              <b>
+                {t('retention.yearsChange', {
+                  name: t(`retentionClass.${name}`),
+                  from: years?.[name] ?? '?',
+                  to: change.years[name],
+                })}
+              </b>
+            </div>
+          ))}
+          <div>{t('detail.reason', { value: reason })}</div>
+          {signers.length === 0 ? null : (
+            <div>{t('retention.signedBy', { names: signers.map(({ name }) => name).join(', ') })}</div>
+          )}
+          <div>{t('retention.shorterWarning')}</div>
+          {hasRole(account, ...RETENTION_APPROVER_ROLES) ? actions : null}
+          {notice}
+        </>
+      }
+    />
+  );
+}
+
+export function Periods(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const query = useQuery({
+    queryKey: ['retention', 'periods'],
+    queryFn: () => callApi('GET /api/retention/periods'),
+    refetchInterval: POLL_INTERVAL_MS,
+  });
+  const done = (): void => void query.refetch();
+  const years = query.data?.years ?? null;
+  return (
+    <Card
+      size="small"
+      className="gap-below"
+      title={t('retention.periods')}
+      extra={
+        years !== null && hasRole(account, 'complianceOfficer') ? (
+          <DialogButton label={t('retention.change')}>
+            {(close) => <PeriodsForm years={years} close={close} done={done} />}
+          </DialogButton>
+        ) : null
+      }
+    >
+      <QueryResult query={query}>
+        {({ pending }) => (
+          <>
+            {years === null ? (
+              <Alert showIcon type="warning" title={t('retention.noVault')} />
+            ) : (
+              <Space wrap size={48}>
+                {CLASSES.map((name) => (
+                  <Statistic
+                    key={name}
+                    title={t(`retentionClass.${name}`)}
+                    value={years[name]}
+                    suffix={t('retention.years')}
+                  />
+                ))}
+              </Space>
+            )}
+            {pending === null ? null : <PendingChange pending={pending} years={years} done={done} />}
+          </>
+        )}
+      </QueryResult>
+    </Card>
+  );
+}

@@ -1,0 +1,204 @@
+/** Routes, local commands and scheduled tasks for backups, restores and the recovery kit. */
+import { Readable } from 'node:stream';
+import { createClient } from '#cluster/base/contract.js';
+import { BackupCopies } from '#ops/backup/backup-copies.js';
+import { BackupFolder } from '#ops/backup/backup-folder.js';
+import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
+import { BACKUP_CONTRACT, type BackupContract } from '#ops/backup/contract.js';
+import { Keyring } from '#ops/backup/keyring.js';
+import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
+import type { Params } from '#ops/runner/plan.js';
+import type { Session } from '#web-admin/auth/identity.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
+import { BackupScheduler } from './scheduler.js';
+import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
+
+function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
+  const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
+  const folder = new BackupFolder(host.folder, host.nodeId);
+  const keyring = new Keyring({ host, store, dataKey, clock });
+  const copies: BackupCopies = new BackupCopies({
+    host,
+    folder,
+    peer: (nodeId) =>
+      createClient<BackupContract>((method, params) =>
+        peers.command(nodeId, 'admin', method as 'nodeBackups', params),
+      ),
+    findRetention: () => scheduler.findRetention(),
+    clock,
+    log,
+  });
+  const scheduler = new BackupScheduler(parts, keyring, copies);
+  const services: BackupServices = {
+    host,
+    folder,
+    keyring,
+    copies,
+    store,
+    dataKey,
+    clock,
+    seals: parts.seals,
+    replica: parts.replicaOf(host.nodeId),
+    prompts: parts.promptFiles,
+    release: settings.version,
+    zone: settings.zone,
+    cachedAccounts: () => identity.options.cache.accounts,
+    readConfig: (kind) => commands.ask('calls', kind),
+    // The audit page reports a failure.
+    verifyAudit: () => void audit.verify().catch(() => undefined),
+  };
+  return [services, scheduler];
+}
+
+/** Returns whether a responding node has the backup. */
+export async function hasBackup({ commands }: RouteParts, backupId: string): Promise<boolean> {
+  return (await commands.ask('admin', 'backups')).some((one) => one.backupId === backupId);
+}
+
+/** Starts an approved restore on this node. */
+export function startRestore(
+  { identity, operations }: RouteParts,
+  backupId: string,
+  requesterId: string,
+  actor: string,
+): Promise<unknown> {
+  const participants = [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id);
+  return operations.start({ kind: 'restore', params: { backupId }, participants, actor });
+}
+
+function addCommands(
+  { operations, identity }: RouteParts,
+  { folder, copies, keyring }: BackupServices,
+): void {
+  const sourceOf = ({ backupId = '', uploadId }: { backupId?: string; uploadId?: string }): Params =>
+    uploadId === undefined ? { backupId } : { uploadId };
+  const start = (kind: string, params: Params, participants: readonly string[]) =>
+    operations.start({ kind, params, participants, actor: CONSOLE_ACTOR });
+  const done = { done: true };
+  operations.addCommands(BACKUP_CONTRACT, {
+    backups: () => copies.list(),
+    startBackup: ({ by }) => start('backup', {}, [by]),
+    startBackupCheck: (request) => start('backupCheck', sourceOf(request), [request.by]),
+    startRestore: (request) => {
+      const act = { command: `restore ${request.backupId ?? '<file>'}`, names: request.participants };
+      return overrideAtConsole(identity, act, (by) => start('restore', sourceOf(request), [by]));
+    },
+    writeUpload: async ({ uploadId, offset, base64 }) => {
+      await folder.writeUpload(uploadId, offset, Buffer.from(base64, 'base64'));
+      return done;
+    },
+    readBackup: async ({ backupId, offset }) => {
+      if (offset === 0) identity.audit(CONSOLE_ACTOR, 'backupDownloaded', backupId, 'done', {});
+      return { base64: (await copies.readChunk(await copies.get(backupId), offset)).toString('base64') };
+    },
+    kitFiles: async ({ by }) => {
+      const files = await keyring.readKitFiles();
+      identity.audit(CONSOLE_ACTOR, 'recoveryKitSaved', '', 'done', { name: by });
+      return files;
+    },
+    kitSaved: async ({ fileNames }) => {
+      await keyring.markKitSaved(fileNames);
+      return done;
+    },
+    importKit: async (request) => {
+      await keyring.importKit(request);
+      identity.audit(CONSOLE_ACTOR, 'recoveryKitImported', '', 'done', { name: request.by });
+      return done;
+    },
+    nodeBackups: () => copies.describeNode(),
+    copyBackups: () => {
+      void copies.sync();
+      return done;
+    },
+    readNodeBackup: async ({ backupId, offset }) => ({
+      base64: (await folder.readChunk(backupId, offset)).toString('base64'),
+    }),
+  });
+}
+
+function addKitRoutes(routes: RouteRegistry, { identity, settings }: RouteParts, keyring: Keyring): void {
+  routes.add('POST /api/recovery-kit', async ({ body: { passphrase }, session, reply }) => {
+    assertStrong(passphrase);
+    const request = { kind: 'saveKit', subject: settings.siteId } as const;
+    const kit = await withApproval(identity, session.account, request, async () => {
+      const files = await keyring.readKitFiles();
+      const sealed = await sealKit(files, passphrase);
+      identity.audit(session.account.accountId, 'recoveryKitSaved', '', 'done', {});
+      await keyring.markKitSaved(Object.keys(files));
+      return sealed;
+    });
+    return reply.type('application/octet-stream').send(Buffer.from(kit));
+  });
+  routes.add('POST /api/recovery-kit/import', async ({ body: { kit, passphrase }, session }) => {
+    const { accountId } = session.account;
+    try {
+      await keyring.importKit(kitKeysOf(await openKit(kit, passphrase)));
+    } catch (error) {
+      identity.audit(accountId, 'recoveryKitImported', '', 'refused', {});
+      throw error;
+    }
+    identity.audit(accountId, 'recoveryKitImported', '', 'done', {});
+    return { done: true };
+  });
+}
+
+export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { operations, identity, live, schedule } = parts;
+  const [services, scheduler] = openServices(parts);
+  const { folder, copies, keyring } = services;
+  operations.register('backup', backupPlan(services));
+  operations.register('backupCheck', backupCheckPlan(services));
+  operations.register('restore', restorePlan(services));
+  addCommands(parts, services);
+  addKitRoutes(routes, parts, keyring);
+  live.addAlarms(() => scheduler.alarms());
+  schedule({ name: 'backup', expression: '*/10 * * * * *', isOurs: () => true, run: () => scheduler.tick() });
+  schedule({ name: 'backup-copies', expression: '* * * * *', isOurs: () => true, run: () => copies.sync() });
+
+  const start = (kind: string, params: Params, { account }: Session) => {
+    const participants = [`${account.displayName} (${account.name})`];
+    return operations.start({ kind, params, participants, actor: account.accountId });
+  };
+  routes.add('GET /api/backups', async () => {
+    const [backups, state] = await Promise.all([copies.list(), scheduler.find()]);
+    return {
+      backups,
+      schedule: state?.schedule ?? null,
+      nextWallMs: state?.nextWallMs ?? null,
+      kitWallMs: state?.key?.kitWallMs ?? null,
+    };
+  });
+  routes.add('POST /api/backups', ({ session }) => start('backup', {}, session));
+  routes.add('PUT /api/backups/schedule', async ({ body, session }) => {
+    const { every, time, keepDays, keepMonths } = body;
+    await scheduler.save(body);
+    identity.audit(session.account.accountId, 'backupScheduled', '', 'done', {
+      backupSchedule: [every, time, keepDays, keepMonths].join(' '),
+    });
+    return { done: true };
+  });
+  routes.add('GET /api/backups/:backupId/file', async ({ params: { backupId }, session, reply }) => {
+    const backup = await copies.get(backupId);
+    await withApproval(identity, session.account, { kind: 'downloadBackup', subject: backupId }, () => {
+      identity.audit(session.account.accountId, 'backupDownloaded', backupId, 'done', {});
+    });
+    return reply
+      .type('application/octet-stream')
+      .header('content-length', backup.bytes)
+      .header('content-disposition', `attachment; filename="${backupId}.tar.gz.gpg"`)
+      .send(Readable.from(copies.read(backup), { objectMode: false }));
+  });
+  routes.add('POST /api/backups/:backupId/check', async ({ params: { backupId }, session }) => {
+    await copies.get(backupId);
+    return start('backupCheck', { backupId }, session);
+  });
+  routes.add('PUT /api/backup-uploads/:uploadId', async ({ params: { uploadId }, body }) => {
+    await folder.writeUpload(uploadId, body.offset, Buffer.from(body.base64, 'base64'));
+    return { done: true };
+  });
+  routes.add('POST /api/backup-uploads/:uploadId/finish', ({ params: { uploadId }, session }) =>
+    start('backupCheck', { uploadId }, session),
+  );
+}

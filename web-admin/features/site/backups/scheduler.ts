@@ -1,0 +1,151 @@
+/** Keeps the backup schedule in the store, starts due backups on one node, and raises the alarms on every node. */
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { BackupCopies } from '#ops/backup/backup-copies.js';
+import type { Retention } from '#ops/backup/decide-kept.js';
+import type { Keyring, OwnKeyState } from '#ops/backup/keyring.js';
+import type { Operation } from '#ops/runner/plan.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { decideStanding, type DrillStanding } from '../drills/model/drill-schedule.js';
+import type { BackupSchedule } from './api.js';
+
+type Parts = Pick<RouteParts, 'store' | 'operations' | 'settings' | 'isTaskRunner' | 'clock' | 'log'>;
+
+interface State {
+  readonly schedule: BackupSchedule;
+  readonly sinceWallMs: number;
+  readonly isStored: boolean;
+  readonly key: OwnKeyState | undefined;
+  /** The site's latest backup operations. */
+  readonly runs: readonly Operation[];
+}
+
+const KIND = 'backup';
+const STORE_TIMEOUT_MS = 3000;
+const RECENT_COUNT = 10;
+/** A backup that was made under a wrong clock must not suspend the schedule until its date. */
+const CLOCK_TOLERANCE_MS = 3_600_000;
+const DEFAULT_SCHEDULE: BackupSchedule = { every: 'day', time: '01:30', keepDays: 7, keepMonths: 3 };
+/** The default schedule starts a day after the installation, when the site is complete. */
+const FIRST_DELAY_MS = 86_400_000;
+
+export class BackupScheduler {
+  readonly #parts: Parts;
+  readonly #keyring: Keyring;
+  readonly #copies: BackupCopies;
+  /** The last state that could be read. With it, a backup is attempted and fails while the store is down. */
+  #state: State;
+  #alarms: readonly FeatureAlarm[] = [];
+
+  constructor(parts: Parts, keyring: Keyring, copies: BackupCopies) {
+    this.#parts = parts;
+    this.#keyring = keyring;
+    this.#copies = copies;
+    const sinceWallMs = parts.clock.wallMs();
+    this.#state = { schedule: DEFAULT_SCHEDULE, sinceWallMs, isStored: true, key: undefined, runs: [] };
+  }
+
+  alarms(): readonly FeatureAlarm[] {
+    const { problem: detail } = this.#copies;
+    if (detail === null) return this.#alarms;
+    const params = { node: this.#parts.settings.node, detail };
+    return [...this.#alarms, { code: 'backupNotCopied', severity: 'warning', params }];
+  }
+
+  /** Returns undefined while the store is unavailable. */
+  async find(): Promise<(State & DrillStanding) | undefined> {
+    try {
+      this.#state = await this.#read();
+      return { ...this.#state, ...this.#decide() };
+    } catch (error) {
+      if (!isOperatingError(error)) throw error;
+      return undefined;
+    }
+  }
+
+  async findRetention(): Promise<Retention | undefined> {
+    const state = await this.find();
+    return state === undefined
+      ? undefined
+      : { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds };
+  }
+
+  /** @throws STORE_... */
+  save(schedule: BackupSchedule): Promise<void> {
+    return this.#write('REPLACE', schedule, 0);
+  }
+
+  async tick(): Promise<void> {
+    const { operations, isTaskRunner, log } = this.#parts;
+    await this.find();
+    const { key, isStored } = this.#state;
+    const { isDue, missedWallMs, failedWallMs } = this.#decide();
+    const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
+      sinceWallMs === undefined ? [] : [{ code, severity: 'warning', sinceWallMs }];
+    this.#alarms = [
+      ...alarm('backupFailed', failedWallMs),
+      ...alarm('backupOverdue', missedWallMs),
+      ...alarm('recoveryKitMissing', key?.kitWallMs === null ? key.createdWallMs : undefined),
+    ];
+    if (!isTaskRunner()) return;
+    try {
+      if (isDue || missedWallMs !== undefined) {
+        // Another node may have made the backup a moment ago.
+        await this.#copies.list();
+        const now = this.#decide();
+        if (now.isDue || now.missedWallMs !== undefined)
+          await operations.start({
+            kind: KIND,
+            params: { origin: 'scheduled' },
+            participants: [],
+            actor: '',
+          });
+      }
+      if (!isStored) await this.#write('IGNORE', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
+    } catch (error) {
+      if (!isOperatingError(error)) throw error;
+      log.debug({ err: error }, 'cannot follow the backup schedule now');
+    }
+  }
+
+  /** An unfinished operation does not count, because its node may have failed. */
+  #decide(): DrillStanding {
+    const { operations, clock, settings } = this.#parts;
+    const { schedule, sinceWallMs, runs } = this.#state;
+    const finished = [...operations.own, ...runs].filter(
+      ({ kind, endedWallMs }) => kind === KIND && endedWallMs !== undefined,
+    );
+    // The files count too, because an operation cannot be shared while the store is down. A file without a copy does not.
+    const files = this.#copies.known
+      .filter(({ origin, nodeIds }) => origin !== 'uploaded' && nodeIds.length > 1)
+      .map(({ createdWallMs }) => ({ state: 'passed' as const, startedWallMs: createdWallMs }));
+    const nowWallMs = clock.wallMs();
+    const recent = [...finished, ...files]
+      .filter(({ startedWallMs }) => startedWallMs <= nowWallMs + CLOCK_TOLERANCE_MS)
+      .toSorted((a, b) => b.startedWallMs - a.startedWallMs);
+    return decideStanding({ ...schedule, day: 1, sinceWallMs }, recent, nowWallMs, settings.zone);
+  }
+
+  async #read(): Promise<State> {
+    const { store, operations, clock } = this.#parts;
+    const sql = "SELECT value FROM backup_settings WHERE name = 'schedule'";
+    const [row] = await store.query([sql], 'none', STORE_TIMEOUT_MS);
+    const stored =
+      row === undefined
+        ? { schedule: DEFAULT_SCHEDULE, sinceWallMs: clock.wallMs() + FIRST_DELAY_MS }
+        : (JSON.parse(String(row['value'])) as Pick<State, 'schedule' | 'sinceWallMs'>);
+    return {
+      ...stored,
+      isStored: row !== undefined,
+      key: await this.#keyring.findOwnState(),
+      runs: await operations.list({ kind: KIND, limit: RECENT_COUNT }),
+    };
+  }
+
+  #write(onConflict: 'REPLACE' | 'IGNORE', schedule: BackupSchedule, delayMs: number): Promise<void> {
+    const { store, clock } = this.#parts;
+    const sql = `INSERT OR ${onConflict} INTO backup_settings (name, value) VALUES ('schedule', ?)`;
+    const sinceWallMs = Math.floor(clock.wallMs()) + delayMs;
+    return store.execute([[sql, JSON.stringify({ schedule, sinceWallMs })]], STORE_TIMEOUT_MS);
+  }
+}

@@ -1,0 +1,145 @@
+/** The cards for the backup schedule and the recovery kit. */
+import { Alert, Button, Card, Form, Input, InputNumber, Segmented, Space } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { BackupSchedule, BackupsView } from '../api.ts';
+import { KIT_ROLES } from '../model/roles.ts';
+import { ImportKitDialog, KitDialog } from './kit-dialog.tsx';
+import { ApprovalGate } from '../../../platform/accounts/ui/approval-gate.tsx';
+
+interface Props {
+  readonly view: BackupsView;
+  readonly onChanged: () => void;
+}
+
+const PERIODS = ['day', 'never'] as const;
+
+function ScheduleDialog(props: {
+  readonly schedule: BackupSchedule;
+  readonly onClose: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  return (
+    <FormFrame<BackupSchedule>
+      title={t('backups.schedule')}
+      initial={props.schedule}
+      send={(body) => callApi('PUT /api/backups/schedule', { body })}
+      close={props.onClose}
+    >
+      <Form.Item name="every">
+        <Segmented
+          aria-label={t('backups.schedule')}
+          options={PERIODS.map((value) => ({ value, label: t(`drills.every.${value}`) }))}
+        />
+      </Form.Item>
+      <Form.Item name="time" label={t('drills.time', { zone: settings.zone })}>
+        <Input type="time" />
+      </Form.Item>
+      <Form.Item name="keepDays" label={t('backups.keepDays')}>
+        <InputNumber min={1} max={90} />
+      </Form.Item>
+      <Form.Item name="keepMonths" label={t('backups.keepMonths')}>
+        <InputNumber min={0} max={36} />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Props): ReactNode {
+  const t = useTexts();
+  const { account, settings } = useSite();
+  const [isEditing, setEditing] = useState(false);
+  const edit = (
+    <Button
+      size="small"
+      disabled={schedule === null}
+      onClick={() => {
+        setEditing(true);
+      }}
+    >
+      {t('backups.editSchedule')}
+    </Button>
+  );
+  return (
+    <Card
+      size="small"
+      title={t('backups.schedule')}
+      extra={hasRole(account, ...OPERATOR_ROLES) ? edit : null}
+      style={{ height: '100%' }}
+    >
+      <p className="hint">{t('backups.scheduleHelp')}</p>
+      {schedule === null ? (
+        t('drills.scheduleUnknown')
+      ) : (
+        <>
+          <div>
+            {t(`drills.schedule.${schedule.every}`, { time: schedule.time })}
+            {nextWallMs === null
+              ? null
+              : ` · ${t('drills.next', { time: timeText(nextWallMs, settings.zone, true).slice(0, 16) })}`}
+          </div>
+          {t('backups.kept', { days: schedule.keepDays, months: schedule.keepMonths })}
+        </>
+      )}
+      {isEditing && schedule !== null ? (
+        <ScheduleDialog
+          schedule={schedule}
+          onClose={() => {
+            setEditing(false);
+            onChanged();
+          }}
+        />
+      ) : null}
+    </Card>
+  );
+}
+
+export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): ReactNode {
+  const t = useTexts();
+  const { account, settings } = useSite();
+  const [dialog, setDialog] = useState<'saveKit' | 'importKit'>();
+  const close = (): void => {
+    setDialog(undefined);
+    onChanged();
+  };
+  const button = (name: 'saveKit' | 'importKit'): ReactNode => (
+    <Button
+      size="small"
+      onClick={() => {
+        setDialog(name);
+      }}
+    >
+      {t(`backups.${name}`)}
+    </Button>
+  );
+  const buttons = (
+    <Space>
+      <ApprovalGate kind="saveKit" subject={settings.siteId} label={t('backups.askKit')}>
+        {button('saveKit')}
+      </ApprovalGate>
+      {button('importKit')}
+    </Space>
+  );
+  return (
+    <Card
+      size="small"
+      title={t('backups.kit')}
+      extra={hasRole(account, ...KIT_ROLES) ? buttons : null}
+      style={{ height: '100%' }}
+    >
+      <p className="hint">{t('backups.kitHelp')}</p>
+      {kitWallMs === null ? null : t('backups.kitSaved', { time: timeText(kitWallMs, settings.zone, true) })}
+      {kitWallMs === null && schedule !== null ? (
+        <Alert type="warning" showIcon title={t('backups.kitMissing')} />
+      ) : null}
+      {dialog === 'saveKit' ? <KitDialog onClose={close} /> : null}
+      {dialog === 'importKit' ? <ImportKitDialog onClose={close} /> : null}
+    </Card>
+  );
+}

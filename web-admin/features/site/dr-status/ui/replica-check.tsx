@@ -1,0 +1,96 @@
+/** Shows the last comparison of the replicas, and starts a new one. */
+import { Alert, Button, Card, Collapse, Table } from 'antd';
+import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { DrStatus, ReplicaCheck } from '../api.ts';
+
+const DIGEST_LENGTH_SHOWN = 12;
+
+function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
+  const t = useTexts();
+  const { tables, differences, skippedNodeIds, problem, endedWallMs } = check;
+  const time = timeText(endedWallMs, useSite().settings.zone, true);
+  const findings = [
+    ...differences.map(({ nodeId, table }) =>
+      t('replicaCheck.difference', { node: nodeId.toUpperCase(), table }),
+    ),
+    ...skippedNodeIds.map((id) => t('replicaCheck.skipped', { node: id.toUpperCase() })),
+    ...(problem === null ? [] : [problem]),
+  ];
+  if (findings.length === 0)
+    return <Alert type="success" showIcon title={t('replicaCheck.equal', { time, count: tables.length })} />;
+  return (
+    <Alert
+      showIcon
+      type={differences.length > 0 ? 'error' : 'warning'}
+      title={t(differences.length > 0 ? 'replicaCheck.differs' : 'replicaCheck.incomplete', { time })}
+      description={findings.map((finding) => (
+        <div key={finding}>{finding}</div>
+      ))}
+    />
+  );
+}
+
+function Digests({ check: { tables, differences } }: { readonly check: ReplicaCheck }): ReactNode {
+  const t = useTexts();
+  type Row = ReplicaCheck['tables'][number];
+  const columnOf = (id: string) => ({
+    title: id.toUpperCase(),
+    render: (_: unknown, { name, digests }: Row) => {
+      const differs = differences.some(({ nodeId, table }) => nodeId === id && table === name);
+      return (
+        <code className={differs ? 'bad-text' : undefined}>{digests[id]?.slice(0, DIGEST_LENGTH_SHOWN)}</code>
+      );
+    },
+  });
+  const columns = [
+    { title: t('replicaCheck.table'), dataIndex: 'name' },
+    ...Object.keys(tables[0]?.digests ?? {}).map(columnOf),
+  ];
+  const table = (
+    <Table<Row> size="small" rowKey="name" pagination={false} dataSource={tables} columns={columns} />
+  );
+  return <Collapse ghost size="small" items={[{ label: t('replicaCheck.digests'), children: table }]} />;
+}
+
+export function ReplicaCheckCard(props: {
+  readonly status: DrStatus;
+  readonly reload: () => void;
+}): ReactNode {
+  const { check, checkingTable } = props.status;
+  const t = useTexts();
+  const { account } = useSite();
+  const { isBusy, notice, send } = useSubmission();
+  const button = (
+    <Button
+      size="small"
+      loading={isBusy || checkingTable !== null}
+      onClick={() => send(() => callApi('POST /api/dr-status/replica-check'), props.reload)}
+    >
+      {checkingTable === null ? t('replicaCheck.run') : t('replicaCheck.running', { table: checkingTable })}
+    </Button>
+  );
+  return (
+    <Card
+      size="small"
+      title={t('replicaCheck.title')}
+      extra={hasRole(account, ...OPERATOR_ROLES) ? button : null}
+    >
+      <p className="hint">{t('replicaCheck.help')}</p>
+      {notice}
+      {check === null ? (
+        <p>{t('replicaCheck.never')}</p>
+      ) : (
+        <>
+          <Verdict check={check} />
+          <Digests check={check} />
+        </>
+      )}
+    </Card>
+  );
+}

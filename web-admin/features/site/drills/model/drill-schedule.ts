@@ -1,0 +1,78 @@
+/** When a scheduled drill is due, and when it is overdue. Pure. */
+import type { Operation } from '#ops/runner/plan.js';
+
+export const PERIODS = ['never', 'day', 'week', 'month'] as const;
+
+export interface DrillSchedule {
+  readonly every: (typeof PERIODS)[number];
+  /** The day of the week (1 is Monday) or of the month (up to 28). Otherwise ignored. */
+  readonly day: number;
+  /** `HH:MM` in the hospital's time zone. */
+  readonly time: string;
+}
+
+export interface ActiveSchedule extends DrillSchedule {
+  /** Times before this one are not due, so that a new schedule does not start with an overdue drill. */
+  readonly sinceWallMs: number;
+}
+
+const DAY_MS = 86_400_000;
+const DAYS_SEARCHED = 33;
+/** A drill starts at most this late, so that one planned for the night never runs in the day. It is then overdue. */
+const LATE_MS_MAX = 3_600_000;
+
+/** Returns the times of the schedule within a month of `aroundWallMs`, in order. */
+function listTimes(schedule: ActiveSchedule, aroundWallMs: number, zone: string): readonly number[] {
+  const { every, day, time, sinceWallMs } = schedule;
+  if (every === 'never') return [];
+  const format = new Intl.DateTimeFormat('sv-SE', {
+    timeZone: zone,
+    dateStyle: 'short',
+    timeStyle: 'medium',
+  });
+  const offsetAt = (wallMs: number): number =>
+    Date.parse(`${format.format(wallMs).replace(' ', 'T')}Z`) - wallMs;
+  // These dates hold the local time in their UTC fields.
+  const todayMs = Date.parse(`${format.format(aroundWallMs).slice(0, 10)}T${time}Z`);
+  return Array.from(
+    { length: 2 * DAYS_SEARCHED },
+    (_, index) => new Date(todayMs + (index - DAYS_SEARCHED) * DAY_MS),
+  )
+    .filter(
+      (date) => every === 'day' || (every === 'week' ? date.getUTCDay() || 7 : date.getUTCDate()) === day,
+    )
+    .map((date) => date.getTime() - offsetAt(date.getTime() - offsetAt(date.getTime())))
+    .filter((wallMs) => wallMs >= sinceWallMs);
+}
+
+export interface DrillStanding {
+  readonly nextWallMs: number | undefined;
+  readonly isDue: boolean;
+  /** The scheduled time that was missed, unless a drill has been completed since. */
+  readonly missedWallMs: number | undefined;
+  /** When the last completed drill started, if it failed. */
+  readonly failedWallMs: number | undefined;
+}
+
+/** @param recent The latest operations of this kind, latest first. An aborted one is neither repeated nor counted. */
+export function decideStanding(
+  schedule: ActiveSchedule,
+  recent: readonly Pick<Operation, 'state' | 'startedWallMs'>[],
+  nowWallMs: number,
+  zone: string,
+): DrillStanding {
+  const times = listTimes(schedule, nowWallMs, zone);
+  const due = times.find((wallMs) => wallMs <= nowWallMs && nowWallMs < wallMs + LATE_MS_MAX);
+  const passed = times.findLast((wallMs) => wallMs + LATE_MS_MAX <= nowWallMs);
+  const counted = recent.filter(({ state }) => state !== 'aborted');
+  const completed = counted.find(({ state }) => state === 'passed' || state === 'failed');
+  return {
+    nextWallMs: times.find((wallMs) => wallMs > nowWallMs),
+    isDue: due !== undefined && recent.every(({ startedWallMs }) => startedWallMs < due),
+    missedWallMs:
+      passed !== undefined && counted.every(({ startedWallMs }) => startedWallMs < passed)
+        ? passed
+        : undefined,
+    failedWallMs: completed?.state === 'failed' ? completed.startedWallMs : undefined,
+  };
+}

@@ -1,0 +1,95 @@
+/** Edits the schedule of one kind of drill. */
+import { useMutation } from '@tanstack/react-query';
+import { Form, Input, Modal, Segmented, Select } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { codeText, useI18n, type I18n } from '#web-admin/ui/i18n.tsx';
+import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { PERIODS, type DrillSchedule } from '../model/drill-schedule.ts';
+
+const DAYS = { week: 7, month: 28 } as const;
+
+function dayText({ t, language }: I18n, every: DrillSchedule['every'], day: number): string {
+  if (every !== 'week') return t('drills.dayOfMonth', { day });
+  // 1 January 2024 was a Monday.
+  return new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' }).format(
+    Date.UTC(2024, 0, day),
+  );
+}
+
+export function scheduleText(i18n: I18n, { every, day, time }: DrillSchedule): string {
+  return i18n.t(`drills.schedule.${every}`, { day: dayText(i18n, every, day), time });
+}
+
+export function ScheduleDialog(props: {
+  readonly kind: string;
+  readonly schedule: DrillSchedule;
+  readonly onClose: () => void;
+}): ReactNode {
+  const { kind, onClose } = props;
+  const i18n = useI18n();
+  const { t } = i18n;
+  const { settings } = useSite();
+  const [schedule, setSchedule] = useState(props.schedule);
+  const { every, day, time } = schedule;
+  const save = useMutation({
+    mutationFn: () => callApi('PUT /api/drills/:kind/schedule', { params: { kind }, body: schedule }),
+    onSuccess: onClose,
+    networkMode: 'always',
+  });
+  return (
+    <Modal
+      open
+      title={t('drills.scheduleOf', { drill: codeText(t, 'drill', kind) })}
+      okText={t('drills.saveSchedule')}
+      confirmLoading={save.isPending}
+      onOk={() => {
+        save.mutate();
+      }}
+      onCancel={onClose}
+    >
+      <p className="hint">{t('drills.scheduleHelp')}</p>
+      <Form layout="vertical">
+        <Form.Item>
+          <Segmented
+            aria-label={t('drills.editSchedule')}
+            value={every}
+            options={PERIODS.map((value) => ({ value, label: t(`drills.every.${value}`) }))}
+            onChange={(value) => {
+              setSchedule({ every: value, day: 1, time });
+            }}
+          />
+        </Form.Item>
+        {every === 'week' || every === 'month' ? (
+          <Form.Item label={t('drills.day')} htmlFor="drill-day">
+            <Select
+              id="drill-day"
+              value={day}
+              options={Array.from({ length: DAYS[every] }, (_, index) => ({
+                value: index + 1,
+                label: dayText(i18n, every, index + 1),
+              }))}
+              onChange={(value) => {
+                setSchedule({ ...schedule, day: value });
+              }}
+            />
+          </Form.Item>
+        ) : null}
+        {every === 'never' ? null : (
+          <Form.Item label={t('drills.time', { zone: settings.zone })} htmlFor="drill-time">
+            <Input
+              id="drill-time"
+              type="time"
+              value={time}
+              onChange={({ target }) => {
+                setSchedule({ ...schedule, time: target.value });
+              }}
+            />
+          </Form.Item>
+        )}
+      </Form>
+      {save.error === null ? null : <ErrorNotice error={toApiError(save.error)} />}
+    </Modal>
+  );
+}

@@ -1,0 +1,115 @@
+/**
+ * The plan that restarts a node's services or reboots it. Every step reads the site's state before it acts, because the
+ * plan may restart its own runner.
+ */
+import type { RestartScope } from '#cluster/contracts/host.js';
+import type { Findings, Plan, Step, StepContext } from '#ops/runner/plan.js';
+import { findFaults, placeSelfTest, retryFor, type DrillSite } from '../drills/drill-site.js';
+import { machineErrors } from './errors.js';
+import {
+  ALL_RISKS,
+  assertRestartIsSafe,
+  DRAIN_MS,
+  getFullNode,
+  NodeDrain,
+  SHARED_FAULTS,
+} from './node-drain.js';
+
+/** A server can spend ten minutes in its firmware. */
+const BOOT_MS = 20 * 60_000;
+const RECOVERY_MS = 5 * 60_000;
+const MARGIN_MS = 30_000;
+
+class NodeRestart {
+  readonly #site: DrillSite;
+  readonly #node: string;
+  readonly #drain: NodeDrain;
+  readonly #scope: RestartScope;
+  readonly #acceptsRisks: boolean;
+
+  constructor(site: DrillSite, node: string, scope: RestartScope, acceptsRisks: boolean) {
+    this.#site = site;
+    this.#node = node;
+    this.#drain = new NodeDrain(site, node, acceptsRisks ? ALL_RISKS : []);
+    this.#scope = scope;
+    this.#acceptsRisks = acceptsRisks;
+  }
+
+  async check({ signal }: StepContext): Promise<Findings> {
+    const snapshot = await this.#site.poll(signal);
+    if (!this.#acceptsRisks) assertRestartIsSafe(snapshot, this.#node);
+    const { startIds } = await this.#site.command(this.#node, 'host', 'hostFacts');
+    const { calls, isDraining } = getFullNode(snapshot, this.#node);
+    return { callsOnNode: calls, wasDraining: isDraining, startId: startIds[this.#scope] };
+  }
+
+  drain({ signal }: StepContext): Promise<Findings> {
+    return this.#drain.drain(signal);
+  }
+
+  async restart({ signal, findings }: StepContext): Promise<Findings> {
+    const { clock, command } = this.#site;
+    const [node, scope] = [this.#node, this.#scope];
+    const startId = String(findings['checkRestart']?.['startId']);
+    await retryFor(clock, BOOT_MS, signal, async () => {
+      if ((await command(node, 'host', 'hostFacts')).startIds[scope] !== startId) return;
+      await this.#drain.assertIdle(signal);
+      await command(node, 'host', 'restartMachine', { scope, startId });
+      await clock.sleep(5000, signal);
+      throw machineErrors.NODE_NOT_RECOVERED({ node, parts: scope });
+    });
+    return {};
+  }
+
+  selfTest({ signal }: StepContext): Promise<Findings> {
+    const { clock, poll } = this.#site;
+    const node = this.#node;
+    return retryFor(clock, RECOVERY_MS, signal, async () => {
+      const faults = findFaults(getFullNode(await poll(signal), node));
+      const shared = this.#acceptsRisks ? SHARED_FAULTS : [];
+      const parts = faults.filter((fault) => !shared.includes(fault)).join(', ');
+      if (parts !== '') throw machineErrors.NODE_NOT_RECOVERED({ node, parts });
+      if (faults.length === 0) await placeSelfTest(this.#site, node);
+      return faults.length === 0 ? { hasTwoWayAudio: true } : {};
+    });
+  }
+
+  async resume({ signal, findings }: StepContext): Promise<Findings> {
+    const wasDraining = findings['checkRestart']?.['wasDraining'] === true;
+    await this.#drain.resume(signal, wasDraining, findings['drainNode']?.['areCallsMoved'] !== false);
+    return {};
+  }
+}
+
+/** The parameters are `node` and, if the operator has accepted the risks, `acceptsRisks`. */
+export function restartPlan(site: DrillSite, scope: RestartScope): Plan {
+  return {
+    steps: ({ node = '', acceptsRisks }): readonly Step[] => {
+      const plan = new NodeRestart(site, node, scope, acceptsRisks !== undefined);
+      return [
+        { id: 'checkRestart', deadlineMs: MARGIN_MS, run: (context) => plan.check(context) },
+        {
+          id: 'drainNode',
+          deadlineMs: DRAIN_MS + MARGIN_MS,
+          run: (context) => plan.drain(context),
+          undo: async (context) => {
+            await plan.resume(context);
+          },
+        },
+        {
+          id: scope === 'reboot' ? 'rebootNode' : 'restartNode',
+          deadlineMs: BOOT_MS + MARGIN_MS,
+          // A node that does not come back healthy must not get its calls back.
+          isPointOfNoReturn: true,
+          run: (context) => plan.restart(context),
+        },
+        {
+          id: `selfTestNode:${node}`,
+          deadlineMs: RECOVERY_MS + MARGIN_MS,
+          run: (context) => plan.selfTest(context),
+        },
+        { id: 'resumeNode', deadlineMs: DRAIN_MS, run: (context) => plan.resume(context) },
+      ];
+    },
+  };
+}

@@ -1,0 +1,51 @@
+/** Confirms the restart or reboot of a node. */
+import { Alert, Checkbox, Form } from 'antd';
+import type { ReactNode } from 'react';
+import type { RestartScope } from '#cluster/contracts/host.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
+import type { MachineView } from '../api.ts';
+
+interface RestartDialogProps {
+  readonly node: string;
+  readonly scope: RestartScope;
+  readonly machine: MachineView;
+  readonly onStarted: (operationId: string) => void;
+  readonly close: () => void;
+}
+
+export function RestartDialog({ node, scope, machine, onStarted, close }: RestartDialogProps): ReactNode {
+  const t = useTexts();
+  const kind = scope === 'reboot' ? 'nodeReboot' : 'nodeRestart';
+  const start = async ({ acceptsRisks = false }): Promise<void> => {
+    const started = await callApi('POST /api/nodes/:node/restart', {
+      params: { node },
+      body: { scope, acceptsRisks },
+    });
+    onStarted(started.operationId);
+  };
+  return (
+    <FormFrame<{ acceptsRisks?: boolean }>
+      title={t(`operationKind.${kind}`, { node: node.toUpperCase() })}
+      initial={{}}
+      saveText={t('machine.start')}
+      send={start}
+      close={close}
+    >
+      <OperationPreview kind={kind} params={{ node }} />
+      {scope === 'reboot' && machine.services.includes('vault') ? (
+        <Alert type="info" showIcon className="gap-below" title={t('machine.vaultSealed')} />
+      ) : null}
+      {machine.restartRisks.map((risk) => (
+        <Alert key={risk} type="warning" showIcon className="gap-below" title={t(`restartRisk.${risk}`)} />
+      ))}
+      {machine.restartRisks.length === 0 ? null : (
+        <Form.Item name="acceptsRisks" valuePropName="checked">
+          <Checkbox>{t('restartRisk.accept')}</Checkbox>
+        </Form.Item>
+      )}
+    </FormFrame>
+  );
+}

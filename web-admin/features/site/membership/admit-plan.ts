@@ -1,0 +1,160 @@
+/**
+ * The plan that admits a machine. It runs on the node that created the token, whose panel restarts on the way and
+ * resumes it. Once the site config has changed, nothing is undone: the machine may already vote in the store.
+ */
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Client } from '#cluster/base/contract.js';
+import type { MembershipContract } from '#cluster/contracts/membership.js';
+import { membershipErrors } from '#ops/membership/errors.js';
+import type { Findings, Params, Plan, Step, StepContext } from '#ops/runner/plan.js';
+import { assertHealthy, placeSelfTest, retryFor, type DrillSite } from '../drills/drill-site.js';
+import { checkStore } from '../drills/health-check.js';
+
+export interface AdmitServices {
+  readonly site: DrillSite;
+  /** This node's host service. */
+  readonly host: Client<MembershipContract>;
+}
+
+const IDLE_WAIT_MS = 600_000;
+const PATIENCE_MS = 180_000;
+/** The step's own error is more helpful than that of its deadline. */
+const DEADLINE_MS = PATIENCE_MS + 30_000;
+/** Longer than a restart of a host service. */
+const ABSENCE_MS = 20_000;
+const POLL_INTERVAL_MS = 500;
+
+class Admission {
+  readonly #site: DrillSite;
+  readonly #host: AdmitServices['host'];
+  readonly #node: string;
+  readonly #invitationId: string;
+  readonly #params: Params;
+
+  constructor({ site, host }: AdmitServices, params: Params) {
+    this.#site = site;
+    this.#host = host;
+    this.#node = params['node'] ?? '';
+    this.#invitationId = params['joinId'] ?? '';
+    this.#params = params;
+  }
+
+  steps(): readonly Step[] {
+    const { joinHosts = '', joinRole, mayInterrupt } = this.#params;
+    const hosts = joinHosts.split(' ');
+    const node = this.#node;
+    const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: DEADLINE_MS, run });
+    const patiently = (id: string, work: (context: StepContext) => Promise<Findings>): Step =>
+      step(id, (context) => retryFor(this.#site.clock, PATIENCE_MS, context.signal, () => work(context)));
+    const waitForIdle = {
+      id: 'waitForIdle',
+      deadlineMs: IDLE_WAIT_MS + 30_000,
+      run: this.#waitForIdle.bind(this),
+    };
+    const forFullNode = [
+      patiently(`synchronise:${node}`, (context) => checkStore(this.#site, node, context)),
+      patiently(`selfTestHost:${node}`, async () => {
+        await placeSelfTest(this.#site, node);
+        // A failed measurement must not keep the node out of service. Its page then shows none.
+        const capacity = await this.#site.command(node, 'host', 'measureCapacity').catch(() => undefined);
+        return {
+          hasTwoWayAudio: true,
+          ...(capacity === undefined ? {} : { capacityCalls: capacity.callsMax }),
+        };
+      }),
+    ];
+    return [
+      step('checkAdmission', () => this.#host('checkAdmission', { invitationId: this.#invitationId })),
+      ...(mayInterrupt === 'true' ? [] : [waitForIdle]),
+      ...hosts.map((hostId): Step => ({
+        ...step(`configureHost:${hostId}`, (context) => this.#configure(hostId, hosts, context)),
+        isPointOfNoReturn: true,
+      })),
+      step(`startHost:${node}`, (context) => this.#start(context)),
+      ...(joinRole === 'full' ? forFullNode : []),
+      patiently(`enterService:${node}`, (context) => this.#enterService(context)),
+    ];
+  }
+
+  #waitForIdle({ signal }: StepContext): Promise<Findings> {
+    return retryFor(this.#site.clock, IDLE_WAIT_MS, signal, async () => {
+      const { nodes } = await this.#site.poll(signal);
+      if (nodes.some(({ state, calls }) => state === 'fresh' && calls > 0))
+        throw membershipErrors.JOIN_CALLS_IN_PROGRESS();
+      return {};
+    });
+  }
+
+  async #configure(hostId: string, hosts: readonly string[], { signal }: StepContext): Promise<Findings> {
+    const { joinWords: words = '', joinKind } = this.#params;
+    await retryFor(this.#site.clock, ABSENCE_MS, signal, () =>
+      this.#host('admit', { invitationId: this.#invitationId, words }),
+    );
+    // Hosts with the old and the new secrets cannot work together, so all change at once. This node goes last,
+    // because the others fetch from it.
+    if (joinKind === 'replacement' && hostId === hosts[0])
+      await Promise.allSettled(hosts.slice(1).map((other) => this.#host('syncHost', { hostId: other })));
+    const mayBeAbsent = joinKind === 'replacement' && hostId !== hosts[0];
+    return (await this.#sync(hostId, mayBeAbsent, signal)) ? {} : { absentHost: hostId.toUpperCase() };
+  }
+
+  async #start({ signal }: StepContext): Promise<Findings> {
+    await retryFor(this.#site.clock, ABSENCE_MS, signal, () =>
+      this.#host('releaseInvitation', { invitationId: this.#invitationId }),
+    );
+    await this.#sync(this.#node, false, signal);
+    return {};
+  }
+
+  /** Waits until a host has applied the new revision. Returns false if it may be absent and has never responded. */
+  async #sync(hostId: string, mayBeAbsent: boolean, signal: AbortSignal): Promise<boolean> {
+    const { clock } = this.#site;
+    const startMs = clock.monotonicMs();
+    let hasResponded = false;
+    for (;;) {
+      const status = await this.#host('syncHost', { hostId }).catch((error: unknown) => {
+        if (!isOperatingError(error)) throw error;
+        return undefined;
+      });
+      if (status?.isCurrent === true) return true;
+      hasResponded ||= status !== undefined;
+      const elapsedMs = clock.monotonicMs() - startMs;
+      if (mayBeAbsent && !hasResponded && elapsedMs > ABSENCE_MS) return false;
+      // The host tries again by itself after a failure, so only the last result counts.
+      if (elapsedMs > PATIENCE_MS)
+        throw status?.problem === undefined
+          ? membershipErrors.JOIN_NOT_READY({ hostId })
+          : membershipErrors.SITE_APPLY_FAILED({ hostId, problem: status.problem });
+      await clock.sleep(POLL_INTERVAL_MS, signal);
+    }
+  }
+
+  async #enterService({ signal }: StepContext): Promise<Findings> {
+    const { poll, command, vaults } = this.#site;
+    const node = this.#node;
+    const { nodes, addresses } = await poll(signal);
+    const isUp =
+      this.#params['joinRole'] === 'vault'
+        ? (await vaults.refresh()).some(({ id, status }) => id === node && status !== undefined)
+        : nodes.some(({ nodeId }) => nodeId === node);
+    if (!isUp) throw membershipErrors.JOIN_NOT_READY({ hostId: node });
+    assertHealthy(nodes.filter(({ nodeId }) => nodeId === node));
+    // The restarts may have moved other addresses too.
+    const away = addresses.filter(
+      ({ homeNodeId, holder }) =>
+        holder !== homeNodeId &&
+        nodes.some(
+          ({ nodeId, state, isDraining }) => nodeId === homeNodeId && state === 'fresh' && !isDraining,
+        ),
+    );
+    for (const { homeNodeId, holder } of away)
+      if (holder !== null) await command(holder, 'node', 'move', { homeNodeId });
+    if (away[0] !== undefined) throw membershipErrors.JOIN_NOT_READY({ hostId: away[0].homeNodeId });
+    return {};
+  }
+}
+
+/** Its parameters are also the details of the audit entry; routes.ts sets them. */
+export function admitPlan(services: AdmitServices): Plan {
+  return { isLocal: true, steps: (params) => new Admission(services, params).steps() };
+}

@@ -1,0 +1,167 @@
+/** The part of the Nodes page that creates join tokens, admits machines and shows the progress. */
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert, Button, Card, Checkbox, Flex, Form, Tag, Typography } from 'antd';
+import { memo, useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import type { MembershipView } from '../api.ts';
+import { InviteForm } from './invite-form.tsx';
+
+const POLL_INTERVAL_MS = 2000;
+
+function Invitation(props: {
+  readonly invitation: MembershipView['invitations'][number];
+  /** Known only to the page that created it. */
+  readonly token: string | undefined;
+  readonly refresh: () => void;
+}): ReactNode {
+  const { invitation, token, refresh } = props;
+  const { invitationId, kind, host, state, words, expiresWallMs } = invitation;
+  const t = useTexts();
+  const { settings } = useSite();
+  const [isAdmitting, setAdmitting] = useState(false);
+  const params = { invitationId };
+  const withdraw = useMutation({
+    mutationFn: () => callApi('DELETE /api/membership/invitations/:invitationId', { params }),
+    onSuccess: refresh,
+  });
+  const shownWords = (
+    <p>
+      {t('membership.words')}:{' '}
+      <Typography.Text strong lang="en">
+        {words}
+      </Typography.Text>
+    </p>
+  );
+  return (
+    <div className="gap-below">
+      <Flex wrap gap="small" align="center" className="gap-below">
+        <b>{host.id.toUpperCase()}</b> {host.address} <Tag>{t(`membership.kind.${kind}`)}</Tag>
+        {t(`membership.state.${state}`, { time: timeText(expiresWallMs, settings.zone) })}
+        {state === 'waiting' || state === 'admitted' ? (
+          <Button
+            type={state === 'waiting' ? 'primary' : 'default'}
+            onClick={() => {
+              setAdmitting(true);
+            }}
+          >
+            {t('membership.admit')}
+          </Button>
+        ) : null}
+        {state === 'issued' || state === 'waiting' ? (
+          <Button
+            loading={withdraw.isPending}
+            onClick={() => {
+              withdraw.mutate();
+            }}
+          >
+            {t('membership.withdraw')}
+          </Button>
+        ) : null}
+      </Flex>
+      {withdraw.error === null ? null : <ErrorNotice error={toApiError(withdraw.error)} />}
+      {state === 'issued' && token !== undefined ? (
+        <>
+          <p>{t('membership.command')}</p>
+          <Typography.Paragraph code copyable>{`wardline join ${token}`}</Typography.Paragraph>
+        </>
+      ) : null}
+      {state === 'waiting' ? shownWords : null}
+      {isAdmitting ? (
+        <FormFrame<{ readonly mayInterrupt: boolean }>
+          title={t('membership.admitTitle', { node: host.id.toUpperCase() })}
+          initial={{ mayInterrupt: false }}
+          send={({ mayInterrupt }) =>
+            callApi('POST /api/membership/invitations/:invitationId/admit', {
+              params,
+              body: { words, mayInterrupt },
+            }).then(refresh)
+          }
+          close={() => {
+            setAdmitting(false);
+          }}
+          saveText={t('membership.admit')}
+        >
+          {shownWords}
+          <p>{t('membership.admitHint')}</p>
+          <Form.Item name="mayInterrupt" valuePropName="checked">
+            <Checkbox>{t('membership.mayInterrupt')}</Checkbox>
+          </Form.Item>
+        </FormFrame>
+      ) : null}
+    </div>
+  );
+}
+
+function Membership(): ReactNode {
+  const t = useTexts();
+  const [isInviting, setInviting] = useState(false);
+  const [tokens, setTokens] = useState<Readonly<Record<string, string>>>({});
+  const query = useQuery({
+    queryKey: ['membership'],
+    queryFn: () => callApi('GET /api/membership'),
+    refetchInterval: ({ state }) => (state.data?.isManaged === false ? false : POLL_INTERVAL_MS),
+  });
+  const refresh = (): void => void query.refetch();
+  const invite = (
+    <Button
+      disabled={query.data?.isManaged !== true}
+      onClick={() => {
+        setInviting(true);
+      }}
+    >
+      {t('membership.invite')}
+    </Button>
+  );
+  return (
+    <Card size="small" title={t('membership.title')} extra={invite} className="gap-below">
+      <QueryResult query={query}>
+        {(view) => (
+          <>
+            {view.invitations.length > 0 ? null : (
+              <div className="hint">{t(view.isManaged ? 'membership.empty' : 'membership.unmanaged')}</div>
+            )}
+            {view.invitations.map((one) => (
+              <Invitation
+                key={one.invitationId}
+                invitation={one}
+                token={tokens[one.invitationId]}
+                refresh={refresh}
+              />
+            ))}
+            {view.operationId === null ? null : (
+              <>
+                <Alert type="info" showIcon className="gap-below" title={t('membership.reloadHint')} />
+                <OperationProgress operationId={view.operationId} />
+              </>
+            )}
+            {isInviting ? (
+              <InviteForm
+                view={view}
+                onCreated={({ invitationId, token }) => {
+                  setTokens({ ...tokens, [invitationId]: token });
+                  refresh();
+                }}
+                close={() => {
+                  setInviting(false);
+                }}
+              />
+            ) : null}
+          </>
+        )}
+      </QueryResult>
+    </Card>
+  );
+}
+
+/** It does not render again with each snapshot of the page around it. */
+export const MembershipCard = memo(function MembershipCard(): ReactNode {
+  const { account } = useSite();
+  return hasRole(account, ...OPERATOR_ROLES) ? <Membership /> : null;
+});

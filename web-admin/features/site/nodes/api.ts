@@ -1,0 +1,98 @@
+/** API contract for the live site state and for node commands. */
+import Type from 'typebox';
+import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
+import { DirectoryView } from '#web-admin/site-state/directory.js';
+import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
+import { SiteSnapshotView } from '#web-admin/site-state/site-snapshot.js';
+import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
+import {
+  CONFIG_BYTES_MAX,
+  Done,
+  strict,
+  text,
+  LIVE_VIEWERS,
+  opaqueObject,
+  type Endpoint,
+} from '#web-admin/http/endpoint.js';
+
+export const SITE_API = {
+  'GET /api/status': {
+    summary: "Get this node's status, without call or staff data",
+    access: 'public',
+    response: PanelStatusView,
+  },
+  'GET /healthz': {
+    summary: 'Check that the panel is responding',
+    access: 'public',
+    response: Type.Object({ ok: Type.Boolean(), node: Type.String() }),
+  },
+  'GET /api/live': {
+    summary: 'Get a site snapshot',
+    access: LIVE_VIEWERS,
+    response: SiteSnapshotView,
+    isPassThrough: true,
+  },
+  'GET /api/stream': {
+    summary: 'Stream site snapshots (server-sent events)',
+    access: LIVE_VIEWERS,
+    response: Type.String(),
+    produces: 'text/event-stream',
+  },
+  'GET /api/directory': {
+    summary:
+      'List departments, seats, agents and trunks; a wallboard account gets no seats, agents or trunks',
+    access: LIVE_VIEWERS,
+    response: DirectoryView,
+    isPassThrough: true,
+  },
+  'POST /api/addresses/:homeNodeId/move': {
+    summary: "Move a node's service address to its partner without packet loss",
+    access: ['operations', 'systemAdministrator'],
+    params: Type.Object({ homeNodeId: text(8, 'Enter the home node of the address.') }, strict),
+    response: Done,
+  },
+  'POST /api/nodes/:node/drain': {
+    summary: 'Drain a node (it accepts only emergency calls) or end the drain',
+    access: ['operations', 'systemAdministrator'],
+    params: Type.Object({ node: text(8, 'Enter a node ID.') }, strict),
+    body: Type.Object({ isDraining: Type.Boolean({ description: 'Use true or false.' }) }, strict),
+    response: Done,
+  },
+  'POST /api/nodes/:node/services/:service/restart': {
+    summary: 'Restart a service on a node; calls continue',
+    access: ['operations', 'systemAdministrator'],
+    params: Type.Object(
+      {
+        node: text(8, 'Enter a node ID.'),
+        service: Type.Enum([...RESTARTABLE], {
+          description: `Use one of ${RESTARTABLE.join(', ')}.`,
+        }),
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'GET /api/peer/snapshot': {
+    summary: "Get this node's snapshot (node to node)",
+    access: 'peer',
+    response: opaqueObject<NodeSnapshot>(),
+    isPassThrough: true,
+  },
+  'POST /api/peer/command': {
+    summary: 'Execute a command on this node (node to node)',
+    access: 'peer',
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object(
+      {
+        service: Type.Enum(['calls', 'business', 'node', 'host', 'shadow', 'admin']),
+        method: text(40, 'Enter the method name.'),
+        params: Type.Unsafe<Readonly<Record<string, unknown>>>({
+          type: 'object',
+          additionalProperties: true,
+        }),
+      },
+      strict,
+    ),
+    response: Type.Object({ result: Type.Unknown() }),
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,345 @@
+/** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
+import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
+import { memo, useState, type ReactNode } from 'react';
+import { useRoute } from 'wouter';
+import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
+import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { errorText } from '#web-admin/ui/error-text.ts';
+import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { useLive } from '#web-admin/ui/live.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { severityOf } from '../../../console/overview/ui/site-topology.tsx';
+import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-impact.ts';
+import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
+import { daemonDetail } from './daemon-texts.ts';
+import { IsolationNotice } from './isolation-notice.tsx';
+import { MembershipCard } from '../../membership/ui/membership-card.tsx';
+import { ServiceAddresses } from './service-addresses.tsx';
+
+const MachinePage = lazyPage(() => import('../../machines/ui/machine-page.tsx'));
+
+const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
+
+function severityColour(state: string): string {
+  return Object.hasOwn(MOODS, state) ? MOODS[state as keyof typeof MOODS] : 'default';
+}
+
+function FailureImpactSection({
+  node,
+  snapshot,
+}: {
+  readonly node: SnapshotNode;
+  readonly snapshot: SiteSnapshot;
+}): ReactNode {
+  const t = useTexts();
+  return (
+    <section className="loss">
+      <h3>{t('loss.title')}</h3>
+      <ul>
+        {decideFailureImpact(node, snapshot).map(({ code, params }) => (
+          <li key={code}>{t(`loss.${code}`, params)}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function MoveButton({
+  homeNodeId,
+  holder,
+}: {
+  readonly homeNodeId: string;
+  readonly holder: string;
+}): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const move = (): void => {
+    setBusy(true);
+    callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } })
+      .then(
+        () => {
+          void message.success(t('move.done'));
+        },
+        (error: unknown) => {
+          // If the page is served from the address that moved, the response is lost.
+          if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.reconnecting'));
+          else void message.error(errorText(t, error));
+        },
+      )
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  return (
+    <Popconfirm title={t('move.sure')} description={t('move.effect')} onConfirm={move}>
+      <Button size="small" loading={isBusy}>
+        {t(holder === homeNodeId ? 'move.switchOver' : 'move.failBack')}
+      </Button>
+    </Popconfirm>
+  );
+}
+
+function DrainButton({ node }: { readonly node: SnapshotNode }): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const { nodeId, isDraining } = node;
+  const drain = (): void => {
+    setBusy(true);
+    callApi('POST /api/nodes/:node/drain', { params: { node: nodeId }, body: { isDraining: !isDraining } })
+      .then(
+        () => void message.success(t('drain.done')),
+        (error: unknown) => void message.error(errorText(t, error)),
+      )
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  const button = (onClick?: () => void): ReactNode => (
+    <Button size="small" loading={isBusy} onClick={onClick}>
+      {t(isDraining ? 'drain.stop' : 'drain.start')}
+    </Button>
+  );
+  if (isDraining) return button(drain);
+  return (
+    <Popconfirm
+      title={t('drain.sure', { node: nodeId.toUpperCase() })}
+      description={t('drain.effect')}
+      onConfirm={drain}
+    >
+      {button()}
+    </Popconfirm>
+  );
+}
+
+/** Lists the restartable services. A node without a partner has no replica of a partner's Redis. */
+function restartableOf({ daemons }: SnapshotNode): readonly RestartableService[] {
+  const hasReplica = daemons.some(({ name }) => name === 'redis-partner');
+  return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasReplica);
+}
+
+function RestartButton({ node }: { readonly node: SnapshotNode }): ReactNode {
+  const t = useTexts();
+  const { message, modal } = App.useApp();
+  const { nodeId } = node;
+  const restart = async (service: RestartableService): Promise<void> => {
+    try {
+      await callApi('POST /api/nodes/:node/services/:service/restart', { params: { node: nodeId, service } });
+      void message.success(t('restart.done', { service }));
+    } catch (error) {
+      void message.error(errorText(t, error));
+    }
+  };
+  const confirm = (service: RestartableService): void => {
+    modal.confirm({
+      title: t('restart.sure', { service, node: nodeId.toUpperCase() }),
+      content: t(`restart.effect.${service}`),
+      okText: t('restart.start'),
+      onOk: () => restart(service),
+    });
+  };
+  const items = restartableOf(node).map((service) => ({
+    key: service,
+    label: `${codeText(t, 'daemonRole', service)} · ${service}`,
+    onClick: () => {
+      confirm(service);
+    },
+  }));
+  return (
+    <Dropdown menu={{ items }} trigger={['click']}>
+      <Button size="small">{t('restart.choose')}</Button>
+    </Dropdown>
+  );
+}
+
+function Addresses({
+  node,
+  snapshot,
+}: {
+  readonly node: SnapshotNode;
+  readonly snapshot: SiteSnapshot;
+}): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const mayMove = hasRole(account, 'operations', 'systemAdministrator');
+  const pair = snapshot.nodes.filter(({ location }) => location === 'site').length > 1;
+  const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
+  return (
+    <p>
+      {t('node.holds')}: {held.length === 0 ? t('node.holdsNone') : null}
+      {held.map(({ address, homeNodeId }) => (
+        <span key={address} className="held">
+          <Tag color={homeNodeId === node.nodeId ? 'cyan' : 'gold'}>{address}</Tag>
+          {mayMove && pair && node.location === 'site' ? (
+            <MoveButton homeNodeId={homeNodeId} holder={node.nodeId} />
+          ) : null}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+const GB = 1e9;
+/** The expiry date of a certificate that never expires (RFC 5280 4.1.2.5), which is not worth showing. */
+const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
+
+function Machine({ node }: { readonly node: SnapshotNode }): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const { disk, certificates } = node;
+  const dateOf = (wallMs: number): string => timeText(wallMs, settings.zone, true).slice(0, 10);
+  const lines = [
+    ...(disk === null
+      ? []
+      : [t('node.disk', { percent: disk.usedPercent, free: (disk.freeBytes / GB).toFixed(1) })]),
+    ...certificates
+      .filter(({ expiresWallMs }) => expiresWallMs < NO_END_WALL_MS)
+      .map(({ of, expiresWallMs }) => t(`node.certificate.${of}`, { date: dateOf(expiresWallMs) })),
+  ];
+  return lines.length === 0 ? null : <p className="hint">{lines.join(' · ')}</p>;
+}
+
+/** Shows the reconciler's checks and their results, so that an operator can see whether anything is stuck. */
+function Reconciled({ node }: { readonly node: SnapshotNode }): ReactNode {
+  const t = useTexts();
+  const messages = node.reconciled.map(({ what, wrong, repaired, atWallMs }) => {
+    const found = wrong === 0 ? t('reconciled.fine') : t('reconciled.wrong', { count: wrong });
+    const mended = repaired === 0 ? '' : ` (${t('reconciled.repaired', { count: repaired })})`;
+    return `${codeText(t, 'reconciled', what)}: ${atWallMs === undefined ? t('reconciled.notYet') : found + mended}`;
+  });
+  if (messages.length === 0) return null;
+  return (
+    <p className="hint">
+      {t('reconciled.title')} · {messages.join(' · ')}
+    </p>
+  );
+}
+
+/** Each snapshot brings a new list, which rarely differs from the last one. */
+const ServiceTable = memo(
+  function ServiceTable({ daemons }: Pick<SnapshotNode, 'daemons'>): ReactNode {
+    const t = useTexts();
+    return (
+      <Table
+        size="small"
+        rowKey="name"
+        pagination={false}
+        dataSource={[...daemons]}
+        columns={[
+          {
+            title: t('daemon.name'),
+            dataIndex: 'name',
+            render: (name: string) => (
+              <>
+                {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
+              </>
+            ),
+          },
+          {
+            title: t('daemon.state'),
+            dataIndex: 'state',
+            render: (state: string) => (
+              <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
+            ),
+          },
+          {
+            title: t('daemon.detail'),
+            dataIndex: 'detail',
+            render: (detail: string) => daemonDetail(t, detail),
+          },
+        ]}
+      />
+    );
+  },
+  (before, after) => JSON.stringify(before) === JSON.stringify(after),
+);
+
+function NodeCard({
+  node,
+  snapshot,
+}: {
+  readonly node: SnapshotNode;
+  readonly snapshot: SiteSnapshot;
+}): ReactNode {
+  const t = useTexts();
+  const { settings, account } = useSite();
+  const mayOperate = hasRole(account, 'operations', 'systemAdministrator');
+  const severity = severityOf(node);
+  const title = (
+    <>
+      <span className={`dot dot-${severity}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
+      <span className="node-location">{codeText(t, 'location', node.location)}</span>
+    </>
+  );
+  return (
+    <Card size="small" title={title} extra={node.address}>
+      {node.state === 'fresh' ? null : (
+        <p className="bad-text">
+          {codeText(t, 'nodeState', node.state)}
+          {node.seenWallMs === null
+            ? ''
+            : ` · ${t('node.seen', { time: timeText(node.seenWallMs, settings.zone, true) })}`}
+        </p>
+      )}
+      {node.isControlReachable ? (
+        <p>
+          {t('node.calls', { count: node.calls })} · {t('node.opened', { count: node.opened })} ·{' '}
+          {node.backlog === 0
+            ? t('node.noBacklog')
+            : t('node.backlog', { count: node.backlog, age: durationText(node.backlogAgeMs) })}
+        </p>
+      ) : null}
+      {node.isolatedSinceWallMs === null ? null : (
+        <IsolationNotice node={node.nodeId} isFenced={node.isFenced} />
+      )}
+      <Addresses node={node} snapshot={snapshot} />
+      {mayOperate && ['fresh', 'stale', 'absent'].includes(node.state) ? (
+        <Space className="node-actions" wrap>
+          <Button size="small" type="primary" href={`#/nodes/${node.nodeId}`}>
+            {t('machine.open')}
+          </Button>
+          {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
+          {node.state === 'fresh' ? <RestartButton node={node} /> : null}
+        </Space>
+      ) : null}
+      <ServiceTable daemons={node.daemons} />
+      <Machine node={node} />
+      <Reconciled node={node} />
+      <FailureImpactSection node={node} snapshot={snapshot} />
+    </Card>
+  );
+}
+
+function NodeCards(): ReactNode {
+  const { snapshot } = useLive();
+  if (snapshot === undefined) return <Skeleton active />;
+  return (
+    <div className="nodes">
+      {snapshot.nodes.map((node) => (
+        <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
+      ))}
+    </div>
+  );
+}
+
+function AllNodes(): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <h1>{t('nav.nodes')}</h1>
+      <ServiceAddresses />
+      <MembershipCard />
+      <FailbackSetting />
+      <NodeCards />
+    </>
+  );
+}
+
+export default function NodesPage(): ReactNode {
+  const [isOneNode] = useRoute('/nodes/:node');
+  return isOneNode ? <MachinePage /> : <AllNodes />;
+}

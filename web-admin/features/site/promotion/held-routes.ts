@@ -1,0 +1,64 @@
+/** Shows what a promotion has put on hold, and applies the operators' decisions about it. */
+import {
+  HELD_KINDS,
+  planCountHeld,
+  planEndMerge,
+  planHeldDecision,
+  UNMERGED_NODES,
+  type HeldKind,
+} from '#cluster/dr/held-work.js';
+import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { Tables } from '../../recording/keys/tables.js';
+import type { HeldView } from './api.js';
+
+/** Releasing a large broadcast changes a row for each recipient. */
+const WRITE_TIMEOUT_MS = 60_000;
+
+async function listUnmerged({ store }: RouteParts): Promise<string[]> {
+  return (await new Tables(store).readForDisplay<{ nodeId: string }>(UNMERGED_NODES)).map(
+    ({ nodeId }) => nodeId,
+  );
+}
+
+export function oldNodesOf(parts: RouteParts): ApprovalContext['oldNodes'] {
+  return {
+    isUnmerged: async (nodeId) => (await listUnmerged(parts)).includes(nodeId),
+    declareLost: (nodeId) => new Tables(parts.store).write(planEndMerge(nodeId, 'lost')),
+  };
+}
+
+export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { store, identity, live, schedule, isTaskRunner, clock } = parts;
+  let hasHeld = false;
+  const countHeld = async (): Promise<HeldView['held']> => {
+    const [counts] = await new Tables(store).readForDisplay<Record<HeldKind, number>>(
+      planCountHeld(clock.wallMs()),
+    );
+    const held = HELD_KINDS.map((kind) => ({ kind, count: counts?.[kind] ?? 0 })).filter(
+      ({ count }) => count > 0,
+    );
+    hasHeld = held.length > 0;
+    return held;
+  };
+  schedule({
+    name: 'held-work',
+    expression: '* * * * *',
+    isOurs: isTaskRunner,
+    run: () => countHeld().then(() => undefined),
+  });
+  live.addAlarms(() => (hasHeld && isTaskRunner() ? [{ code: 'workHeld', severity: 'warning' }] : []));
+
+  routes.add('GET /api/promotion/held', async () => ({
+    held: await countHeld(),
+    unmergedNodes: await listUnmerged(parts),
+  }));
+
+  routes.add('POST /api/promotion/held', async ({ body: { kind, decision }, session: { account } }) => {
+    const count = (await countHeld()).find((one) => one.kind === kind)?.count ?? 0;
+    await store.execute(planHeldDecision(kind, decision, clock.wallMs()), WRITE_TIMEOUT_MS);
+    const action = decision === 'release' ? 'heldWorkReleased' : 'heldWorkDismissed';
+    identity.audit(account.accountId, action, kind, 'done', { count: String(count) });
+    return { done: true };
+  });
+}

@@ -1,0 +1,243 @@
+/** Registers the plans for promotion, failback and the full-site drill, starts them on the DR node, and reports the evidence for them. */
+import { isOperatingError } from '#cluster/base/errors.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { DrStatus } from '#cluster/contracts/node-service.js';
+import {
+  assertMayFailBack,
+  assertMayPromote,
+  decideClockErrorMs,
+  decideRejoinState,
+  automaticPromotionPrefix,
+} from '#cluster/dr/preconditions.js';
+import { DR_CONTRACT, type DrAction } from '#ops/dr/contract.js';
+import { failbackPlan } from '#ops/dr/failback-plan.js';
+import { fullSitePlan, type FullSiteServices } from '#ops/dr/full-site-plan.js';
+import { automaticPromotionPlan, promotionPlan } from '#ops/dr/promotion-plan.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { assertHealthy } from '../drills/drill-site.js';
+import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
+import type { PromotionView } from './api.js';
+import { addHeldRoutes } from './held-routes.js';
+import { checkForwarded } from './check-forwarded.js';
+import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
+
+const KINDS = {
+  promote: 'promotion',
+  promoteOverride: 'promotion',
+  failback: 'failback',
+  fullSite: 'fullSite',
+} as const;
+const COMMANDS: Readonly<Record<DrAction, string>> = {
+  promote: 'promote',
+  promoteOverride: 'promote --override',
+  failback: 'failback',
+  fullSite: 'full-site-drill',
+};
+const AUTOMATIC_KIND = 'automaticPromotion';
+const ALL_KINDS: readonly string[] = [...new Set(Object.values(KINDS)), AUTOMATIC_KIND];
+const STORE_TIMEOUT_MS = 5000;
+
+/** Returns the DR node that runs an operation: this one, or else the first that responds. */
+function findDrNodeId({ live, settings }: RouteParts): string {
+  const nodes = live.siteSnapshot().nodes.filter(({ location }) => location === 'dr');
+  const own = nodes.find(({ nodeId }) => nodeId === settings.node);
+  return (own ?? nodes.find(({ state }) => state === 'fresh') ?? nodes[0])?.nodeId ?? settings.node;
+}
+
+function assertMayStart(action: DrAction, status: DrStatus): void {
+  if (action === 'failback') assertMayFailBack(status, 'replica');
+  else assertMayPromote(status, action !== 'promote');
+}
+
+async function startHere(
+  { commands, operations }: RouteParts,
+  action: DrAction,
+  participants: readonly string[],
+  actor: string,
+): Promise<{ readonly operationId: string }> {
+  assertMayStart(action, await commands.ask('node', 'drStatus'));
+  const params = action === 'promoteOverride' ? { isOverride: 'true' } : {};
+  const { operationId } = await operations.start({ kind: KINDS[action], params, participants, actor });
+  return { operationId };
+}
+
+/**
+ * Starts an approved operation. The panel's host name may lead to any node, so the approval may be given there.
+ * @throws A DR_... error if a precondition fails; OPERATION_IN_PROGRESS, PANEL_NODE_UNAVAILABLE.
+ */
+export function startDrOperation(
+  parts: RouteParts,
+  action: DrAction,
+  requesterId: string,
+  actor: string,
+): Promise<unknown> {
+  const { identity, peers, settings } = parts;
+  const participants = [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id);
+  const nodeId = findDrNodeId(parts);
+  return nodeId === settings.node
+    ? startHere(parts, action, participants, actor)
+    : peers.command(nodeId, 'admin', 'startDrOperation', { action, participants, actor });
+}
+
+function findRefusal(action: DrAction, status: DrStatus): PromotionView['refusal'] {
+  try {
+    assertMayStart(action, status);
+    return null;
+  } catch (error) {
+    if (!isOperatingError(error)) throw error;
+    return { code: error.code, message: error.message, action: error.action };
+  }
+}
+
+function decideAction(status: DrStatus): PromotionView['action'] {
+  const code = findRefusal('promote', status)?.code;
+  if (code === 'DR_ALREADY_PROMOTED') return 'failback';
+  if (code === 'DR_SITE_ANSWERS') return 'promoteOverride';
+  return 'promote';
+}
+
+async function findLatestOperationId({ operations }: RouteParts, { own }: DrStatus): Promise<string | null> {
+  const known = await Promise.all([
+    operations.findUnfinished(),
+    ...ALL_KINDS.map((kind) => operations.list({ kind, limit: 1 }).catch(() => [])),
+  ]);
+  const [latest] = known
+    .flat()
+    .filter(({ kind }) => ALL_KINDS.includes(kind))
+    .toSorted((a, b) => b.startedWallMs - a.startedWallMs);
+  // The ID of an automatic promotion, which has no epoch, is not that of an operation.
+  return latest?.operationId ?? (own.epoch === 0 ? null : (own.promotionId ?? null));
+}
+
+async function readPromotion(parts: RouteParts): Promise<PromotionView> {
+  const { commands, peers, settings } = parts;
+  const drNodeId = findDrNodeId(parts);
+  const [status, directory] = await Promise.all([
+    drNodeId === settings.node
+      ? commands.ask('node', 'drStatus')
+      : peers.command(drNodeId, 'node', 'drStatus'),
+    commands.ask('calls', 'directory').catch(() => undefined),
+  ]);
+  const { epoch, phase } = status.own;
+  const action = decideAction(status);
+  return {
+    drNodeId,
+    isAutomatic: status.layout === 'two-two-one',
+    epoch,
+    phase,
+    nodes: status.peers.map((peer) => ({
+      nodeId: peer.nodeId,
+      state: decideRejoinState(peer, epoch),
+      silentMs: peer.silentMs,
+      problem: peer.report?.problem ?? null,
+      mergedRows: peer.report?.salvage?.mergedRows ?? 0,
+      unmerged: peer.report?.salvage?.unmerged.map((rows) => ({ ...rows, keys: [...rows.keys] })) ?? [],
+    })),
+    hasQuorum: status.hasLeader,
+    storeProblem: status.storeProblem ?? null,
+    outOfSyncMs: status.outOfSyncMs,
+    newestCallWallMs: status.newestCallWallMs,
+    clockErrorMs: decideClockErrorMs(status),
+    trunks: directory?.trunks.map(({ id, drWay }) => ({ id, drWay })) ?? null,
+    action,
+    refusal: findRefusal(action, status),
+    operationId: await findLatestOperationId(parts, status),
+  };
+}
+
+function servicesOf({ commands, peers, live, store, settings, clock }: RouteParts): FullSiteServices {
+  const countOpened = async (nodeId: string): Promise<number> => {
+    const status =
+      nodeId === settings.node
+        ? commands.ask('calls', 'drStatus')
+        : peers.command(nodeId, 'calls', 'drStatus');
+    return (await status).opened;
+  };
+  return {
+    node: createClient((method, params) => commands.forward('node', method, params)),
+    calls: createClient((method, params) => commands.forward('calls', method, params)),
+    readSiteNodes: () =>
+      live
+        .siteSnapshot()
+        .nodes.filter(({ location }) => location === 'site')
+        .map((node) => ({
+          nodeId: node.nodeId,
+          canServe: node.isControlReachable && node.isEngineReachable && node.isMediaReachable,
+          isIsolated: node.state !== 'fresh' || node.isolatedSinceWallMs !== null,
+          takesCalls: node.state === 'fresh' && !node.isFenced,
+          backlog: node.backlog,
+        })),
+    isAutomatic: settings.layout === 'two-two-one',
+    assertHealthy: () => {
+      assertHealthy(live.siteSnapshot().nodes);
+    },
+    readStaffedExtensions: () =>
+      live
+        .siteSnapshot()
+        .seats.flatMap(({ extension, state, isReachable }) =>
+          state === 'loggedOut' || !isReachable ? [] : extension,
+        ),
+    countCalls: async () => {
+      const nodes = live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
+      const counts = await Promise.all(nodes.map(({ nodeId }) => countOpened(nodeId)));
+      return counts.reduce((sum, count) => sum + count, 0);
+    },
+    countCdrs: async (sinceWallMs) => {
+      const sql = `SELECT COUNT(*) AS calls, COUNT(CASE WHEN end_reason IN ('siteLost', 'processDied') THEN 1 END) AS cut_off
+        FROM calls WHERE opened_wall_ms >= ?`;
+      const [row] = await store.query([sql, sinceWallMs], 'weak', STORE_TIMEOUT_MS);
+      return { all: Number(row?.['calls']), cutOff: Number(row?.['cut_off']) };
+    },
+    clock,
+  };
+}
+
+/** Starts the operation that tests and reports an automatic promotion, once, on the node that made it. */
+async function reportAutomaticPromotion({
+  commands,
+  operations,
+  live,
+  settings,
+  log,
+}: RouteParts): Promise<void> {
+  const { nodes } = live.siteSnapshot();
+  if (!nodes.some(({ nodeId, isDrServing }) => nodeId === settings.node && isDrServing)) return;
+  try {
+    const { phase, promotionId = '' } = (await commands.ask('node', 'drStatus')).own;
+    if (phase !== 'serving' || !promotionId.startsWith(automaticPromotionPrefix(settings.node))) return;
+    const [latest] = await operations.list({ kind: AUTOMATIC_KIND, limit: 1 });
+    if (latest?.params['promotionId'] === promotionId) return;
+    await operations.start({ kind: AUTOMATIC_KIND, params: { promotionId }, participants: [], actor: '' });
+  } catch (error) {
+    if (!isOperatingError(error)) throw error;
+    log.debug({ err: error }, 'cannot report an automatic promotion yet');
+  }
+}
+
+export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { operations, schedule } = parts;
+  const services = servicesOf(parts);
+  operations.register(KINDS.promote, promotionPlan(services));
+  operations.register(KINDS.failback, failbackPlan(services));
+  operations.register(KINDS.fullSite, fullSitePlan(services));
+  operations.register(AUTOMATIC_KIND, automaticPromotionPlan(services));
+  if (services.isAutomatic === true)
+    schedule({
+      name: 'automatic-promotion',
+      expression: '*/2 * * * * *',
+      isOurs: () => true,
+      run: () => reportAutomaticPromotion(parts),
+    });
+  operations.addCommands(DR_CONTRACT, {
+    startDrOperation: async ({ action, participants, actor = CONSOLE_ACTOR }) => {
+      if (actor !== CONSOLE_ACTOR) {
+        await checkForwarded(parts.identity, { action, participants, actor });
+        return startHere(parts, action, participants, actor);
+      }
+      const act = { command: COMMANDS[action], names: participants };
+      return overrideAtConsole(parts.identity, act, (by) => startHere(parts, action, [by], actor));
+    },
+  });
+  routes.add('GET /api/promotion', () => readPromotion(parts));
+  addHeldRoutes(routes, parts);
+}

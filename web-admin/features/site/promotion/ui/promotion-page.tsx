@@ -1,0 +1,169 @@
+/** Page for DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Card, Col, Descriptions, Row, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import type { PromotionView } from '../api.ts';
+import { HeldWork } from './held-work.tsx';
+import { TwoPeople } from './two-people.tsx';
+import { TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';
+
+interface Props {
+  readonly view: PromotionView;
+}
+
+const POLL_INTERVAL_MS = 1500;
+const STATE_COLORS: Readonly<Record<string, string>> = { silent: 'red', replica: 'green', voter: 'green' };
+
+const seconds = (ms: number): string => String(Math.round(ms / 1000));
+
+function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }): ReactNode {
+  const t = useTexts();
+  const { state, silentMs, problem, mergedRows, unmerged } = node;
+  return (
+    <div>
+      <Tag color={STATE_COLORS[state] ?? 'gold'}>{t(`promotion.node.${state}`)}</Tag>{' '}
+      {state === 'silent' && silentMs !== null
+        ? t('promotion.silentFor', { seconds: seconds(silentMs) })
+        : ''}
+      {mergedRows > 0 ? t('finding.mergedRows', { value: String(mergedRows) }) : ''}
+      {problem === null ? null : <div role="alert">{problem}</div>}
+      {unmerged.map(({ table, count, keys }) => (
+        <div key={table}>
+          {t('finding.unmergedRows', { value: `${table} ${String(count)} (${keys.join(', ')})` })}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Evidence({ view }: Props): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const { nodes, hasQuorum, storeProblem, outOfSyncMs, newestCallWallMs, action } = view;
+  const lossText =
+    outOfSyncMs === null
+      ? t('promotion.lossUnknown')
+      : t('promotion.lossSince', { seconds: seconds(outOfSyncMs) });
+  const loss = [
+    { label: t('promotion.loss'), children: hasQuorum ? t('promotion.lossInSync') : lossText },
+    {
+      label: t('promotion.newestCall'),
+      children: newestCallWallMs === null ? '-' : timeText(newestCallWallMs, settings.zone, true),
+    },
+  ];
+  const items = [
+    ...nodes.map((node) => ({
+      label: t('promotion.node', { node: node.nodeId.toUpperCase() }),
+      children: <PrimaryNode node={node} />,
+    })),
+    {
+      label: t('promotion.store'),
+      children: storeProblem ?? t(hasQuorum ? 'promotion.quorum' : 'promotion.noQuorum'),
+    },
+    ...(action === 'failback' ? [] : loss),
+  ];
+  return (
+    <Card size="small" title={t('promotion.evidence')} className="gap-below">
+      <Descriptions column={1} size="small" items={items} />
+    </Card>
+  );
+}
+
+function Trunks({ view: { trunks } }: Props): ReactNode {
+  const t = useTexts();
+  const items = trunks?.map(({ id, drWay }) => ({
+    label: id,
+    children: codeText(t, 'promotion.way', drWay),
+  }));
+  return (
+    <Card size="small" title={t('promotion.trunks')} className="gap-below">
+      {items === undefined ? t('promotion.noTrunks') : <Descriptions column={1} size="small" items={items} />}
+    </Card>
+  );
+}
+
+function Decision({ view }: Props): ReactNode {
+  const t = useTexts();
+  const { action, refusal, drNodeId, isAutomatic } = view;
+  return (
+    <Card size="small" title={t('promotion.decision')} className="gap-below">
+      {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
+      {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${action}`)}</p>}
+      {refusal === null ? null : (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-below"
+          title={codeText(t, 'error', refusal.code, refusal)}
+        />
+      )}
+      <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
+    </Card>
+  );
+}
+
+function Promotion({ view }: Props): ReactNode {
+  const t = useTexts();
+  const { phase, action, clockErrorMs, operationId } = view;
+  const isSiteSilent = phase === 'waiting' && view.nodes.every(({ state }) => state === 'silent');
+  const severity = phase === 'waiting' ? 'success' : 'warning';
+  return (
+    <>
+      <Alert
+        showIcon
+        className="gap-below"
+        type={isSiteSilent ? 'error' : severity}
+        title={t(isSiteSilent ? 'promotion.siteSilent' : `promotion.phase.${phase}`)}
+      />
+      {clockErrorMs === 0 ? null : (
+        <Alert
+          showIcon
+          type="warning"
+          className="gap-below"
+          title={t('promotion.clock', { seconds: seconds(clockErrorMs) })}
+        />
+      )}
+      <Row gutter={16}>
+        <Col xs={24} lg={12}>
+          {view.epoch > 0 && <HeldWork />}
+          <Evidence view={view} />
+          <Trunks view={view} />
+        </Col>
+        <Col xs={24} lg={12}>
+          {phase === 'promoting' ? null : <Decision view={view} />}
+          <Card size="small" title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}>
+            {operationId === null ? (
+              <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
+            ) : (
+              <OperationProgress operationId={operationId} />
+            )}
+          </Card>
+        </Col>
+      </Row>
+    </>
+  );
+}
+
+export default function PromotionPage(): ReactNode {
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['promotion'],
+    queryFn: () => callApi('GET /api/promotion'),
+    refetchInterval: POLL_INTERVAL_MS,
+  });
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('nav.promotion')}</h1>
+      </div>
+      <TwoPeopleHelp />
+      <QueryResult query={query}>{(view) => <Promotion view={view} />}</QueryResult>
+    </>
+  );
+}

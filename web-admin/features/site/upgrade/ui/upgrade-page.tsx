@@ -1,0 +1,214 @@
+/** The Upgrade page: the release of each machine, the upload of a package, and the progress of an upgrade. */
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { Alert, Button, Card, Checkbox, Flex, Form, Input, Table, Tag, Upload } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { ApiError, callApi, toApiError } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { uploadInChunks } from '#web-admin/ui/upload.ts';
+import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
+import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import type { UpgradeView } from '../api.ts';
+
+const REFRESH_MS = 5000;
+const VALID_HOURS = 4;
+
+type Machine = UpgradeView['machines'][number];
+
+function Machines({ machines }: Pick<UpgradeView, 'machines'>): ReactNode {
+  const t = useTexts();
+  const kindOf = ({ role, location }: Machine) => (role === 'full' && location === 'dr' ? 'dr' : role);
+  const healthOf = ({ release, faults }: Machine): ReactNode => {
+    if (release === null) return <Tag color="error">{t('upgrade.notResponding')}</Tag>;
+    return (
+      <Tag color={faults.length === 0 ? 'success' : 'warning'}>
+        {faults.join(', ') || t('upgrade.healthy')}
+      </Tag>
+    );
+  };
+  return (
+    <Table<Machine>
+      size="small"
+      rowKey="id"
+      pagination={false}
+      dataSource={machines}
+      columns={[
+        { title: t('upgrade.machine'), render: (_, { id }) => id.toUpperCase() },
+        { title: t('upgrade.role'), render: (_, machine) => t(`upgrade.role.${kindOf(machine)}`) },
+        { title: t('upgrade.release'), dataIndex: 'release' },
+        { title: t('upgrade.health'), render: (_, machine) => healthOf(machine) },
+      ]}
+    />
+  );
+}
+
+interface StartValues {
+  readonly acceptsInterruption?: boolean;
+  readonly reason: string;
+}
+
+/** Starts the upgrade or, if it is refused, requests an override. */
+function StartDialog(props: {
+  readonly view: UpgradeView;
+  readonly version: string;
+  readonly close: () => void;
+}): ReactNode {
+  const { view, version, close } = props;
+  const t = useTexts();
+  // The dialog keeps its purpose when the view is refreshed.
+  const [isOverride] = useState(view.refusals.length > 0);
+  const send = ({ acceptsInterruption = false, reason }: StartValues): Promise<unknown> =>
+    isOverride
+      ? callApi('POST /api/approvals', {
+          body: { kind: 'upgradeOverride', subject: version, reason, hours: VALID_HOURS },
+        })
+      : callApi('POST /api/upgrade', { body: { version, acceptsInterruption } });
+  const mustAccept = { type: 'enum' as const, enum: [true], required: true, message: t('login.needed') };
+  return (
+    <FormFrame<StartValues>
+      title={t('operationKind.upgrade', { release: version })}
+      initial={{}}
+      send={send}
+      close={close}
+      saveText={t(isOverride ? 'approval.send' : 'upgrade.start')}
+    >
+      <p>{t('upgrade.startHelp')}</p>
+      <p>{t('upgrade.vaultHelp')}</p>
+      {view.interruptsCalls ? (
+        <>
+          <Alert type="warning" showIcon className="gap-below" title={t('upgrade.interruptsCalls')} />
+          <Form.Item name="acceptsInterruption" valuePropName="checked" rules={[mustAccept]}>
+            <Checkbox>{t('upgrade.acceptInterruption')}</Checkbox>
+          </Form.Item>
+        </>
+      ) : null}
+      {isOverride ? (
+        <Form.Item
+          name="reason"
+          label={t('approval.why')}
+          rules={[{ required: true, message: t('login.needed') }]}
+        >
+          <Input.TextArea rows={2} maxLength={500} />
+        </Form.Item>
+      ) : null}
+    </FormFrame>
+  );
+}
+
+function PackageCard({
+  view,
+  refresh,
+}: {
+  readonly view: UpgradeView;
+  readonly refresh: () => void;
+}): ReactNode {
+  const { isManaged, version, refusals, interruptsCalls } = view;
+  const t = useTexts();
+  const [percent, setPercent] = useState(0);
+  const [isStarting, setStarting] = useState(false);
+  const upload = useMutation({
+    mutationFn: async (file: File) => {
+      await uploadInChunks(file, (body) => callApi('PUT /api/upgrade/package', { body }), setPercent);
+      await callApi('POST /api/upgrade/package/finish');
+    },
+    onSettled: refresh,
+  });
+  const chooser = (
+    <Upload
+      accept=".deb"
+      showUploadList={false}
+      disabled={!isManaged || upload.isPending}
+      beforeUpload={(file) => {
+        upload.mutate(file);
+        return false;
+      }}
+    >
+      <Button disabled={!isManaged} loading={upload.isPending}>
+        {upload.isPending ? t('upgrade.uploading', { percent }) : t('upgrade.upload')}
+      </Button>
+    </Upload>
+  );
+  return (
+    <Card size="small" className="gap-below" title={t('upgrade.package')} extra={chooser}>
+      <Flex vertical gap="small">
+        {upload.error === null ? null : <ErrorNotice error={toApiError(upload.error)} />}
+        {version === null ? (
+          <div className="hint">{t(isManaged ? 'upgrade.noPackage' : 'upgrade.unmanaged')}</div>
+        ) : (
+          <>
+            <Alert type="success" showIcon title={t('upgrade.verified', { version })} />
+            {refusals.map((refusal) => (
+              <ErrorNotice key={refusal.code} error={new ApiError(0, { ...refusal, retryable: false })} />
+            ))}
+            {interruptsCalls ? <Alert type="warning" showIcon title={t('upgrade.interruptsCalls')} /> : null}
+            <div>
+              <Button
+                type={refusals.length === 0 ? 'primary' : 'default'}
+                disabled={upload.isPending || refusals.some(({ isOverridable }) => !isOverridable)}
+                onClick={() => {
+                  setStarting(true);
+                }}
+              >
+                {t(refusals.length === 0 ? 'upgrade.start' : 'upgrade.requestOverride')}
+              </Button>
+            </div>
+          </>
+        )}
+      </Flex>
+      {isStarting && version !== null ? (
+        <StartDialog
+          view={view}
+          version={version}
+          close={() => {
+            setStarting(false);
+            refresh();
+          }}
+        />
+      ) : null}
+    </Card>
+  );
+}
+
+export default function UpgradePage(): ReactNode {
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['upgrade'],
+    queryFn: () => callApi('GET /api/upgrade'),
+    refetchInterval: ({ state }) => (state.data?.isManaged === false ? false : REFRESH_MS),
+  });
+  const approvals = useQuery({
+    queryKey: ['upgrade-approvals'],
+    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
+    refetchInterval: REFRESH_MS,
+    enabled: query.data?.isManaged === true && !query.data.isRunning,
+  });
+  const refresh = (): void => {
+    for (const one of [query, approvals]) void one.refetch();
+  };
+  return (
+    <>
+      <h1>{t('nav.upgrade')}</h1>
+      {approvals.data
+        ?.filter(({ kind, state }) => kind === 'upgradeOverride' && state === 'pending')
+        .map((one) => (
+          <Approval key={one.approvalId} one={one} done={refresh} />
+        ))}
+      <QueryResult query={query}>
+        {(view) => (
+          <>
+            {view.isRunning ? null : <PackageCard view={view} refresh={refresh} />}
+            <Card size="small" className="gap-below" title={t('upgrade.machines')}>
+              <Machines machines={view.machines} />
+            </Card>
+            {view.operationId === null ? null : (
+              <Card size="small" title={t('upgrade.latest')}>
+                <OperationProgress operationId={view.operationId} onFinished={refresh} />
+              </Card>
+            )}
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

@@ -1,4 +1,0 @@
-import { OPERATOR_ROLES } from '../../../auth/model/roles.js';
-
-/** These see the surge plan, and start and end it. Only operators edit it, and see the reserve agents' numbers. */
-export const SURGE_MANAGERS = [...OPERATOR_ROLES, 'supervisor'] as const;

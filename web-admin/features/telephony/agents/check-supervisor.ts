@@ -1,0 +1,68 @@
+/** Limits a supervisor's changes to the agents of the supervisor's own departments. */
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { badField } from '../../recording/recordings/access-rules.js';
+import { isOperator, mayManageAgent } from '#web-admin/auth/model/supervised.js';
+
+interface AgentChange {
+  readonly departments: readonly string[];
+  readonly account?: string;
+}
+
+/** A linked account sees the agent's callers and reviews, so it too must belong to the supervisor's departments. */
+function mayLink({ identity }: RouteParts, supervisor: AccountRecord, accountName: string): boolean {
+  const linked = identity.options.cache.findByName(accountName.toLowerCase());
+  if (linked === undefined) return false;
+  return (
+    AGENT_ROLES.some((role) => linked.roles.includes(role)) && mayManageAgent(supervisor, linked.departments)
+  );
+}
+
+/**
+ * Checks a change to an agent. Operators may make any change.
+ * @param change Undefined if the agent is deleted.
+ * @returns The revision of the agent that was checked. Send it with the change, so that the check cannot become outdated.
+ * @throws PANEL_OTHER_DEPARTMENT, PANEL_BAD_REQUEST
+ */
+export async function checkSupervisor(
+  parts: RouteParts,
+  account: AccountRecord,
+  agentId: string,
+  change?: AgentChange,
+): Promise<string | undefined> {
+  if (isOperator(account)) return undefined;
+  const { live, identity } = parts;
+  await live.refreshDirectory();
+  const known = live.directory.agents.find(({ id }) => id === agentId);
+  if (known === undefined && change === undefined)
+    throw panelErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
+  if (known !== undefined && !mayManageAgent(account, known.departments)) {
+    identity.audit(
+      account.accountId,
+      change === undefined ? 'agentRemoved' : 'agentChanged',
+      agentId,
+      'refused',
+      {},
+    );
+    throw panelErrors.PANEL_OTHER_DEPARTMENT({ agentId });
+  }
+  if (change !== undefined && !mayManageAgent(account, change.departments))
+    throw badField(
+      'departments',
+      'a department is not yours, or none is given',
+      'Choose one or more of your own departments.',
+    );
+  if (
+    change?.account !== undefined &&
+    change.account !== known?.account &&
+    !mayLink(parts, account, change.account)
+  )
+    throw badField(
+      'account',
+      'the account cannot be linked',
+      'Enter the username of an agent account in your own departments.',
+    );
+  return known?.revision;
+}

@@ -1,0 +1,201 @@
+/** Forms for editing agents and seats. */
+import { App, Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { Directory } from '#web-admin/site-state/directory.ts';
+import type { SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { errorText } from '#web-admin/ui/error-text.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { mayManageAgent } from '#web-admin/auth/model/supervised.ts';
+
+export type Agent = Directory['agents'][number];
+
+/**
+ * Waits for a save, which takes effect on all nodes at once. The directory is reloaded even on failure, because another
+ * user may have changed it.
+ */
+function useSaving(): (work: Promise<unknown>) => Promise<void> {
+  const t = useTexts();
+  const { refresh } = useSite();
+  const { message } = App.useApp();
+  return async (work) => {
+    await work.finally(refresh);
+    void message.success(t('staff.saved'));
+  };
+}
+
+function Duties(): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
+  return (
+    <>
+      <Form.Item name="departments" label={t('staff.departments')}>
+        <Select
+          mode="multiple"
+          options={directory.departments
+            .filter(({ id }) => mayManageAgent(account, [id]))
+            .map(({ id, names }) => ({ value: id, label: names[language] }))}
+        />
+      </Form.Item>
+      <Form.Item name="skills" label={t('staff.skills')} extra={t('staff.skillsHelp')}>
+        <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
+      </Form.Item>
+    </>
+  );
+}
+
+interface AgentValues {
+  readonly id: string;
+  readonly name: string;
+  readonly pin?: string;
+  readonly departments: string[];
+  readonly skills: string[];
+  readonly language: 'zh' | 'en';
+  readonly account?: string;
+}
+
+function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close: () => void }): ReactNode {
+  const t = useTexts();
+  const { refresh } = useSite();
+  const { message } = App.useApp();
+  const { id, name } = agent;
+  const remove = (): void => {
+    callApi('DELETE /api/staff/agents/:agentId', { params: { agentId: id } }).then(
+      () => {
+        refresh();
+        close();
+      },
+      (error: unknown) => void message.error(errorText(t, error)),
+    );
+  };
+  return (
+    <Popconfirm title={t('staff.removeSure', { name })} onConfirm={remove}>
+      <Button danger className="left-act">
+        {t('staff.remove')}
+      </Button>
+    </Popconfirm>
+  );
+}
+
+/** Form for editing an agent, or for adding one if none is given. */
+export function AgentForm(props: {
+  readonly agent: Agent | undefined;
+  readonly close: () => void;
+}): ReactNode {
+  const { agent, close } = props;
+  const t = useTexts();
+  const saving = useSaving();
+  const isNew = agent === undefined;
+  const needed = { required: true, message: t('login.needed') };
+  const send = ({ id, pin = '', account = '', ...values }: AgentValues): Promise<unknown> =>
+    saving(
+      callApi('POST /api/staff/agents/:agentId', {
+        params: { agentId: id },
+        body: {
+          ...values,
+          isNew,
+          ...(pin === '' ? {} : { pin }),
+          ...(account === '' ? {} : { account }),
+          ...(isNew ? {} : { revision: agent.revision }),
+        },
+      }),
+    );
+  return (
+    <FormFrame<AgentValues>
+      title={isNew ? t('staff.add') : agent.name}
+      initial={
+        isNew
+          ? { departments: [], skills: [], language: 'zh' }
+          : {
+              ...agent,
+              departments: [...agent.departments],
+              skills: [...agent.skills],
+              language: agent.language === 'en' ? 'en' : 'zh',
+            }
+      }
+      send={send}
+      close={close}
+      extra={isNew ? null : <RemoveButton agent={agent} close={close} />}
+    >
+      <Form.Item
+        name="id"
+        label={t('staff.id')}
+        extra={isNew ? t('staff.idHelp') : undefined}
+        rules={[{ ...needed, pattern: /^\d{1,16}$/, message: t('staff.idHelp') }]}
+      >
+        <Input disabled={!isNew} maxLength={16} inputMode="numeric" autoComplete="off" />
+      </Form.Item>
+      <Form.Item name="name" label={t('staff.name')} rules={[needed]}>
+        <Input maxLength={64} autoComplete="off" />
+      </Form.Item>
+      <Form.Item
+        name="pin"
+        label={t(isNew ? 'staff.pin' : 'staff.newPin')}
+        rules={[{ required: isNew, pattern: /^\d{4,16}$/, message: t('staff.pin') }]}
+      >
+        <Input.Password maxLength={16} inputMode="numeric" autoComplete="new-password" />
+      </Form.Item>
+      <Duties />
+      <Form.Item name="language" label={t('staff.language')}>
+        <Select
+          options={[
+            { value: 'zh', label: t('promptLanguage.zh-CN') },
+            { value: 'en', label: t('promptLanguage.en') },
+          ]}
+        />
+      </Form.Item>
+      <Form.Item name="account" label={t('staff.account')} extra={t('staff.accountHelp')}>
+        <Input maxLength={128} autoComplete="off" />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+interface SeatValues {
+  readonly departments: string[];
+  readonly skills: string[];
+  readonly takesEmergencies: boolean;
+}
+
+export function SeatForm({
+  seat,
+  close,
+}: {
+  readonly seat: SnapshotSeat;
+  readonly close: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const saving = useSaving();
+  const { seatId, extension, takesEmergencies } = seat;
+  // Use the seat's configured values, because the snapshot shows those of the logged-in agent. Capture them when the
+  // dialog opens, so that the revision detects a concurrent change.
+  const [known] = useState(() => directory.seats.find(({ id }) => id === seatId));
+  return (
+    <FormFrame<SeatValues>
+      title={`${t('staff.phone')} ${extension}`}
+      initial={{
+        departments: [...(known?.departments ?? [])],
+        skills: [...(known?.skills ?? [])],
+        takesEmergencies: known?.takesEmergencies ?? takesEmergencies,
+      }}
+      send={(duties) =>
+        saving(
+          callApi('POST /api/staff/seats/:seatId', {
+            params: { seatId },
+            body: { ...duties, ...(known === undefined ? {} : { revision: known.revision }) },
+          }),
+        )
+      }
+      close={close}
+    >
+      <Duties />
+      <Form.Item name="takesEmergencies" label={t('staff.takesEmergencies')} valuePropName="checked">
+        <Switch />
+      </Form.Item>
+    </FormFrame>
+  );
+}

@@ -1,0 +1,175 @@
+/** Page for seats and agents: who is logged in where, and whether the phone is reachable. */
+import { EditOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Empty, Skeleton, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { durationText, useNow } from '#web-admin/ui/clock.ts';
+import { useI18n, codeText } from '#web-admin/ui/i18n.tsx';
+import { useLive } from '#web-admin/ui/live.ts';
+import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { AGENT_MANAGERS, mayManageAgent } from '#web-admin/auth/model/supervised.ts';
+import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
+
+interface SeatProps {
+  readonly seat: SnapshotSeat;
+  readonly call: SnapshotCall | undefined;
+  readonly nowMs: number;
+  /** Undefined if the user may not edit. */
+  readonly edit: (() => void) | undefined;
+}
+
+function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const { extension, agentId, state, isReachable, takesEmergencies, reason, departmentIds, node } = seat;
+  const shown = isReachable ? state : 'unreachable';
+  const why = directory.reasons.find(({ code }) => code === reason)?.names[language];
+  return (
+    <li className={`seat seat-${shown}`}>
+      <div className="seat-head">
+        <b>{extension}</b>
+        {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        <span className="seat-node">{node === null ? '' : node.toUpperCase()}</span>
+        {edit === undefined ? null : (
+          <Button
+            type="text"
+            size="small"
+            icon={<EditOutlined />}
+            aria-label={`${t('staff.editSeat')} ${extension}`}
+            onClick={edit}
+          />
+        )}
+      </div>
+      <div className="seat-who">{agentId === null ? t('seat.noAgent') : agentName(directory, agentId)}</div>
+      <div className="seat-state">
+        {codeText(t, 'seatState', shown)}
+        {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
+        {call === undefined ? '' : ` · ${durationText(nowMs - call.openedWallMs)}`}
+      </div>
+      <div className="hint">
+        {departmentIds.map((id) => departmentName(directory, id, language)).join(' · ')}
+      </div>
+    </li>
+  );
+}
+
+/** Warns about departments served by only one node, so that the effect of a seat change is visible at once. */
+function OneSided(): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  return (directory.oneSided ?? []).map(({ departmentId, node, isOfEmergencies }) => (
+    <Alert
+      key={departmentId}
+      showIcon
+      type="warning"
+      className="gap-below"
+      title={t(isOfEmergencies ? 'staff.oneSidedEmergencies' : 'staff.oneSided', {
+        department: departmentName(directory, departmentId, language),
+        node: node.toUpperCase(),
+      })}
+    />
+  ));
+}
+
+export default function AgentsPage(): ReactNode {
+  const { t, language } = useI18n();
+  const { directory, account } = useSite();
+  const { snapshot } = useLive();
+  const nowMs = useNow();
+  const [seatId, setSeatId] = useState<string>();
+  const [shown, setShown] = useState<{ readonly agent: Agent | undefined }>();
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  if (snapshot === undefined) return <Skeleton active />;
+  const callOf = (seatId: string): SnapshotCall | undefined =>
+    snapshot.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
+  const chosen = snapshot.seats.find((seat) => seat.seatId === seatId);
+  const isIn = new Set(snapshot.seats.map(({ agentId }) => agentId));
+  return (
+    <>
+      <h1>{t('nav.staff')}</h1>
+      <OneSided />
+      {snapshot.seats.length === 0 ? <Empty description={t('seat.none')} /> : null}
+      <ul className="seats">
+        {snapshot.seats.map((seat) => (
+          <SeatCard
+            key={seat.seatId}
+            seat={seat}
+            call={callOf(seat.seatId)}
+            nowMs={nowMs}
+            edit={
+              mayChange
+                ? () => {
+                    setSeatId(seat.seatId);
+                  }
+                : undefined
+            }
+          />
+        ))}
+      </ul>
+      {chosen === undefined ? null : (
+        <SeatForm
+          key={chosen.seatId}
+          seat={chosen}
+          close={() => {
+            setSeatId(undefined);
+          }}
+        />
+      )}
+      {shown === undefined ? null : (
+        <AgentForm
+          agent={shown.agent}
+          close={() => {
+            setShown(undefined);
+          }}
+        />
+      )}
+      <Card
+        size="small"
+        title={t('staff.agents')}
+        className="gap-above"
+        extra={
+          hasRole(account, ...AGENT_MANAGERS) ? (
+            <Button
+              size="small"
+              onClick={() => {
+                setShown({ agent: undefined });
+              }}
+            >
+              {t('staff.add')}
+            </Button>
+          ) : null
+        }
+      >
+        <ul className="staff">
+          {directory.agents.map((agent) => {
+            const { id, name, departments, skills } = agent;
+            return (
+              <li key={id}>
+                <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
+                <b>{name}</b> <span className="hint">{id}</span>
+                <span className="hint">
+                  {[...departments.map((one) => departmentName(directory, one, language)), ...skills].join(
+                    ' · ',
+                  )}
+                </span>
+                <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
+                {mayManageAgent(account, departments) ? (
+                  <Button
+                    type="text"
+                    size="small"
+                    icon={<EditOutlined />}
+                    aria-label={`${t('staff.edit')} ${name}`}
+                    onClick={() => {
+                      setShown({ agent });
+                    }}
+                  />
+                ) : null}
+              </li>
+            );
+          })}
+        </ul>
+      </Card>
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+/** A searchable list of departments and colleagues with their presence, which also accepts a number. */
+import { Input } from 'antd';
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
+import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSeatPart } from './use-contact.ts';
+import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
+
+interface Entry {
+  readonly key: string;
+  readonly to: PhoneDestination;
+  readonly name: string;
+  readonly detail: string;
+  readonly presence: string;
+  /** The colour of the presence dot, which also orders the colleagues. */
+  readonly tone: (typeof TONES)[number];
+}
+
+const TONES = ['good', 'warn', 'bad', 'unknown'] as const;
+const SEAT_TONES: Readonly<Record<string, Entry['tone']>> = {
+  ready: 'good',
+  wrapUp: 'warn',
+  notReady: 'warn',
+  talking: 'bad',
+};
+const SHOWN_MAX = 60;
+
+function useEntries(hasDepartments: boolean): readonly Entry[] {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const live = useSeatPart((own, { seats, queues }) => ({
+    seats: seats.filter(({ seatId }) => seatId !== own.seatId),
+    queues: hasDepartments ? queues : [],
+  }));
+  const departments = (live?.queues ?? []).map(({ departmentId, seatsIn, seatsReady, waiting }): Entry => ({
+    key: `department ${departmentId}`,
+    to: { departmentId },
+    name: departmentName(directory, departmentId, language),
+    detail: t('directory.queue'),
+    presence: seatsIn === 0 ? t('directory.unstaffed') : t('directory.load', { ready: seatsReady, waiting }),
+    tone: seatsReady > 0 ? 'good' : seatsIn > 0 ? 'warn' : 'unknown',
+  }));
+  const colleagues = (live?.seats ?? []).map((seat): Entry => {
+    const { extension, agentId, departmentIds, isReachable } = seat;
+    const state = isReachable ? seat.state : 'unreachable';
+    const reason = directory.reasons.find(({ code }) => state === 'notReady' && code === seat.reason);
+    return {
+      key: `seat ${seat.seatId}`,
+      to: { number: extension },
+      name: `${extension} ${agentName(directory, agentId)}`,
+      detail: departmentIds.map((id) => departmentName(directory, id, language)).join(' · '),
+      presence: reason?.names[language] ?? codeText(t, 'seatState', state),
+      tone: SEAT_TONES[state] ?? 'unknown',
+    };
+  });
+  return [...departments, ...colleagues.sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone))];
+}
+
+interface DirectoryPickerProps {
+  /** Called on Enter and on a double click. */
+  readonly onPick: (to: PhoneDestination, hasShift: boolean) => void;
+  /** Renders the buttons for the selected entry. */
+  readonly actions: (to: PhoneDestination | undefined) => ReactNode;
+  readonly hasDepartments?: boolean;
+}
+
+export function DirectoryPicker({ onPick, actions, hasDepartments = true }: DirectoryPickerProps): ReactNode {
+  const { t } = useI18n();
+  const id = useId();
+  const list = useRef<HTMLUListElement>(null);
+  const input = useDialogFocus();
+  const [text, setText] = useState('');
+  // Presence changes reorder the list, so the selection is kept by key.
+  const [selectedKey, setSelectedKey] = useState<string>();
+  const wanted = text.trim().toLowerCase();
+  const number = wanted.replaceAll(/[\s()-]/g, '');
+  const found = useEntries(hasDepartments).filter(({ name, detail }) =>
+    `${name} ${detail}`.toLowerCase().includes(wanted),
+  );
+  const exact = found.find(({ to }) => 'number' in to && to.number === number);
+  const typed: Entry = {
+    key: 'typed',
+    to: { number },
+    name: number,
+    detail: t('directory.number'),
+    presence: '',
+    tone: 'unknown',
+  };
+  const first = /^\+?\d{3,20}$/.test(number) ? [exact ?? typed] : [];
+  const entries = [...first, ...found.filter((one) => !first.includes(one))].slice(0, SHOWN_MAX);
+  // Nothing is selected at first, so that a stray Enter sends the caller nowhere.
+  const at =
+    selectedKey === undefined && wanted !== '' ? 0 : entries.findIndex(({ key }) => key === selectedKey);
+  const selected = entries[at];
+  useEffect(() => {
+    list.current?.children[at]?.scrollIntoView({ block: 'nearest' });
+  }, [at]);
+  const press = (event: KeyboardEvent): void => {
+    if (event.nativeEvent.isComposing) return;
+    if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
+      event.preventDefault();
+      const next = at + (event.key === 'ArrowDown' ? 1 : -1);
+      setSelectedKey(entries[Math.max(0, Math.min(next, entries.length - 1))]?.key);
+    } else if (event.key === 'Enter' && selected !== undefined) {
+      event.preventDefault();
+      onPick(selected.to, event.shiftKey);
+    }
+  };
+  return (
+    <div className="directory">
+      <Input
+        ref={input}
+        role="combobox"
+        aria-expanded
+        aria-controls={id}
+        aria-activedescendant={selected && `${id}-${String(at)}`}
+        aria-label={t('directory.search')}
+        placeholder={t('directory.search')}
+        autoComplete="off"
+        maxLength={40}
+        value={text}
+        onKeyDown={press}
+        onChange={({ target }) => {
+          setText(target.value);
+          setSelectedKey(undefined);
+        }}
+      />
+      <ul ref={list} id={id} role="listbox" aria-label={t('directory.title')} hidden={entries.length === 0}>
+        {entries.map(({ key, to, name, detail, presence, tone }, index) => (
+          <li
+            key={key}
+            id={`${id}-${String(index)}`}
+            role="option"
+            aria-selected={index === at}
+            onClick={() => {
+              setSelectedKey(key);
+            }}
+            onDoubleClick={() => {
+              onPick(to, false);
+            }}
+          >
+            <span className={`dot dot-${tone}`} aria-hidden="true" />
+            <b>{name}</b>
+            <span className="hint">{detail}</span>
+            <span>{presence}</span>
+          </li>
+        ))}
+      </ul>
+      {entries.length === 0 ? <p className="hint">{t('directory.none')}</p> : null}
+      <div className="directory-actions">{actions(selected?.to)}</div>
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+/** Logs the agent in at a phone. The panel's login is enough, so no PIN is asked. */
+import { Button, Card, Form, Select } from 'antd';
+import { useEffect, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLive } from '#web-admin/ui/live.ts';
+import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { findDeskSeatId, rememberDeskSeat, takeNewLogin } from './own-phone.ts';
+
+interface LoginValues {
+  readonly seatId: string;
+}
+
+export function SeatLogin(): ReactNode {
+  const t = useTexts();
+  const seats = useLive().snapshot?.seats ?? [];
+  const { directory } = useSite();
+  const [form] = Form.useForm<LoginValues>();
+  const { isBusy, notice, send } = useSubmission(form);
+  const desk = seats.find(({ seatId }) => seatId === findDeskSeatId());
+  const isDeskFree = desk?.isReachable === true && desk.agentId === null;
+  useEffect(() => {
+    if (takeNewLogin() && isDeskFree) form.submit();
+  }, [form, isDeskFree]);
+  const logIn = ({ seatId }: LoginValues): void => {
+    send(
+      () => callApi('POST /api/seat', { body: { kind: 'login', seatId } }),
+      ({ outcome }) => {
+        if (outcome === 'loginOk') rememberDeskSeat(seatId);
+        else form.setFields([{ name: 'seatId', errors: [codeText(t, 'seatOutcome', outcome)] }]);
+      },
+    );
+  };
+  // Include phones where another agent is still logged in. As at the phone, a login replaces an agent who is not ready.
+  const phones = seats.map(({ seatId, extension, state, isReachable, agentId }) => ({
+    value: seatId,
+    label: [
+      extension,
+      ...(agentId === null
+        ? []
+        : [
+            t(state === 'notReady' ? 'seatPage.stillIn' : 'seatPage.worksThere', {
+              name: agentName(directory, agentId),
+            }),
+          ]),
+      ...(isReachable ? [] : [t('seatState.unreachable')]),
+    ].join(' · '),
+  }));
+  return (
+    <Card className="seat-login" title={t('seatPage.where')}>
+      <Form
+        form={form}
+        layout="vertical"
+        requiredMark={false}
+        initialValues={{ seatId: desk?.seatId }}
+        onFinish={logIn}
+      >
+        <Form.Item
+          name="seatId"
+          label={t('staff.phone')}
+          extra={t('seatPage.whereHelp')}
+          rules={[{ required: true, message: t('login.needed') }]}
+        >
+          <Select autoFocus showSearch={{ optionFilterProp: 'label' }} options={phones} />
+        </Form.Item>
+        {notice}
+        <Button type="primary" htmlType="submit" size="large" block loading={isBusy}>
+          {t('seatPage.login')}
+        </Button>
+      </Form>
+    </Card>
+  );
+}

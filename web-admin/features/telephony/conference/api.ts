@@ -1,0 +1,61 @@
+/** API contract for conferences and call monitoring. The guests of a call are in the site snapshot. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { Done, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { callParams } from '../calls/api.js';
+import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { MONITOR_MODES } from './model/conference-rules.js';
+
+const Ringing = Type.Object({ guestId: Type.String() });
+
+export const CONFERENCE_API = {
+  'POST /api/calls/:callId/guests': {
+    summary: "Ring an extension or an external number and add it to the agent's own call",
+    access: AGENT_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        number: Type.String({
+          pattern: '^\\+?\\d{2,20}$',
+          description: 'Enter an extension or a phone number, such as 8012 or 13800138000.',
+        }),
+      },
+      strict,
+    ),
+    response: Ringing,
+  },
+  'POST /api/calls/:callId/on-call': {
+    summary: "Ring the department's on-call doctor and add the doctor to the agent's own call",
+    access: AGENT_ROLES,
+    params: callParams,
+    response: Ringing,
+  },
+  'DELETE /api/calls/:callId/guests/:guestId': {
+    summary: "Hang up a participant of the agent's own call",
+    access: AGENT_ROLES,
+    params: Type.Object({ ...callParams.properties, guestId: text(64, 'Enter a guest ID.') }, strict),
+    response: Done,
+  },
+  'PUT /api/calls/:callId/monitor': {
+    summary: 'Listen, whisper or barge from a desk phone, or change the mode; audited before any audio flows',
+    access: SUPERVISOR_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        agentSeatId: text(64, 'Enter the ID of the seat whose agent is monitored.'),
+        mode: Type.Enum(MONITOR_MODES, { description: 'Use "listen", "whisper" or "barge".' }),
+        seatId: Type.Optional(
+          text(64, 'Enter the ID of the seat that should ring, or omit it for your own.'),
+        ),
+      },
+      strict,
+    ),
+    response: Ringing,
+  },
+  'DELETE /api/calls/:callId/monitor': {
+    summary: 'Stop monitoring a call',
+    access: SUPERVISOR_ROLES,
+    params: callParams,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,29 @@
+/** Describes steps, exits and variables in the page's language. */
+import { INTENT_EXIT } from '#firmware-config/flows/model/flow-steps.ts';
+import type { FlowStep, SayPart } from '#firmware-config/flows/model/flow-types.ts';
+import { codeText, hasCodeText, type Texts } from '#web-admin/ui/i18n.tsx';
+
+/** Returns the step's own name, the translated name of a template step, or its kind and number. */
+export function stepName(t: Texts, { id, name }: Pick<FlowStep, 'id' | 'name'>): string {
+  if (name !== undefined) return name;
+  const [, kind = '', number = ''] = /^(\w+)-(\d+)$/.exec(id) ?? [];
+  return hasCodeText('flowKind', kind)
+    ? `${codeText(t, 'flowKind', kind)} ${number}`
+    : codeText(t, 'flowTemplate', id);
+}
+
+export function exitName(t: Texts, exit: string): string {
+  if (exit.startsWith(INTENT_EXIT)) return t('flows.says', { intent: exit.slice(INTENT_EXIT.length) });
+  return exit.length === 1 ? t('flows.press', { key: exit }) : codeText(t, 'flowExit', exit);
+}
+
+export function variableName(t: Texts, variable: string): string {
+  return codeText(t, 'flowVariable', variable);
+}
+
+/** @param textOf Returns the wording of a prompt. */
+export function sayText(t: Texts, say: readonly SayPart[], textOf: (prompt: string) => string): string {
+  return say
+    .map((part) => (part.kind === 'prompt' ? textOf(part.prompt) : `[${variableName(t, part.variable)}]`))
+    .join(' ');
+}

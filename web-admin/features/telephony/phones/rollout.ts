@@ -1,0 +1,88 @@
+/**
+ * Gets a new version of the devices config into use. Each node's call control follows the store by itself, and each
+ * panel passes the media networks on to its own firewall. The panel that saved a change also prompts every node, so that
+ * the change works by the time the user sees the response.
+ */
+import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
+import type { Applied } from './api.js';
+
+const CONFIRMATION_TIMEOUT_MS = 3000;
+/** The host service restarts well within this many attempts. */
+const FAILURES_BEFORE_ALARM = 4;
+
+/** Calls a method of a process on any node. */
+export function askNode<S extends Service, Name extends MethodName<Contracts[S]>>(
+  { commands, peers, settings }: RouteParts,
+  nodeId: string,
+  service: S,
+  method: Name,
+  ...args: ArgsOf<Contracts[S][Name]>
+): Promise<ResultOf<Contracts[S][Name]>> {
+  return nodeId === settings.node
+    ? commands.ask(service, method, ...args)
+    : peers.command(nodeId, service, method, ...args);
+}
+
+/** Returns the nodes that handle calls, starting with this one. */
+export function callNodesOf({ live, settings }: RouteParts): readonly { id: string; isUp: boolean }[] {
+  const others = live
+    .siteSnapshot()
+    .nodes.filter(({ nodeId, role }) => role === 'full' && nodeId !== settings.node);
+  return [
+    { id: settings.node, isUp: true },
+    ...others.map(({ nodeId: id, isControlReachable: isUp }) => ({ id, isUp })),
+  ];
+}
+
+/** Waits briefly until each node uses the version. Never rejects. */
+export async function rollOut(parts: RouteParts, version: number): Promise<Applied> {
+  const { clock, live } = parts;
+  const confirmed = new Set<string>();
+  const confirm = async (nodeId: string): Promise<void> => {
+    if (!(await askNode(parts, nodeId, 'calls', 'awaitDevices', { version }))) return;
+    const networks = await askNode(parts, nodeId, 'calls', 'mediaNetworks');
+    if (networks !== null) await askNode(parts, nodeId, 'host', 'setMediaNetworks', { networks });
+    confirmed.add(nodeId);
+  };
+  const nodes = callNodesOf(parts);
+  const asked = Promise.allSettled(nodes.filter(({ isUp }) => isUp).map(({ id }) => confirm(id)));
+  await new Promise<void>((resolve) => {
+    const timer = clock.schedule(CONFIRMATION_TIMEOUT_MS, resolve);
+    void asked.then(() => {
+      timer.cancel();
+      resolve();
+    });
+  });
+  await live.refreshDirectory();
+  return { version, pendingNodes: nodes.flatMap(({ id }) => (confirmed.has(id) ? [] : id)) };
+}
+
+/** Keeps this node's firewall in step with its call control, and raises an alarm while that fails. */
+export function followMediaNetworks({ commands, live, schedule, settings }: RouteParts): void {
+  let failures = 0;
+  let detail = '';
+  live.addAlarms(() =>
+    failures < FAILURES_BEFORE_ALARM
+      ? []
+      : [{ code: 'mediaNetworksNotApplied', severity: 'warning', params: { node: settings.node, detail } }],
+  );
+  schedule({
+    name: 'media-networks',
+    expression: '*/5 * * * * *',
+    isOurs: () => true,
+    run: async () => {
+      // Another alarm reports that call control is down.
+      const networks = await commands.ask('calls', 'mediaNetworks').catch(() => null);
+      if (networks === null) return;
+      try {
+        await commands.ask('host', 'setMediaNetworks', { networks });
+        failures = 0;
+      } catch (error) {
+        failures += 1;
+        detail = (error as Error).message;
+      }
+    },
+  });
+}

@@ -1,0 +1,86 @@
+/** Shows what a phone needs to register, and replaces its password. */
+import { Alert, Button, Descriptions, Modal, Popconfirm, Typography } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import type { Credentials } from '../api.ts';
+import { useSaving } from './use-devices.ts';
+
+export function Copyable({ text }: { readonly text: string }): ReactNode {
+  return (
+    <Typography.Text copyable className="config wrap-anywhere">
+      {text}
+    </Typography.Text>
+  );
+}
+
+export function CredentialsDialog(props: {
+  readonly credentials: Credentials;
+  readonly onClose: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const saving = useSaving();
+  const { isBusy, notice, send } = useSubmission();
+  const [shown, setShown] = useState(props.credentials);
+  const { id, extension, user, password, servers, drServers, port, isEncrypted, provisioningPath } = shown;
+  const reset = (isDeviceRevoked: boolean) => () => {
+    send(
+      () => saving(callApi('POST /api/phones/:id/password', { params: { id }, body: { isDeviceRevoked } })),
+      setShown,
+    );
+  };
+  const withPort = (addresses: readonly string[]): string =>
+    addresses.map((one) => `${one}:${String(port)}`).join(', ');
+  const rows = [
+    [t('phone.user'), <Copyable key="user" text={user} />],
+    [t('phone.password'), password === null ? t('phone.hashOnly') : <Copyable text={password} />],
+    [t('phone.servers'), withPort(servers)],
+    [t('phone.drServers'), withPort(drServers)],
+    [t('phone.encryption'), t(isEncrypted ? 'phoneMedia.srtp' : 'phoneMedia.rtp')],
+    [
+      t('phone.ownUrl'),
+      provisioningPath === null ? '' : <Copyable text={`${location.origin}${provisioningPath}`} />,
+    ],
+  ] as const;
+  return (
+    <Modal
+      open
+      width={640}
+      title={t('phone.credentialsOf', { extension })}
+      onCancel={props.onClose}
+      footer={
+        <span className="row-acts">
+          {provisioningPath === null ? null : (
+            <Popconfirm title={t('phone.revokeSure')} onConfirm={reset(true)}>
+              <Button danger disabled={isBusy}>
+                {t('phone.revoke')}
+              </Button>
+            </Popconfirm>
+          )}
+          <Popconfirm title={t('phone.resetSure')} onConfirm={reset(false)}>
+            <Button loading={isBusy}>{t('phone.reset')}</Button>
+          </Popconfirm>
+          <Button type="primary" onClick={props.onClose}>
+            {t('devices.close')}
+          </Button>
+        </span>
+      }
+    >
+      <Descriptions
+        bordered
+        size="small"
+        column={1}
+        className="gap-below"
+        items={rows.flatMap(([label, children]) => (children === '' ? [] : { key: label, label, children }))}
+      />
+      {notice ?? (
+        <Alert
+          showIcon
+          type="info"
+          title={t(provisioningPath === null ? 'phone.byHand' : 'phone.nextStep')}
+        />
+      )}
+    </Modal>
+  );
+}

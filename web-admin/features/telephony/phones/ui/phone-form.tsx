@@ -1,0 +1,177 @@
+/** The form for adding or editing a phone. */
+import { Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { PhoneInput } from '#firmware-config/schema/devices.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { Credentials } from '../api.ts';
+import { guessVendor, VENDORS } from '../model/vendors.ts';
+import { CredentialsDialog } from './credentials-dialog.tsx';
+import { useSaving, withoutEmpty, type Phone } from './use-devices.ts';
+
+interface PhoneFormProps {
+  /** Absent for a new phone. */
+  readonly phone?: Phone | undefined;
+  /** The MAC address of a device that is waiting for a new phone. */
+  readonly mac?: string | undefined;
+  readonly onClose: () => void;
+}
+
+function DeviceFields({ isNew }: { readonly isNew: boolean }): ReactNode {
+  const t = useTexts();
+  const form = Form.useFormInstance<PhoneInput>();
+  const pair = useLivePart(({ snapshot }) =>
+    (snapshot?.nodes ?? [])
+      .flatMap(({ nodeId, role, location }) => (role === 'full' && location === 'site' ? nodeId : []))
+      .join(' '),
+  );
+  return (
+    <>
+      <div className="form-row">
+        <Form.Item
+          name="mac"
+          label={t('phone.mac')}
+          extra={t(isNew ? 'phone.macHelp' : 'phone.macChangeHelp')}
+        >
+          <Input
+            autoComplete="off"
+            onChange={({ target }) => {
+              const vendor = guessVendor(target.value);
+              if (vendor !== undefined) form.setFieldsValue({ vendor });
+            }}
+          />
+        </Form.Item>
+        <Form.Item name="vendor" label={t('phone.vendor')}>
+          <Select
+            allowClear
+            options={Object.entries(VENDORS).map(([value, { name }]) => ({ value, label: name }))}
+          />
+        </Form.Item>
+      </div>
+      <div className="form-row">
+        <Form.Item name="user" label={t('phone.user')}>
+          <Input autoComplete="off" placeholder={isNew ? t('phone.userHelp') : undefined} />
+        </Form.Item>
+        <Form.Item name="password" label={t('phone.password')}>
+          <Input.Password
+            autoComplete="new-password"
+            placeholder={t(isNew ? 'phone.generated' : 'devices.kept')}
+          />
+        </Form.Item>
+      </div>
+      <div className="form-row">
+        <Form.Item name="media" label={t('phone.encryption')}>
+          <Select
+            options={(['srtp', 'rtp'] as const).map((value) => ({ value, label: t(`phoneMedia.${value}`) }))}
+          />
+        </Form.Item>
+        <Form.Item name="dispatchNode" label={t('phone.dispatchNode')}>
+          <Select
+            allowClear
+            placeholder={t('phone.automatic')}
+            options={pair.split(' ').map((value) => ({ value, label: value.toUpperCase() }))}
+          />
+        </Form.Item>
+      </div>
+    </>
+  );
+}
+
+function RemoveButton({
+  phone,
+  onClose,
+}: {
+  readonly phone: Phone;
+  readonly onClose: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const saving = useSaving();
+  const { isBusy, notice, send } = useSubmission();
+  const remove = (): void => {
+    send(() => saving(callApi('DELETE /api/phones/:id', { params: { id: phone.id } })), onClose);
+  };
+  return (
+    <>
+      <div className="footer-notice">{notice}</div>
+      <Popconfirm title={t('staff.removeSure', { name: phone.extension })} onConfirm={remove}>
+        <Button danger loading={isBusy} className="left-act">
+          {t('staff.remove')}
+        </Button>
+      </Popconfirm>
+    </>
+  );
+}
+
+export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const saving = useSaving();
+  const [added, setAdded] = useState<Credentials>();
+  if (added !== undefined) return <CredentialsDialog credentials={added} onClose={onClose} />;
+  const isNew = phone === undefined;
+  // Every emergency department needs a phone, so a site's first phone must serve them all.
+  const isFirst = directory.seats.length === 0;
+  const initial = {
+    media: 'srtp',
+    allowExternalCalls: true,
+    takesEmergencies: isFirst,
+    departments: directory.departments.flatMap(({ id, isEmergency }) => (isFirst && isEmergency ? id : [])),
+    mac,
+    vendor: guessVendor(mac ?? ''),
+  };
+  const send = async (values: PhoneInput): Promise<void> => {
+    const body = withoutEmpty(values);
+    if (isNew) setAdded(await saving(callApi('POST /api/phones', { body })));
+    else {
+      const { id, revision } = phone;
+      await saving(callApi('POST /api/phones/:id', { params: { id }, body: { ...body, revision } }));
+      onClose();
+    }
+  };
+  return (
+    <FormFrame<PhoneInput>
+      title={isNew ? t('phone.add') : `${t('staff.phone')} ${phone.extension}`}
+      initial={(phone ?? initial) as Partial<PhoneInput>}
+      send={send}
+      close={onClose}
+      onSaved={() => undefined}
+      extra={isNew ? null : <RemoveButton phone={phone} onClose={onClose} />}
+    >
+      <div className="form-row">
+        <Form.Item
+          name="extension"
+          label={t('staff.phone')}
+          rules={[{ required: true, message: t('login.needed') }]}
+        >
+          <Input maxLength={7} inputMode="numeric" autoComplete="off" />
+        </Form.Item>
+        <Form.Item name="label" label={t('phone.label')}>
+          <Input maxLength={64} autoComplete="off" />
+        </Form.Item>
+      </div>
+      <DeviceFields isNew={isNew} />
+      {isNew ? (
+        <Form.Item name="departments" label={t('staff.departments')}>
+          <Select
+            mode="multiple"
+            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+          />
+        </Form.Item>
+      ) : null}
+      <div className="form-row">
+        <Form.Item name="allowExternalCalls" label={t('phone.allowExternalCalls')} valuePropName="checked">
+          <Switch />
+        </Form.Item>
+        {isNew ? (
+          <Form.Item name="takesEmergencies" label={t('staff.takesEmergencies')} valuePropName="checked">
+            <Switch />
+          </Form.Item>
+        ) : null}
+      </div>
+      {isNew ? null : <p className="hint">{t('phone.dutiesHelp')}</p>}
+    </FormFrame>
+  );
+}

@@ -1,0 +1,260 @@
+/** The phones page: each phone's registration and device, provisioning, and the version history. */
+import { Badge, Button, Input, Table, Tabs, Tag, Tooltip } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { Credentials, DeviceRequest, DevicesView } from '../api.ts';
+import { VENDORS } from '../model/vendors.ts';
+import { CredentialsDialog } from './credentials-dialog.tsx';
+import { CsvImport } from './csv-import.tsx';
+import { History } from './history.tsx';
+import { OptionsButton } from './options-form.tsx';
+import { PhoneForm } from './phone-form.tsx';
+import { Provisioning, useDeviceRequests } from './provisioning.tsx';
+import { useDevices, useDeviceStatus, useShowAnswers, useShowError, type Phone } from './use-devices.ts';
+
+function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => void }): ReactNode {
+  const t = useTexts();
+  const showAnswers = useShowAnswers();
+  const showError = useShowError();
+  const [running, setRunning] = useState<string>();
+  const [credentials, setCredentials] = useState<Credentials>();
+  const input = { params: { id: phone.id } };
+  const actions = {
+    'phone.credentials': () => callApi('POST /api/phones/:id/credentials', input).then(setCredentials),
+    'devices.test': () => callApi('POST /api/phones/:id/test', input).then(showAnswers),
+    'phone.resync': () => callApi('POST /api/phones/:id/resync', input).then(showAnswers),
+  };
+  const run = (name: keyof typeof actions): void => {
+    setRunning(name);
+    void actions[name]()
+      .catch(showError)
+      .finally(() => {
+        setRunning(undefined);
+      });
+  };
+  return (
+    <span className="row-acts">
+      <Button size="small" aria-label={`${t('staff.edit')} ${phone.extension}`} onClick={edit}>
+        {t('staff.edit')}
+      </Button>
+      {(Object.keys(actions) as (keyof typeof actions)[]).map((name) => (
+        <Button
+          key={name}
+          size="small"
+          loading={running === name}
+          disabled={name === 'phone.resync' && phone.mac === undefined}
+          onClick={() => {
+            run(name);
+          }}
+        >
+          {t(name)}
+        </Button>
+      ))}
+      {credentials === undefined ? null : (
+        <CredentialsDialog
+          credentials={credentials}
+          onClose={() => {
+            setCredentials(undefined);
+          }}
+        />
+      )}
+    </span>
+  );
+}
+
+function Device({
+  phone,
+  requests,
+}: {
+  readonly phone: Phone;
+  readonly requests: readonly DeviceRequest[];
+}): ReactNode {
+  const t = useTexts();
+  const { mac, vendor } = phone;
+  if (mac === undefined || vendor === undefined) return <span className="hint">{t('phone.manual')}</span>;
+  const states = requests.flatMap((one) => (one.mac === mac ? one.state : []));
+  const state =
+    (['provisioned', 'approved', 'waiting'] as const).find((one) => states.includes(one)) ?? 'notSeen';
+  const color = { provisioned: 'green', approved: 'blue', waiting: 'orange', notSeen: 'default' }[state];
+  return (
+    <>
+      {VENDORS[vendor].name} <span className="config">{mac}</span>{' '}
+      <Tag color={color}>{t(`provisioningState.${state}`)}</Tag>
+    </>
+  );
+}
+
+interface PhoneTableProps {
+  readonly phones: readonly Phone[];
+  readonly requests: readonly DeviceRequest[];
+  /** Undefined if the user may not make changes. */
+  readonly edit: ((phone: Phone) => void) | undefined;
+}
+
+function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const { data: nodes } = useDeviceStatus();
+  const [search, setSearch] = useState('');
+  const found = phones
+    .filter(({ extension, label, mac }) =>
+      [extension, label, mac].join(' ').toLowerCase().includes(search.toLowerCase()),
+    )
+    .sort((a, b) => a.extension.localeCompare(b.extension, 'en', { numeric: true }));
+  const registrationOf = ({ id }: Phone): ReactNode => {
+    const registered = nodes?.filter(({ contacts }) => (contacts[id] ?? []).length > 0);
+    if (registered?.length === 0) return <Tag color="red">{t('phone.notRegistered')}</Tag>;
+    return registered?.map(({ node, contacts }) => (
+      <Tooltip key={node} title={contacts[id]?.join(' ')}>
+        <Tag color="green">{node.toUpperCase()}</Tag>{' '}
+      </Tooltip>
+    ));
+  };
+  return (
+    <>
+      <Input
+        allowClear
+        className="input-id gap-below"
+        aria-label={t('phone.search')}
+        placeholder={t('phone.search')}
+        onChange={({ target }) => {
+          setSearch(target.value.trim());
+        }}
+      />
+      <Table<Phone>
+        size="small"
+        rowKey="id"
+        dataSource={found}
+        pagination={{ defaultPageSize: 50, hideOnSinglePage: true }}
+        locale={phones.length === 0 ? { emptyText: t('phone.none') } : {}}
+        scroll={{ x: 'max-content' }}
+        columns={[
+          {
+            title: t('staff.phone'),
+            key: 'extension',
+            render: (_, { extension, label, takesEmergencies, departments }) => (
+              <>
+                <b>{extension}</b> {label}{' '}
+                {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+                <div className="hint">
+                  {departments.map((id) => departmentName(directory, id, language)).join(' · ')}
+                </div>
+              </>
+            ),
+          },
+          {
+            title: t('phone.registeredAt'),
+            key: 'registration',
+            render: (_, phone) => registrationOf(phone),
+          },
+          { title: t('phone.encryption'), key: 'media', render: (_, { media }) => t(`phoneMedia.${media}`) },
+          {
+            title: t('phone.device'),
+            key: 'device',
+            render: (_, phone) => <Device phone={phone} requests={requests} />,
+          },
+          {
+            title: '',
+            key: 'actions',
+            render: (_, phone) =>
+              edit === undefined ? null : (
+                <Actions
+                  phone={phone}
+                  edit={() => {
+                    edit(phone);
+                  }}
+                />
+              ),
+          },
+        ]}
+      />
+    </>
+  );
+}
+
+function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
+  const t = useTexts();
+  const mayChange = hasRole(useSite().account, ...OPERATOR_ROLES);
+  const requests = useDeviceRequests();
+  const [form, setForm] = useState<{ readonly phone?: Phone; readonly mac?: string }>();
+  const { phones } = devices;
+  const waiting = requests.data?.filter(({ state }) => state === 'waiting').length ?? 0;
+  const edit = (phone: Phone): void => {
+    setForm({ phone });
+  };
+  const addPhone = (mac: string): void => {
+    setForm({ mac });
+  };
+  const buttons = (
+    <span className="row-acts">
+      <OptionsButton devices={devices} />
+      <CsvImport kind="phones" />
+      <Button
+        type="primary"
+        onClick={() => {
+          setForm({});
+        }}
+      >
+        {t('phone.add')}
+      </Button>
+    </span>
+  );
+  return (
+    <>
+      {mayChange ? buttons : null}
+      <Tabs
+        items={[
+          {
+            key: 'phones',
+            label: t('nav.phones'),
+            children: (
+              <PhoneTable
+                phones={phones}
+                requests={requests.data ?? []}
+                edit={mayChange ? edit : undefined}
+              />
+            ),
+          },
+          {
+            key: 'provisioning',
+            label: (
+              <>
+                {t('provisioning.title')} <Badge count={waiting} size="small" />
+              </>
+            ),
+            children: (
+              <Provisioning phones={phones} query={requests} addPhone={mayChange ? addPhone : undefined} />
+            ),
+          },
+          {
+            key: 'history',
+            label: t('routing.versions'),
+            children: <History devices={devices} mayChange={mayChange} />,
+          },
+        ]}
+      />
+      {form === undefined ? null : (
+        <PhoneForm
+          {...form}
+          onClose={() => {
+            setForm(undefined);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+export default function PhonesPage(): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <h1>{t('nav.phones')}</h1>
+      <QueryResult query={useDevices()}>{(devices) => <Phones devices={devices} />}</QueryResult>
+    </>
+  );
+}

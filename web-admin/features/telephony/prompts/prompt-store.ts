@@ -1,0 +1,259 @@
+/**
+ * Manages the recordings that replace built-in prompts or add to them (docs/adr/0024). A small configuration in the store says
+ * which recording is active, and the audio is transferred between panels. A node keeps playing the previous prompt
+ * until it has the complete recording. Playback needs neither the store nor the panel.
+ */
+import { createHash } from 'node:crypto';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import { sayOf } from '#firmware-config/flows/model/flow-steps.js';
+import type { Flow } from '#firmware-config/flows/model/flow-types.js';
+import { readWav, wavLengthMs, writeWav } from '#ops/prompts/wav.js';
+import { panelErrors } from '#web-admin/errors.js';
+import type { PromptView } from './api.js';
+import {
+  findSpokenLanguage,
+  isCustomPrompt,
+  SPOKEN_LANGUAGES,
+  type SpokenLanguage,
+} from './model/custom-prompt.js';
+import type { PromptFolder } from './prompt-folder.js';
+import type { PromptName, PromptsPort, SpokenText } from './prompt-port.js';
+import type { RecordingFolderPort } from './recording-folder.js';
+
+interface Recording {
+  readonly sha256: string;
+  readonly bytes: number;
+  readonly by: string;
+  readonly wallMs: number;
+  /** The text of a typed prompt. */
+  readonly text?: string | undefined;
+}
+
+/** Keyed by prompt, such as `zh-CN/greeting`. */
+type Recordings = Readonly<Record<string, Recording>>;
+
+export interface PromptStoreOptions {
+  readonly builtIn: Pick<PromptFolder, 'list' | 'find' | 'readCharacters'>;
+  readonly speak: PromptsPort['speak'];
+  readonly folder: RecordingFolderPort;
+  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
+  /** Fetches a recording from any other panel of the site. Resolves to undefined if none has it. */
+  readonly fetch: (sha256: string) => Promise<Buffer | undefined>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const KIND = 'prompts';
+/** Limits the disk space to 300 MB, and the size of each version in the store. */
+const RECORDINGS_MAX = 300;
+const POLL_INTERVAL_MS = 1000;
+const REPLICA_TIMEOUT_MS = 1500;
+const REPLICA_RETRY_MS = 50;
+/** How long an unused recording is kept. It may be about to be referenced in the store, or still be playing. */
+const UNUSED_MS = 600_000;
+
+const keyOf = ({ language, name }: PromptName): string => `${language}/${name}`;
+const sha256Of = (wav: Buffer): string => createHash('sha256').update(wav).digest('hex');
+
+export class PromptStore implements PromptsPort {
+  readonly #options: PromptStoreOptions;
+  #version = 0;
+  #recordings: Recordings = {};
+  /** SHA-256 of the recording that this node plays for each prompt. */
+  #index: Readonly<Record<string, string>> = {};
+  #awaited: readonly string[] = [];
+  #timer: Timer | undefined;
+  #isStopped = false;
+  #isFailing = false;
+  readonly #errorLog: PersistentErrorLog;
+  /** Serialises synchronisation runs. */
+  #syncing: Promise<void> = Promise.resolve();
+
+  constructor(options: PromptStoreOptions) {
+    this.#options = options;
+    this.#errorLog = new PersistentErrorLog(options.clock);
+  }
+
+  async start(): Promise<void> {
+    this.#index = await this.#options.folder.readIndex();
+    void this.#pollLoop();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  get awaited(): readonly string[] {
+    return this.#awaited;
+  }
+
+  async list(): Promise<readonly PromptView[]> {
+    const custom = Object.keys(this.#recordings)
+      .toSorted()
+      .flatMap((key) => {
+        const [language = '', name = ''] = key.split('/');
+        return isCustomPrompt(name) ? { language, name, text: '', bytes: 0, ms: 0, recording: null } : [];
+      });
+    return [...custom, ...(await this.#options.builtIn.list())].map((prompt) => {
+      const recording = this.#recordings[keyOf(prompt)];
+      if (recording === undefined) return prompt;
+      const { bytes, by, wallMs, text } = recording;
+      return {
+        ...prompt,
+        text: text ?? prompt.text,
+        bytes,
+        ms: wavLengthMs(bytes),
+        recording: { by, wallMs, isTyped: text !== undefined },
+      };
+    });
+  }
+
+  speak(language: SpokenLanguage, text: string): Promise<SpokenText> {
+    return this.#options.speak(language, text);
+  }
+
+  readCharacters(): Promise<Record<string, string>> {
+    return this.#options.builtIn.readCharacters();
+  }
+
+  async find(prompt: PromptName): Promise<Buffer | undefined> {
+    const { folder, builtIn } = this.#options;
+    const sha256 = this.#index[keyOf(prompt)];
+    const recorded = sha256 === undefined ? undefined : await folder.find(sha256);
+    return recorded ?? builtIn.find(prompt);
+  }
+
+  async replace(prompt: PromptName, given: Buffer, by: string, text?: string): Promise<void> {
+    const { builtIn, folder, clock } = this.#options;
+    const isCustom = isCustomPrompt(prompt.name) && findSpokenLanguage(prompt.language) !== undefined;
+    if (!isCustom && (await builtIn.find(prompt)) === undefined)
+      throw panelErrors.PANEL_NOT_FOUND({ what: 'prompt', id: keyOf(prompt) });
+    if (!(keyOf(prompt) in this.#recordings) && Object.keys(this.#recordings).length >= RECORDINGS_MAX)
+      throw panelErrors.PANEL_TOO_MANY_PROMPTS({ count: RECORDINGS_MAX });
+    const wav = writeWav(readWav(given));
+    const sha256 = sha256Of(wav);
+    await folder.put(sha256, wav);
+    const recording = { sha256, bytes: wav.length, by, wallMs: Math.floor(clock.wallMs()), text };
+    await this.#change((before) => ({ ...before, [keyOf(prompt)]: recording }), by);
+  }
+
+  async reset(prompt: PromptName, by: string): Promise<void> {
+    const key = keyOf(prompt);
+    const isInOtherLanguage = SPOKEN_LANGUAGES.some(
+      (language) => language !== prompt.language && keyOf({ ...prompt, language }) in this.#recordings,
+    );
+    if (isCustomPrompt(prompt.name) && !isInOtherLanguage) await this.#refuseIfUsed(prompt.name);
+    await this.#change(
+      (before) => Object.fromEntries(Object.entries(before).filter(([one]) => one !== key)),
+      by,
+    );
+  }
+
+  findRecording(sha256: string): Promise<Buffer | undefined> {
+    return this.#options.folder.find(sha256);
+  }
+
+  /** Synchronises this node's recordings with the store as far as possible. Never rejects. */
+  sync(): Promise<void> {
+    this.#syncing = this.#syncing.then(async () => {
+      try {
+        await this.#sync();
+        this.#isFailing = false;
+        this.#errorLog.end();
+      } catch (error) {
+        if (this.#errorLog.isDue())
+          this.#options.log.warn({ err: error }, 'cannot synchronise custom prompt recordings');
+        this.#isFailing = true;
+      }
+    });
+    return this.#syncing;
+  }
+
+  async #refuseIfUsed(name: string): Promise<void> {
+    const active = await this.#options.configVersions.findActive('flows');
+    if (active === undefined) return;
+    const { flows } = JSON.parse(active.json) as { readonly flows: readonly Flow[] };
+    for (const flow of flows)
+      for (const step of flow.steps)
+        if (sayOf(step).some((part) => part.kind === 'prompt' && part.prompt === name))
+          throw panelErrors.PANEL_PROMPT_IN_USE({ prompt: name, flow: flow.id, step: step.id });
+  }
+
+  async #pollLoop(): Promise<void> {
+    await this.sync();
+    if (this.#isStopped) return;
+    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#pollLoop());
+  }
+
+  async #change(change: (before: Recordings) => Recordings, by: string): Promise<void> {
+    const { configVersions, clock } = this.#options;
+    const { version } = await configVersions.change(
+      KIND,
+      (json) => JSON.stringify(change(readRecordings(json))),
+      by,
+    );
+    // The local replica of the store lags slightly. Wait for it, so that the user sees the change at once.
+    const untilMs = clock.monotonicMs() + REPLICA_TIMEOUT_MS;
+    for (;;) {
+      await this.sync();
+      if (this.#version === version || this.#isFailing || clock.monotonicMs() >= untilMs) return;
+      await clock.sleep(REPLICA_RETRY_MS);
+    }
+  }
+
+  async #sync(): Promise<void> {
+    const { configVersions, folder, log } = this.#options;
+    const active = await configVersions.findActive(KIND);
+    // An empty or uninitialised store must not remove any recording.
+    if (active === undefined) return;
+    this.#version = active.version;
+    this.#recordings = readRecordings(active.json);
+    const here = new Set(await folder.list());
+    const wanted = Object.entries(this.#recordings);
+    for (const { sha256 } of Object.values(this.#recordings))
+      if (!here.has(sha256) && (await this.#fetch(sha256))) here.add(sha256);
+    this.#awaited = wanted.flatMap(([key, { sha256 }]) => (here.has(sha256) ? [] : [key]));
+    const index = Object.fromEntries(
+      wanted.flatMap(([key, { sha256 }]) => {
+        const played = here.has(sha256) ? sha256 : this.#index[key];
+        return played !== undefined && here.has(played) ? [[key, played]] : [];
+      }),
+    );
+    if (JSON.stringify(index) !== JSON.stringify(this.#index)) {
+      await folder.writeIndex(index);
+      this.#index = index;
+      log.info({ recordings: Object.keys(index).length }, 'custom prompt recordings updated');
+    }
+    await this.#removeUnused(here);
+  }
+
+  /**
+   * Fetches a recording from another panel and verifies its hash.
+   * @returns True if it is now stored locally.
+   */
+  async #fetch(sha256: string): Promise<boolean> {
+    const wav = await this.#options.fetch(sha256);
+    if (wav === undefined || sha256Of(wav) !== sha256) return false;
+    await this.#options.folder.put(sha256, wav);
+    return true;
+  }
+
+  async #removeUnused(here: ReadonlySet<string>): Promise<void> {
+    const { folder, clock } = this.#options;
+    const used = new Set([
+      ...Object.values(this.#index),
+      ...Object.values(this.#recordings).map(({ sha256 }) => sha256),
+    ]);
+    for (const sha256 of here)
+      if (!used.has(sha256) && clock.wallMs() - (await folder.storedAtMs(sha256)) > UNUSED_MS)
+        await folder.remove(sha256);
+  }
+}
+
+function readRecordings(json: string | undefined): Recordings {
+  return json === undefined ? {} : (JSON.parse(json) as Recordings);
+}

@@ -1,0 +1,67 @@
+/** API contract for today's queue metrics. model/queue-metrics.ts defines them. */
+import Type, { type Static } from 'typebox';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import {
+  Done,
+  frozen,
+  LIVE_VIEWERS,
+  strict,
+  text,
+  type Endpoint,
+  type Frozen,
+} from '#web-admin/http/endpoint.js';
+
+const count = (description: string) => Type.Integer({ description });
+
+const Counts = Type.Object({
+  offered: count('Calls that entered a queue and have left it again.'),
+  answered: count('Answered by an agent.'),
+  answeredInTime: count("Answered within the department's target time."),
+  abandoned: count('The caller hung up after waiting 5 s or longer.'),
+  shortAbandoned: count('The caller hung up sooner.'),
+  callbacks: count('The caller chose a callback or voicemail.'),
+  answeredWaitMs: count('Sum of the waits of the answered calls.'),
+  longestWaitMs: count('Longest wait, whatever its outcome.'),
+});
+
+const Target = Type.Object(
+  {
+    percent: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a whole number from 1 to 100.' }),
+    seconds: Type.Integer({ minimum: 1, maximum: 600, description: 'Enter 1 to 600 seconds.' }),
+    revision: Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' }),
+  },
+  strict,
+);
+
+const DepartmentToday = Type.Object({ departmentId: Type.String(), target: Target, counts: Counts });
+export type DepartmentToday = Frozen<Static<typeof DepartmentToday>>;
+
+const TodayView = Type.Object({
+  fromWallMs: Type.Number({ description: "Midnight in the site's time zone." }),
+  asOfWallMs: Type.Number(),
+  departments: Type.Array(DepartmentToday),
+  intervals: Type.Array(Counts, { description: 'Totals for each half hour from midnight until now.' }),
+  agents: Type.Array(Type.Object({ agentId: Type.String(), answered: Type.Integer() }), {
+    description: 'The agents whom the account supervises.',
+  }),
+});
+export type TodayView = Frozen<Static<typeof TodayView>>;
+
+export const QUEUE_METRICS_API = {
+  'GET /api/queue-metrics/today': {
+    summary: "Get today's counts of each queue, at most 10 s old",
+    access: LIVE_VIEWERS,
+    query: Type.Object(
+      { departments: Type.Optional(Type.Enum(['own', 'all'], { description: 'Use own, all.' })) },
+      strict,
+    ),
+    response: frozen(TodayView),
+  },
+  'POST /api/queue-metrics/targets/:department': {
+    summary: "Set a department's service level target",
+    access: OPERATOR_ROLES,
+    params: Type.Object({ department: text(64, 'Enter a department ID.') }, strict),
+    body: Target,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,35 @@
+/** Reads queue visits from the CDRs in the local replica, so it needs no leader and adds no load to it. */
+import type { StorePort } from '#cluster/store/store-port.js';
+import { VISIT_STEPS, visitsOf, type QueuedCall, type QueueVisit } from './model/queue-visits.js';
+
+const TIMEOUT_MS = 10_000;
+
+const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
+  WHERE call_id = calls.call_id AND kind IN (${VISIT_STEPS.map((kind) => `'${kind}'`).join(', ')})
+  ORDER BY wall_ms, node, step_no`;
+const SUBJECT = "json_extract(detail, iif(kind = 'answered', '$.agent', '$.department'))";
+const CALLS = `SELECT call_id, ended_wall_ms, end_reason,
+    (SELECT json_group_array(json_array(kind, wall_ms, ${SUBJECT})) FROM (${STEPS})) AS steps
+  FROM calls WHERE opened_wall_ms BETWEEN ? AND ?`;
+
+/**
+ * Returns the visits of the calls that began in a period, keyed by call ID.
+ * @throws STORE_UNAVAILABLE, STORE_NO_TABLES
+ */
+export async function readVisits(
+  store: StorePort,
+  fromWallMs: number,
+  toWallMs: number,
+): Promise<Map<string, readonly QueueVisit[]>> {
+  const rows = await store.query([CALLS, fromWallMs, toWallMs], 'none', TIMEOUT_MS);
+  return new Map(
+    rows.map((row) => [
+      String(row['call_id']),
+      visitsOf({
+        steps: JSON.parse(String(row['steps'])) as QueuedCall['steps'],
+        endedWallMs: row['ended_wall_ms'] as number | null,
+        endReason: row['end_reason'] as string | null,
+      }),
+    ]),
+  );
+}

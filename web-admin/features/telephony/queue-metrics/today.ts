@@ -1,0 +1,93 @@
+/**
+ * Today's queue counts. They are computed on request and shared by all viewers of this node, so a node that has no viewers
+ * does no work.
+ */
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { lastDays, periodOf } from '#cluster/base/whole-days.js';
+import type { DepartmentSetting } from '../../workforce/supervision/department-settings.js';
+import type { DepartmentToday } from './api.js';
+import {
+  countVisit,
+  DEFAULT_TARGETS,
+  INTERVAL_MS,
+  sumCounts,
+  type QueueCounts,
+  type ServiceTarget,
+} from './model/queue-metrics.js';
+import type { QueueVisit } from './model/queue-visits.js';
+import { readVisits } from './read-visits.js';
+
+const CACHE_MS = 10_000;
+/** Most refreshes read only the calls that began this recently. */
+const RECENT_MS = 3_600_000;
+/** The whole day is read again at this interval, which picks up CDRs that were delayed by an outage. */
+const WHOLE_DAY_INTERVAL_MS = 5 * 60_000;
+
+export interface Day {
+  readonly fromWallMs: number;
+  readonly asOfWallMs: number;
+  readonly departments: readonly (DepartmentToday & { readonly intervals: readonly QueueCounts[] })[];
+  /** Answered visits by agent ID. */
+  readonly answeredBy: ReadonlyMap<string, number>;
+}
+
+export class Today {
+  readonly #parts: RouteParts;
+  readonly #targets: DepartmentSetting<ServiceTarget>;
+  #visits = new Map<string, readonly QueueVisit[]>();
+  #wholeDayAtMs = -Infinity;
+  #cached: { readonly day: Promise<Day>; readonly atMs: number } | undefined;
+
+  constructor(parts: RouteParts, targets: DepartmentSetting<ServiceTarget>) {
+    this.#parts = parts;
+    this.#targets = targets;
+  }
+
+  /** @throws The store's errors. A failure is cached too, so that viewers do not add to an overload. */
+  get(): Promise<Day> {
+    const atMs = this.#parts.clock.monotonicMs();
+    if (this.#cached === undefined || atMs - this.#cached.atMs >= CACHE_MS)
+      this.#cached = { day: this.#compute(), atMs };
+    return this.#cached.day;
+  }
+
+  invalidate(): void {
+    this.#cached = undefined;
+  }
+
+  async #refreshVisits(fromWallMs: number, nowWallMs: number): Promise<void> {
+    const { store, clock } = this.#parts;
+    if (clock.monotonicMs() - this.#wholeDayAtMs < WHOLE_DAY_INTERVAL_MS) {
+      for (const [callId, visits] of await readVisits(store, nowWallMs - RECENT_MS, nowWallMs))
+        this.#visits.set(callId, visits);
+      return;
+    }
+    // A call that began before midnight may have been queued after it.
+    this.#visits = await readVisits(store, fromWallMs - RECENT_MS, nowWallMs);
+    this.#wholeDayAtMs = clock.monotonicMs();
+  }
+
+  async #compute(): Promise<Day> {
+    const { clock, settings, live } = this.#parts;
+    const asOfWallMs = Math.floor(clock.wallMs());
+    const { from } = periodOf(lastDays(1, asOfWallMs, settings.zone), settings.zone);
+    const [targets] = await Promise.all([this.#targets.readAll(), this.#refreshVisits(from, asOfWallMs)]);
+    const visits = [...this.#visits.values()].flat().filter(({ queuedWallMs }) => queuedWallMs >= from);
+    const intervalOf = (wallMs: number): number =>
+      Math.floor((Math.min(wallMs, asOfWallMs) - from) / INTERVAL_MS);
+    const departments = live.directory.departments.map(({ id, isEmergency }) => {
+      const fallback = DEFAULT_TARGETS[isEmergency === true ? 'emergency' : 'regular'];
+      const { revision = 0, value: target = fallback } = targets.get(id) ?? {};
+      const groups = Array.from({ length: intervalOf(asOfWallMs) + 1 }, (): QueueCounts[] => []);
+      for (const visit of visits)
+        if (visit.departmentId === id)
+          groups[intervalOf(visit.queuedWallMs)]?.push(countVisit(visit, target));
+      const intervals = groups.map(sumCounts);
+      return { departmentId: id, target: { ...target, revision }, counts: sumCounts(intervals), intervals };
+    });
+    const answeredBy = new Map<string, number>();
+    for (const { agentId } of visits)
+      if (agentId !== null) answeredBy.set(agentId, (answeredBy.get(agentId) ?? 0) + 1);
+    return { fromWallMs: from, asOfWallMs, departments, answeredBy };
+  }
+}

@@ -1,0 +1,88 @@
+/** Components that the supervisor console, the overview and the wall board share. */
+import { Card, Statistic } from 'antd';
+import { Suspense, type ReactNode } from 'react';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { lazyPage, PageGuard } from '#web-admin/ui/page-guard.tsx';
+import type { DepartmentToday, TodayView } from '../api.ts';
+import { isBelowTarget, ratiosOf, sumCounts } from '../model/queue-metrics.ts';
+import { currentOf, percentText, waitText, type TodayQuery } from './use-today.ts';
+
+const TodayChart = lazyPage(() => import('./today-chart.tsx'));
+
+/** Reload rarely after a chart failure, because the rest of the page matters more and a reload interrupts the user. */
+const RELOAD_MS = 600_000;
+
+/**
+ * Loads the chart on demand and isolates its failures from the rest of the page.
+ * @param props.zoom The scale factor of the surrounding page.
+ */
+export function TodayHistory({
+  query,
+  zoom = 1,
+}: {
+  readonly query: TodayQuery;
+  readonly zoom?: number;
+}): ReactNode {
+  const t = useTexts();
+  const today = currentOf(query);
+  const placeholder = (
+    <div className="chart">{query.errorUpdateCount > 0 ? t('today.unavailable') : null}</div>
+  );
+  return (
+    <PageGuard text="today.chartFailed" reloadMs={RELOAD_MS}>
+      <Suspense fallback={<div className="chart" />}>
+        {today === undefined ? placeholder : <TodayChart today={today} zoom={zoom} />}
+      </Suspense>
+    </PageGuard>
+  );
+}
+
+export function Figure({
+  title,
+  value,
+}: {
+  readonly title: string;
+  readonly value: string | number;
+}): ReactNode {
+  return (
+    <Card size="small">
+      <Statistic title={title} value={value} formatter={String} />
+    </Card>
+  );
+}
+
+/** The totals of all departments in `today`, each measured against its own target. */
+export function TodayFigures({ today }: { readonly today: TodayView | undefined }): ReactNode {
+  const t = useTexts();
+  const counts = sumCounts(today?.intervals ?? []);
+  const { serviceLevelPercent, abandonmentPercent } = ratiosOf(counts);
+  return (
+    <>
+      <Figure title={t('today.serviceLevel')} value={percentText(serviceLevelPercent)} />
+      <Figure title={t('today.abandonment')} value={percentText(abandonmentPercent)} />
+      <Figure
+        title={t('today.longestWait')}
+        value={waitText(counts.offered === 0 ? undefined : counts.longestWaitMs)}
+      />
+    </>
+  );
+}
+
+/** A service level below its target is marked by an arrow as well as by its colour. */
+export function ServiceLevel(props: {
+  readonly department: DepartmentToday;
+  readonly decimals?: number;
+}): ReactNode {
+  const t = useTexts();
+  const { counts, target } = props.department;
+  const text = percentText(ratiosOf(counts).serviceLevelPercent, props.decimals);
+  if (!isBelowTarget(counts, target)) return <b>{text}</b>;
+  return (
+    <b className="bad-text">
+      {text}
+      <span role="img" aria-label={t('metric.belowTarget')}>
+        ▼
+      </span>
+    </b>
+  );
+}

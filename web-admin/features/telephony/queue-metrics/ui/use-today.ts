@@ -1,0 +1,36 @@
+/** Loads today's queue metrics and formats them. */
+import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import { callApi } from '#web-admin/ui/api.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
+import type { TodayView } from '../api.ts';
+
+const REFRESH_MS = 10_000;
+const NO_VALUE = '–';
+
+export type TodayQuery = UseQueryResult<TodayView>;
+
+/** Call this once per page, because each caller polls. */
+export function useToday(departments: 'own' | 'all'): TodayQuery {
+  return useQuery({
+    queryKey: ['today', departments],
+    queryFn: () => callApi('GET /api/queue-metrics/today', { query: { departments } }),
+    refetchInterval: REFRESH_MS,
+    // A wall board's browser cannot tell whether it is being watched.
+    refetchIntervalInBackground: departments === 'all',
+  });
+}
+
+/** Returns undefined after a failed refresh, so that outdated figures are never shown as current. */
+export function currentOf({ data, isError }: TodayQuery): TodayView | undefined {
+  return isError ? undefined : data;
+}
+
+/** Rounds down, so that a service level just below its target is not shown as meeting it. */
+export function percentText(percent: number | undefined, decimals = 1): string {
+  if (percent === undefined) return NO_VALUE;
+  return `${(Math.floor(percent * 10 ** decimals + 1e-9) / 10 ** decimals).toFixed(decimals)}%`;
+}
+
+export function waitText(ms: number | undefined): string {
+  return ms === undefined ? NO_VALUE : durationText(ms);
+}

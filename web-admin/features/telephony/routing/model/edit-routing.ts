@@ -1,0 +1,168 @@
+/** Row-by-row edits of a routing draft in the panel. Pure. */
+import { RESERVED_KEYS } from '#firmware-config/flows/model/flow-steps.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { partsOf } from '#web-admin/http/model/field-path.js';
+
+export const SECTIONS = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;
+export type Section = (typeof SECTIONS)[number];
+export type Row<S extends Section = Section> = Routing[S][number];
+export type Times = readonly { readonly from: string; readonly to: string }[];
+
+/** A validation problem from the server, with a path such as `numbers[3].departmentId`. */
+export interface FieldProblem {
+  readonly path: string;
+  readonly fix: string;
+}
+
+export interface RowProblem {
+  readonly at: number;
+  /** Path of the field within its row, such as `['action', 'departmentId']`. */
+  readonly name: readonly (string | number)[];
+  readonly fix: string;
+}
+
+const ID_PREFIXES: Readonly<Record<Section, string>> = {
+  departments: 'department',
+  numbers: 'number',
+  callers: 'caller',
+  dtmf: 'key',
+  keywords: 'keywords',
+  outbound: 'outbound',
+};
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const TARGET = { priority: 0, skills: [] };
+/** The schema's defaults, plus the fields that the tables need. */
+const DEFAULTS: Readonly<Record<Section, Fields>> = {
+  departments: { names: { zh: '', en: '' } },
+  numbers: { ...TARGET, number: '', isEmergency: false },
+  callers: { number: '', priority: 0 },
+  dtmf: { key: '', action: {} },
+  keywords: { keywords: [], action: {}, confidenceMin: 0.5 },
+  outbound: { number: '', trunkIds: [] },
+};
+
+function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Drops cleared fields, so that they count as absent. */
+function given(fields: Fields): Fields {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([, value]) => value !== null && value !== undefined),
+  );
+}
+
+/** Fills in the defaults of a rule from a form or from pasted JSON. Its action keeps only the fields of its kind. */
+export function completeRow(section: Section, row: Fields): Fields {
+  const whole: Fields = { id: '', ...DEFAULTS[section], ...given(row) };
+  const { action, hours } = whole;
+  if (isFields(hours)) return { ...whole, hours: { weekly: [], exceptions: [], ...given(hours) } };
+  if (!isFields(action)) return whole;
+  const isTarget = action['kind'] === 'department';
+  return { ...whole, action: isTarget ? { ...TARGET, ...given(action) } : { kind: action['kind'] } };
+}
+
+/**
+ * Parses a routing configuration and fills in defaults. Full validation is left to the server.
+ * @returns Undefined if the value does not have the shape of one.
+ */
+export function readRouting(config: unknown): Routing | undefined {
+  if (!isFields(config)) return undefined;
+  const lists = SECTIONS.map((section) => [section, config[section] ?? []] as const);
+  if (!lists.every(([, rows]) => Array.isArray(rows) && rows.every(isFields))) return undefined;
+  const completed = lists.map(([section, rows]) => [
+    section,
+    (rows as readonly Fields[]).map((row) => completeRow(section, row)),
+  ]);
+  return { ...config, ...Object.fromEntries(completed) } as Routing;
+}
+
+/** Returns an unused ID for a new rule. */
+export function nextId(routing: Routing, section: Section): string {
+  const taken = new Set(routing[section].map(({ id }) => id));
+  const idOf = (number: number): string => `${ID_PREFIXES[section]}-${String(number)}`;
+  let number = 1;
+  while (taken.has(idOf(number))) number += 1;
+  return idOf(number);
+}
+
+/**
+ * Replaces or appends a row.
+ * @param at The index to replace; undefined appends.
+ */
+export function putRow(routing: Routing, section: Section, at: number | undefined, row: object): Routing {
+  const rows: readonly object[] = routing[section];
+  const next = at === undefined ? [...rows, row] : rows.with(at, row);
+  return { ...routing, [section]: next };
+}
+
+/** Adds the emergency key to all queues if a number has an IVR flow, which announces that key. */
+export function withEmergencyKey(routing: Routing): Routing {
+  const key = RESERVED_KEYS.emergency;
+  const hasKey = routing.dtmf.some((rule) => rule.key === key && rule.departmentId === undefined);
+  if (hasKey || routing.numbers.every(({ flowId }) => flowId === undefined)) return routing;
+  return putRow(routing, 'dtmf', undefined, {
+    id: nextId(routing, 'dtmf'),
+    key,
+    action: { kind: 'emergency' },
+  });
+}
+
+export function removeRow(routing: Routing, section: Section, at: number): Routing {
+  return { ...routing, [section]: (routing[section] as readonly object[]).toSpliced(at, 1) };
+}
+
+export function findRowProblems(problems: readonly FieldProblem[], section: Section): readonly RowProblem[] {
+  return problems.flatMap(({ path, fix }) => {
+    const [list, at, ...name] = partsOf(path);
+    return list === section && typeof at === 'number' ? [{ at, name, fix }] : [];
+  });
+}
+
+/**
+ * Updates the problem list after a row was changed or removed: drops that row's problems and renumbers those of the
+ * rows that moved up.
+ */
+export function problemsAfter(
+  problems: readonly FieldProblem[],
+  section: Section,
+  changed: { readonly at: number; readonly isGone: boolean },
+): readonly FieldProblem[] {
+  return problems.flatMap((problem) => {
+    const [list, at] = partsOf(problem.path);
+    if (list !== section || typeof at !== 'number' || at < changed.at) return [problem];
+    if (at === changed.at) return [];
+    if (!changed.isGone) return [problem];
+    const path = problem.path.replace(/\[\d+\]/, `[${String(at - 1)}]`);
+    return [{ ...problem, path }];
+  });
+}
+
+const TIMES = /^(([01]\d|2[0-3]):[0-5]\d)-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
+
+/**
+ * Parses opening hours such as `08:00-12:00, 14:00-17:30`. Empty text means closed.
+ * @returns Undefined if a range is malformed or does not end after it starts.
+ */
+export function readTimes(text: string): Times | undefined {
+  const parts = text
+    .split(/[,，、]/)
+    .map((part) =>
+      part
+        .replaceAll(/\s/g, '')
+        .replaceAll('：', ':')
+        .replace(/[–—~至]/, '-'),
+    )
+    .filter((part) => part !== '');
+  const times = parts.map((part) => {
+    const [, from = '', , to = ''] = TIMES.exec(part) ?? [];
+    return { from, to };
+  });
+  return times.every(({ from, to }) => from !== '' && from < to) ? times : undefined;
+}
+
+export function timesText(times: Times): string {
+  return times.map(({ from, to }) => `${from}-${to}`).join(', ');
+}

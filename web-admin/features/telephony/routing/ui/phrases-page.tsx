@@ -1,0 +1,185 @@
+/** The phrases page: the keyword rules of the routing config. It shares its draft and versions with the routing page. */
+import { ArrowUpOutlined, DownOutlined, EditOutlined, PlusOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Dropdown, Table } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.ts';
+import type { Routing } from '#firmware-config/schema/routing.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { moveRuleUp, withRecommended, type KeywordRule, type RecommendedId } from '../model/edit-phrases.ts';
+import { findRowProblems, type FieldProblem } from '../model/edit-routing.ts';
+import { ActionTag, PhraseTrial, useRuleName } from './phrase-trial.tsx';
+import './phrases.css';
+import { RoutingFrame } from './routing-page.tsx';
+import { DraftBar, EditedRule, useRules, type Edited, type RulesProps } from './rules.tsx';
+import { useReadings } from './use-classifier.ts';
+
+const PHRASES_SHOWN = 8;
+const RECOMMENDED = Object.keys(DEFAULT_PHRASES) as readonly RecommendedId[];
+
+function PhraseTable(props: {
+  readonly routing: Routing;
+  readonly problems: readonly FieldProblem[];
+  readonly mayChange: boolean;
+  readonly edit: (at: number) => void;
+  readonly moveUp: (at: number) => void;
+}): ReactNode {
+  const { routing, problems, mayChange, edit, moveUp } = props;
+  const t = useTexts();
+  const nameOf = useRuleName();
+  const wrong = new Set(findRowProblems(problems, 'keywords').map(({ at }) => at));
+  const listOf = (items: readonly string[] = []): string => items.join(t('rule.keywordJoin'));
+  const buttons = (_: unknown, rule: KeywordRule, at: number): ReactNode => (
+    <>
+      <Button
+        type="text"
+        size="small"
+        icon={<ArrowUpOutlined />}
+        disabled={at === 0}
+        aria-label={`${t('phrases.moveUp')} ${nameOf(rule)}`}
+        onClick={() => {
+          moveUp(at);
+        }}
+      />
+      <Button
+        type="text"
+        size="small"
+        icon={<EditOutlined />}
+        aria-label={`${t('staff.edit')} ${nameOf(rule)}`}
+        onClick={() => {
+          edit(at);
+        }}
+      />
+    </>
+  );
+  return (
+    <Table<KeywordRule>
+      size="small"
+      rowKey="id"
+      dataSource={routing.keywords}
+      pagination={false}
+      locale={{ emptyText: t('phrases.empty') }}
+      rowClassName={(_, at) => (wrong.has(at) ? 'row-wrong' : '')}
+      expandable={{
+        columnTitle: <span className="only-heard">{t('phrases.showAll')}</span>,
+        expandedRowRender: (rule) =>
+          (['keywords', 'exceptions', 'examples'] as const).map((name) => (
+            <p key={name}>
+              <b>{t(`rule.${name}`)}</b> {listOf(rule[name])}
+            </p>
+          )),
+      }}
+      columns={[
+        {
+          title: t('phrases.intent'),
+          key: 'intent',
+          render: (_, rule) => (
+            <>
+              <b>{nameOf(rule)}</b>{' '}
+              <span className="hint">{t('phrases.count', { count: rule.keywords.length })}</span>
+              <div className="hint phrase-list">{listOf(rule.keywords.slice(0, PHRASES_SHOWN))}</div>
+            </>
+          ),
+        },
+        {
+          title: t('rule.action'),
+          key: 'action',
+          render: (_, rule) => (
+            <>
+              <ActionTag rule={rule} routing={routing} />
+              <div className="hint phrase-list">
+                {t(
+                  rule.isOnlyWhenAsked === true && rule.action.kind !== 'emergency'
+                    ? 'phrases.whenAsked'
+                    : `phrases.${rule.action.kind === 'emergency' ? 'always' : 'alsoInQueue'}`,
+                )}
+              </div>
+            </>
+          ),
+        },
+        ...(mayChange
+          ? [
+              {
+                title: <span className="only-heard">{t('staff.edit')}</span>,
+                key: 'edit',
+                width: 72,
+                render: buttons,
+              },
+            ]
+          : []),
+      ]}
+    />
+  );
+}
+
+function Phrases({ active, mayChange, again }: RulesProps): ReactNode {
+  const { t, language } = useI18n();
+  const rules = useRules(active, again);
+  const { routing, problems, change } = rules;
+  const [edited, setEdited] = useState<Edited>();
+  const readings = useReadings();
+  const recommend = (id: RecommendedId): void => {
+    const at = routing.keywords.findIndex((rule) => rule.id === id);
+    setEdited({
+      section: 'keywords',
+      at: at < 0 ? undefined : at,
+      preset: withRecommended(routing.keywords, id),
+    });
+  };
+  const recommended = RECOMMENDED.map((id) => ({
+    key: id,
+    label: DEFAULT_PHRASES[id].names[language],
+    onClick: () => {
+      recommend(id);
+    },
+  }));
+  return (
+    <>
+      <DraftBar rules={rules} active={active} />
+      {routing.keywords.some(({ action }) => action.kind === 'emergency') ? null : (
+        <Alert showIcon type="warning" title={t('phrases.noEmergency')} className="gap-below" />
+      )}
+      <div className="phrases">
+        <Card size="small">
+          <PhraseTable
+            routing={routing}
+            problems={problems}
+            mayChange={mayChange}
+            edit={(at) => {
+              setEdited({ section: 'keywords', at });
+            }}
+            moveUp={(at) => {
+              change(moveRuleUp(routing, at), () => []);
+            }}
+          />
+          <p className="hint">{t('phrases.orderHelp')}</p>
+          {mayChange ? (
+            <>
+              <Button
+                icon={<PlusOutlined />}
+                onClick={() => {
+                  setEdited({ section: 'keywords', at: undefined });
+                }}
+              >
+                {t('rule.new')}
+              </Button>{' '}
+              <Dropdown trigger={['click']} menu={{ items: recommended }}>
+                <Button>
+                  {t('phrases.recommended')} <DownOutlined aria-hidden="true" />
+                </Button>
+              </Dropdown>
+            </>
+          ) : null}
+        </Card>
+        <QueryResult query={readings}>
+          {(found) => <PhraseTrial active={active.routing} draft={routing} readings={found} />}
+        </QueryResult>
+      </div>
+      <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
+    </>
+  );
+}
+
+export default function PhrasesPage(): ReactNode {
+  return <RoutingFrame title="nav.phrases" editor={Phrases} />;
+}

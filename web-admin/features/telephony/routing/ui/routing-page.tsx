@@ -1,0 +1,108 @@
+/** The routing page: the rules, their versions and dry runs. */
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Card } from 'antd';
+import type { ComponentType, ReactNode } from 'react';
+import { describeDryRun } from '../model/describe-dry-run.ts';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useI18n } from '#web-admin/ui/i18n.tsx';
+import type { TextKey } from '#web-admin/ui/messages.ts';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { RollBackButton, useActions, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
+import { DryRunCard, useDryRun } from './dry-run.tsx';
+import { readActive, readRefusal } from './read-routing.ts';
+import { Rules, type RulesProps } from './rules.tsx';
+
+/** Warns if the serving node rejected the active version and still uses the previous one. */
+function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
+  const { t } = useI18n();
+  const refusal = readRefusal(answer);
+  return refusal === undefined ? null : (
+    <Alert showIcon type="error" title={t('routing.refused', refusal)} className="gap-below" />
+  );
+}
+
+/** A page that edits a part of the routing config, with the config's versions and dry runs. */
+export function RoutingFrame(props: {
+  readonly title: TextKey;
+  readonly editor: ComponentType<RulesProps>;
+}): ReactNode {
+  const { title, editor: Editor } = props;
+  const { t } = useI18n();
+  const { account } = useSite();
+  const query = useQuery({ queryKey: ['routing'], queryFn: () => callApi('GET /api/routing') });
+  const again = (): void => void query.refetch();
+  const { act, isBusy, notice } = useActions(again);
+  const [run, showRun] = useDryRun();
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const dryRun = (version: number): void => {
+    act(async () => {
+      showRun(await callApi('POST /api/routing/versions/:version/dry-run', { params: { version } }));
+    }, t('routing.dryRunBegun'));
+  };
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t(title)}</h1>
+        {mayChange ? (
+          <RollBackButton
+            versions={query.data?.versions ?? []}
+            isBusy={isBusy}
+            rollBack={(insteadOf) => {
+              act(
+                () => callApi('POST /api/routing/roll-back', { query: { insteadOf } }),
+                t('routing.rolledBack'),
+              );
+            }}
+          />
+        ) : null}
+      </div>
+      {notice}
+      <QueryResult query={query}>
+        {(answer) =>
+          !answer.isEditable ? (
+            <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
+          ) : (
+            <>
+              <Refusal answer={answer} />
+              <Editor active={readActive(answer)} mayChange={mayChange} again={again} />
+              <Card size="small" title={t('routing.versions')} className="gap-above">
+                <VersionsTable
+                  versions={answer.versions ?? []}
+                  mayChange={mayChange}
+                  activate={(version, insteadOf) => {
+                    act(
+                      () =>
+                        callApi('POST /api/routing/versions/:version/activate', {
+                          params: { version },
+                          query: { insteadOf },
+                        }),
+                      t('routing.activated'),
+                    );
+                  }}
+                  hint={(version) => describeDryRun(run, version, { t })}
+                  more={(version) => (
+                    <Button
+                      size="small"
+                      onClick={() => {
+                        dryRun(version);
+                      }}
+                    >
+                      {t('routing.dryRun')}
+                    </Button>
+                  )}
+                />
+              </Card>
+            </>
+          )
+        }
+      </QueryResult>
+      {run === undefined ? null : <DryRunCard run={run} />}
+    </>
+  );
+}
+
+export default function RoutingPage(): ReactNode {
+  return <RoutingFrame title="nav.routing" editor={Rules} />;
+}

@@ -1,0 +1,347 @@
+/** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
+import { Button, Checkbox, Form, Input, InputNumber, Select, Switch } from 'antd';
+import { useEffect, type ReactNode } from 'react';
+import type { Routing } from '#firmware-config/schema/routing.ts';
+import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
+import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
+import { useFlowNames } from '../../flows/ui/flow-names.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import type { TextKey } from '#web-admin/ui/messages.ts';
+import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
+
+/** Mirrors the schema (firmware-config/schema/routing.ts), so that most mistakes are shown while typing. */
+const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;
+const ID = /^[a-z][a-z0-9-]{0,31}$/;
+
+type Values = Readonly<Record<string, unknown>>;
+
+function DepartmentSelect(props: {
+  readonly name: string | readonly string[];
+  readonly label: TextKey;
+  readonly routing: Routing;
+  readonly isNeeded?: boolean;
+  /** Placeholder that explains what an empty selection means. */
+  readonly none?: TextKey;
+}): ReactNode {
+  const { name, label, routing, isNeeded = false, none = 'rule.everywhere' } = props;
+  const { t, language } = useI18n();
+  return (
+    <Form.Item
+      name={typeof name === 'string' ? name : [...name]}
+      label={t(label)}
+      rules={[{ required: isNeeded, message: t('login.needed') }]}
+    >
+      <Select
+        allowClear={!isNeeded}
+        {...(isNeeded ? {} : { placeholder: t(none) })}
+        options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+      />
+    </Form.Item>
+  );
+}
+
+function NumberField({ label, taken }: { readonly label: TextKey; readonly taken: ReadonlySet<string> }) {
+  const t = useTexts();
+  return (
+    <Form.Item
+      name="number"
+      label={t(label)}
+      extra={t('rule.numberHelp')}
+      rules={[
+        { required: true, pattern: NUMBER, message: t('rule.numberHelp') },
+        {
+          validator: (_, value: string) =>
+            taken.has(value) ? Promise.reject(new Error(t('rule.numberTaken'))) : Promise.resolve(),
+        },
+      ]}
+    >
+      <Input maxLength={17} autoComplete="off" />
+    </Form.Item>
+  );
+}
+
+function PriorityField(props: { readonly name?: readonly string[]; readonly help?: TextKey }): ReactNode {
+  const { name = ['priority'], help = 'rule.priorityHelp' } = props;
+  const t = useTexts();
+  return (
+    <Form.Item name={[...name]} label={t('rule.priority')} extra={t(help)}>
+      <InputNumber min={0} max={9} precision={0} />
+    </Form.Item>
+  );
+}
+
+function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] }): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
+  return (
+    <Form.Item name={[...name]} label={t('staff.skills')} extra={t('staff.skillsHelp')}>
+      <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
+    </Form.Item>
+  );
+}
+
+function FlowField(): ReactNode {
+  const { t, language } = useI18n();
+  const flows = useFlowNames();
+  const isEmergency = Form.useWatch<boolean | undefined>('isEmergency') === true;
+  return (
+    <Form.Item
+      name="flowId"
+      label={t('rule.flow')}
+      extra={t('rule.flowHelp')}
+      dependencies={['isEmergency']}
+      rules={isEmergency ? [{ max: 0, message: t('rule.flowOfEmergency') }] : []}
+    >
+      <Select
+        allowClear
+        placeholder={t('rule.noFlow')}
+        options={flows.map(({ id, names }) => ({ value: id, label: names[language] }))}
+      />
+    </Form.Item>
+  );
+}
+
+function ActionFields({ routing }: { readonly routing: Routing }): ReactNode {
+  const t = useTexts();
+  const kinds = [
+    ['emergency', 'rule.emergency'],
+    ['callback', 'rule.callback'],
+    ['department', 'rule.toDepartment'],
+  ] as const;
+  return (
+    <>
+      <Form.Item
+        name={['action', 'kind']}
+        label={t('rule.action')}
+        rules={[{ required: true, message: t('login.needed') }]}
+      >
+        <Select options={kinds.map(([value, text]) => ({ value, label: t(text) }))} />
+      </Form.Item>
+      <Form.Item noStyle dependencies={[['action', 'kind']]}>
+        {({ getFieldValue }) =>
+          getFieldValue(['action', 'kind']) === 'department' ? (
+            <>
+              <DepartmentSelect
+                name={['action', 'departmentId']}
+                label="rule.department"
+                routing={routing}
+                isNeeded
+              />
+              <PriorityField name={['action', 'priority']} />
+              <SkillsField name={['action', 'skills']} />
+            </>
+          ) : null
+        }
+      </Form.Item>
+    </>
+  );
+}
+
+function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
+  const { t, language } = useI18n();
+  const { dispositions } = useSite().directory;
+  const isEmergency = Form.useWatch<string | undefined>(['action', 'kind']) === 'emergency';
+  return (
+    <div className="phrases">
+      <div>
+        {(['keywords', 'exceptions', 'examples'] as const).map((name) => (
+          <Form.Item
+            key={name}
+            name={name}
+            label={t(`rule.${name}`)}
+            extra={t(`rule.${name}Help`)}
+            rules={[
+              { required: name === 'keywords', whitespace: name === 'keywords', message: t('login.needed') },
+            ]}
+          >
+            <Input.TextArea rows={name === 'keywords' ? 6 : 3} spellCheck={false} />
+          </Form.Item>
+        ))}
+      </div>
+      <div>
+        <Form.Item name={['names', 'zh']} label={t('rule.nameZh')}>
+          <Input maxLength={64} autoComplete="off" />
+        </Form.Item>
+        <Form.Item name={['names', 'en']} label={t('rule.nameEn')}>
+          <Input maxLength={64} autoComplete="off" />
+        </Form.Item>
+        <ActionFields routing={routing} />
+        {isEmergency ? null : (
+          <Form.Item name="isOnlyWhenAsked" valuePropName="checked" extra={t('rule.onlyWhenAskedHelp')}>
+            <Checkbox>{t('phrases.whenAsked')}</Checkbox>
+          </Form.Item>
+        )}
+        <Form.Item name="disposition" label={t('rule.disposition')}>
+          <Select
+            allowClear
+            options={dispositions.map(({ code, names }) => ({ value: code, label: names[language] }))}
+          />
+        </Form.Item>
+        <Form.Item name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
+          <InputNumber min={0} max={1} step={0.1} />
+        </Form.Item>
+      </div>
+    </div>
+  );
+}
+
+function Fields(props: {
+  readonly section: Section;
+  readonly routing: Routing;
+  readonly taken: ReadonlySet<string>;
+}): ReactNode {
+  const { section, routing, taken } = props;
+  const t = useTexts();
+  const { directory } = useSite();
+  switch (section) {
+    case 'departments':
+      return <DepartmentFields routing={routing} />;
+    case 'numbers':
+      return (
+        <>
+          <NumberField label="rule.dialled" taken={taken} />
+          <DepartmentSelect name="departmentId" label="rule.department" routing={routing} isNeeded />
+          <FlowField />
+          <Form.Item name="isEmergency" label={t('rule.emergency')} valuePropName="checked">
+            <Switch />
+          </Form.Item>
+          <PriorityField />
+          <SkillsField />
+        </>
+      );
+    case 'callers':
+      return (
+        <>
+          <NumberField label="rule.caller" taken={taken} />
+          <PriorityField help="rule.callerPriorityHelp" />
+          <DepartmentSelect
+            name="departmentId"
+            label="rule.department"
+            routing={routing}
+            none="rule.asDialled"
+          />
+        </>
+      );
+    case 'dtmf':
+      return (
+        <>
+          <Form.Item
+            name="key"
+            label={t('rule.key')}
+            rules={[{ required: true, pattern: /^[0-9*#]$/, message: t('rule.keyHelp') }]}
+          >
+            <Input maxLength={1} className="input-short" autoComplete="off" />
+          </Form.Item>
+          <DepartmentSelect name="departmentId" label="rule.waitsFor" routing={routing} />
+          <ActionFields routing={routing} />
+        </>
+      );
+    case 'keywords':
+      return <PhraseFields routing={routing} />;
+    case 'outbound':
+      return (
+        <>
+          <NumberField label="rule.external" taken={taken} />
+          <Form.Item name="trunkIds" label={t('rule.trunks')} extra={t('rule.trunksHelp')}>
+            <Select
+              mode="multiple"
+              placeholder={t('rule.forbidden')}
+              options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
+            />
+          </Form.Item>
+        </>
+      );
+  }
+}
+
+const NEW_ROWS: Readonly<Record<Section, Values>> = {
+  departments: {},
+  numbers: { priority: 0, skills: [], isEmergency: false },
+  callers: { priority: 1 },
+  dtmf: { action: { kind: 'department' } },
+  keywords: { action: { kind: 'emergency' }, confidenceMin: 0.5 },
+  outbound: {},
+};
+
+type Conversion = (values: Values) => Values;
+
+/** The sections whose forms have other fields than their rows. */
+const CONVERSIONS: Readonly<Partial<Record<Section, readonly [toForm: Conversion, toRow: Conversion]>>> = {
+  departments: [toFormValues, readDepartment],
+  keywords: [toPhraseValues, readPhraseValues],
+};
+
+function numbersOf(routing: Routing, section: Section): readonly string[] {
+  return section === 'numbers' || section === 'callers' || section === 'outbound'
+    ? routing[section].map(({ number }) => number)
+    : [];
+}
+
+export function RuleForm(props: {
+  readonly section: Section;
+  readonly routing: Routing;
+  /** Index of the rule; undefined for a new one. */
+  readonly at: number | undefined;
+  readonly preset?: Values;
+  readonly problems: readonly RowProblem[];
+  readonly put: (row: object) => void;
+  readonly remove: () => void;
+  readonly close: () => void;
+}): ReactNode {
+  const { section, routing, at, preset, problems, put, remove, close } = props;
+  const { t, language } = useI18n();
+  const [form] = Form.useForm<Values>();
+  const row: Row | undefined = at === undefined ? undefined : routing[section][at];
+  const others = (values: readonly string[]): ReadonlySet<string> =>
+    new Set(values.filter((_, index) => index !== at));
+  const ids = others(routing[section].map(({ id }) => id));
+  const [toForm, toRow] = CONVERSIONS[section] ?? [];
+  const initial = preset ?? row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
+  useEffect(() => {
+    form.setFields(
+      problems.map(({ name, fix }) => ({ name: [...formFieldOf(name)], errors: [fixText(language, fix)] })),
+    );
+    // Show the problems only when the dialog opens, because later input may have fixed them.
+  }, []);
+  return (
+    <FormFrame<Values>
+      title={t(row === undefined ? 'rule.new' : 'rule.change')}
+      form={form}
+      initial={toForm?.(initial) ?? initial}
+      width={section === 'keywords' ? 880 : 520}
+      send={(values) => {
+        put(completeRow(section, toRow?.(values) ?? values));
+        return Promise.resolve();
+      }}
+      close={close}
+      saveText={t('rule.keep')}
+      extra={
+        row === undefined ? null : (
+          <Button danger className="left-act" onClick={remove}>
+            {t('staff.remove')}
+          </Button>
+        )
+      }
+    >
+      <Fields section={section} routing={routing} taken={others(numbersOf(routing, section))} />
+      <Form.Item
+        name="id"
+        label={t('rule.id')}
+        extra={t('rule.idHelp')}
+        rules={[
+          { required: true, pattern: ID, message: t('rule.idHelp') },
+          {
+            validator: (_, value: string) =>
+              ids.has(value) ? Promise.reject(new Error(t('rule.idTaken'))) : Promise.resolve(),
+          },
+        ]}
+      >
+        {/* A department's ID cannot change, because other rules refer to it. */}
+        <Input disabled={section === 'departments' && row !== undefined} maxLength={32} autoComplete="off" />
+      </Form.Item>
+    </FormFrame>
+  );
+}

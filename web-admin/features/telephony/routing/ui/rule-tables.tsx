@@ -1,0 +1,151 @@
+/** Tables of routing rules, one per section. */
+import { EditOutlined } from '@ant-design/icons';
+import { Button, Table, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import type { Routing } from '#firmware-config/schema/routing.ts';
+import {
+  findRowProblems,
+  timesText,
+  type FieldProblem,
+  type Row,
+  type Section,
+} from '../model/edit-routing.ts';
+import { FlowName } from '../../flows/ui/flow-names.tsx';
+import { useI18n, type Language, type Texts } from '#web-admin/ui/i18n.tsx';
+import type { TextKey } from '#web-admin/ui/messages.ts';
+import { DEFAULT_RECORDING } from './department-form.tsx';
+
+interface CellContext {
+  readonly t: Texts;
+  readonly language: Language;
+  readonly department: (id: string | undefined) => string;
+}
+
+export type TableSection = Exclude<Section, 'keywords'>;
+
+type Cells = { readonly [S in TableSection]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
+type Action = Row<'dtmf'>['action'];
+
+function Named({ name, id }: { readonly name: ReactNode; readonly id: string }): ReactNode {
+  return (
+    <>
+      {name} <span className="hint">{id}</span>
+    </>
+  );
+}
+
+function hoursText({ hours }: Row<'departments'>, t: Texts): string {
+  if (hours === undefined) return t('rule.always');
+  const weekly = hours.weekly.map(
+    ({ days, from, to }) =>
+      `${days.map((day) => t(`day.${String(day)}` as TextKey)).join(t('rule.dayJoin'))} ${timesText([{ from, to }])}`,
+  );
+  const { length } = hours.exceptions;
+  return [...weekly, ...(length === 0 ? [] : [t('rule.exceptionDays', { count: length })])].join(' · ');
+}
+
+function actionText(action: Action, { t, department }: CellContext): ReactNode {
+  if (action.kind === 'department') return `→ ${department(action.departmentId)}`;
+  return action.kind === 'emergency' ? <Tag color="red">{t('rule.emergency')}</Tag> : t('rule.callback');
+}
+
+const CELLS: Cells = {
+  departments: (row, { t, language, department }) => [
+    <Named key="name" name={<b>{row.names[language]}</b>} id={row.id} />,
+    hoursText(row, t),
+    row.hours === undefined
+      ? ''
+      : row.closedTo === undefined
+        ? t('rule.closedPrompt')
+        : `→ ${department(row.closedTo)}`,
+    t(`recordingMode.${(row.recording ?? DEFAULT_RECORDING).mode}`),
+  ],
+  numbers: (row, { t, department }) => [
+    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+    department(row.departmentId),
+    row.flowId === undefined ? '' : <FlowName flowId={row.flowId} />,
+    row.isEmergency ? <Tag color="red">{t('rule.emergency')}</Tag> : row.priority,
+    row.skills.join(' · '),
+  ],
+  callers: (row, { department }) => [
+    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+    `+${String(row.priority)}`,
+    department(row.departmentId),
+  ],
+  dtmf: (row, context) => [
+    <Named key="key" name={<b>{row.key}</b>} id={row.id} />,
+    row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
+    actionText(row.action, context),
+  ],
+  outbound: (row, { t }) => [
+    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+    row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.join(' → '),
+  ],
+};
+
+const HEADS: Readonly<Record<TableSection, readonly TextKey[]>> = {
+  departments: ['rule.department', 'rule.hours', 'rule.closed', 'rule.recording'],
+  numbers: ['rule.dialled', 'rule.department', 'rule.flow', 'rule.priority', 'staff.skills'],
+  callers: ['rule.caller', 'rule.priority', 'rule.department'],
+  dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],
+  outbound: ['rule.external', 'rule.trunks'],
+};
+
+interface ShownRow {
+  readonly at: number;
+  readonly id: string;
+  readonly cells: readonly ReactNode[];
+}
+
+export function RuleTable(props: {
+  readonly section: TableSection;
+  readonly routing: Routing;
+  readonly problems: readonly FieldProblem[];
+  /** Undefined if the user may not edit. */
+  readonly edit: ((at: number) => void) | undefined;
+}): ReactNode {
+  const { section, routing, problems, edit } = props;
+  const { t, language } = useI18n();
+  const department = (id: string | undefined): string =>
+    routing.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
+  const cellsOf = CELLS[section] as (row: Row, context: CellContext) => readonly ReactNode[];
+  const rows: readonly Row[] = routing[section];
+  const wrong = new Set(findRowProblems(problems, section).map(({ at }) => at));
+  return (
+    <Table<ShownRow>
+      size="small"
+      rowKey="at"
+      dataSource={rows.map((row, at) => ({
+        at,
+        id: row.id,
+        cells: cellsOf(row, { t, language, department }),
+      }))}
+      rowClassName={({ at }) => (wrong.has(at) ? 'row-wrong' : '')}
+      pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+      columns={[
+        ...HEADS[section].map((head, index) => ({
+          title: t(head),
+          key: head,
+          render: (_: unknown, { cells }: ShownRow) => cells[index],
+        })),
+        {
+          title: '',
+          key: 'edit',
+          width: 48,
+          render: (_: unknown, { at, id }: ShownRow) =>
+            edit === undefined ? null : (
+              <Button
+                type="text"
+                size="small"
+                icon={<EditOutlined />}
+                aria-label={`${t('staff.edit')} ${id}`}
+                onClick={() => {
+                  edit(at);
+                }}
+              />
+            ),
+        },
+      ]}
+    />
+  );
+}

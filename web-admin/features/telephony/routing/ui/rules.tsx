@@ -1,0 +1,265 @@
+/**
+ * Shows the active routing rules and edits a draft of them row by row. The server validates the draft and saves it as a
+ * new version, which affects no calls until it is activated.
+ */
+import { PlusOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Input, Tabs } from 'antd';
+import { useCallback, useEffect, useState, type ReactNode } from 'react';
+import type { Routing } from '#firmware-config/schema/routing.ts';
+import {
+  findRowProblems,
+  problemsAfter,
+  putRow,
+  readRouting,
+  removeRow,
+  SECTIONS,
+  withEmergencyKey,
+  type Section,
+} from '../model/edit-routing.ts';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { RuleForm } from './rule-forms.tsx';
+import { RuleTable, type TableSection } from './rule-tables.tsx';
+import { useDraft, type Draft } from './use-draft.ts';
+
+interface Active {
+  readonly version: number;
+  readonly routing: Routing;
+}
+
+function write(routing: Routing): string {
+  return JSON.stringify(routing, undefined, 2);
+}
+
+/**
+ * JSON editor for the whole configuration, including what no table shows: the number plan and the destination of
+ * unmatched numbers.
+ */
+function JsonEditor(props: {
+  readonly routing: Routing;
+  readonly change: (routing: Routing) => void;
+}): ReactNode {
+  const { routing, change } = props;
+  const t = useTexts();
+  /** The text as typed. It survives background refreshes unless the rules have actually changed. */
+  const [typed, setTyped] = useState<{ readonly text: string; readonly rules: string }>();
+  const rules = write(routing);
+  const text = typed?.rules === rules ? typed.text : rules;
+  const read = (next: string): Routing | undefined => {
+    try {
+      return readRouting(JSON.parse(next));
+    } catch {
+      return undefined;
+    }
+  };
+  const isWrong = read(text) === undefined;
+  return (
+    <>
+      <p className="hint">{t('routing.configHelp')}</p>
+      <Input.TextArea
+        rows={16}
+        className="config"
+        value={text}
+        aria-label={t('routing.config')}
+        status={isWrong ? 'error' : ''}
+        onChange={(event) => {
+          const next = read(event.target.value);
+          setTyped({ text: event.target.value, rules: next === undefined ? rules : write(next) });
+          if (next !== undefined) change(next);
+        }}
+      />
+      {isWrong ? <p className="bad-text">{t('routing.noConfig')}</p> : null}
+    </>
+  );
+}
+
+export function DraftBar(props: { readonly rules: DraftRules; readonly active: Active }): ReactNode {
+  const { rules, active } = props;
+  const { draft, sending, propose, drop } = rules;
+  const t = useTexts();
+  if (draft === undefined) return null;
+  const isKept = draft.keptAs !== undefined;
+  const isOutdated = !isKept && draft.basedOn !== active.version;
+  const text = isKept ? 'routing.draftKept' : isOutdated ? 'routing.draftOutrun' : 'routing.draft';
+  return (
+    <>
+      <Alert
+        showIcon
+        className="gap-below"
+        type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
+        title={t(text, { version: draft.keptAs ?? draft.basedOn })}
+        action={
+          <>
+            {isKept ? null : (
+              <Button type="primary" loading={sending.isBusy} onClick={propose}>
+                {t('routing.proposeSend')}
+              </Button>
+            )}{' '}
+            <Button onClick={drop}>{t(isKept ? 'routing.closeDraft' : 'routing.drop')}</Button>
+          </>
+        }
+      />
+      {sending.notice}
+    </>
+  );
+}
+
+/** Returns the draft and the operations on it. */
+export function useRules(active: Active, again: () => void) {
+  const [draft, setDraft] = useDraft();
+  const sending = useSubmission();
+  const drop = useCallback(() => {
+    setDraft(() => undefined);
+  }, [setDraft]);
+  useEffect(() => {
+    // The draft's version has been activated, so the draft is no longer needed.
+    if (draft?.keptAs === active.version) drop();
+  }, [active.version, draft?.keptAs, drop]);
+  const change = (routing: Routing, decide = (problems: Draft['problems']) => problems): void => {
+    setDraft((before) => ({
+      routing,
+      basedOn: before?.basedOn ?? active.version,
+      problems: decide(before?.problems ?? []),
+      keptAs: undefined,
+    }));
+  };
+  const propose = (): void => {
+    if (draft === undefined) return;
+    /** Applies the server's result only if the draft has not been edited since it was sent. */
+    const note = (found: Partial<Draft>): void => {
+      setDraft((now) => (now?.routing === draft.routing ? { ...now, ...found } : now));
+    };
+    sending.send(
+      async () => {
+        try {
+          const kept = await callApi('POST /api/routing/versions', { body: { config: draft.routing } });
+          note({ problems: [], keptAs: kept.version });
+        } catch (error) {
+          note({ problems: toApiError(error).body.fields ?? [] });
+          throw error;
+        }
+      },
+      () => {
+        again();
+      },
+    );
+  };
+  const { routing, problems } = draft ?? { routing: active.routing, problems: [] };
+  return { draft, routing, problems, sending, change, propose, drop };
+}
+
+type DraftRules = ReturnType<typeof useRules>;
+
+export interface Edited {
+  readonly section: Section;
+  readonly at: number | undefined;
+  /** The values with which the form opens, if they are not the row's. */
+  readonly preset?: Readonly<Record<string, unknown>>;
+}
+
+function SectionTable(props: {
+  readonly section: TableSection;
+  readonly routing: Routing;
+  readonly problems: Draft['problems'];
+  /** Undefined if the user may not edit. */
+  readonly edit: ((edited: Edited) => void) | undefined;
+}): ReactNode {
+  const { section, routing, problems, edit } = props;
+  const t = useTexts();
+  const open =
+    edit === undefined
+      ? undefined
+      : (at: number | undefined): void => {
+          edit({ section, at });
+        };
+  return (
+    <>
+      <RuleTable section={section} routing={routing} problems={problems} edit={open} />
+      {open === undefined ? null : (
+        <Button
+          icon={<PlusOutlined />}
+          className="gap-above"
+          onClick={() => {
+            open(undefined);
+          }}
+        >
+          {t('rule.new')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** The form of the rule that is being edited, if any. */
+export function EditedRule(props: {
+  readonly rules: DraftRules;
+  readonly edited: Edited | undefined;
+  readonly setEdited: (edited: undefined) => void;
+}): ReactNode {
+  const { rules, edited, setEdited } = props;
+  if (edited === undefined) return null;
+  const { routing, problems, change } = rules;
+  const { section, at } = edited;
+  const close = (): void => {
+    setEdited(undefined);
+  };
+  return (
+    <RuleForm
+      {...edited}
+      routing={routing}
+      close={close}
+      problems={findRowProblems(problems, section).filter((problem) => problem.at === at)}
+      put={(row) => {
+        change(withEmergencyKey(putRow(routing, section, at, row)), (before) =>
+          at === undefined ? before : problemsAfter(before, section, { at, isGone: false }),
+        );
+      }}
+      remove={() => {
+        if (at !== undefined)
+          change(removeRow(routing, section, at), (before) =>
+            problemsAfter(before, section, { at, isGone: true }),
+          );
+        close();
+      }}
+    />
+  );
+}
+
+export interface RulesProps {
+  readonly active: Active;
+  readonly mayChange: boolean;
+  readonly again: () => void;
+}
+
+export function Rules({ active, mayChange, again }: RulesProps): ReactNode {
+  const t = useTexts();
+  const rules = useRules(active, again);
+  const { routing, problems, change } = rules;
+  const [edited, setEdited] = useState<Edited>();
+  // Keyword rules have their own page.
+  const tables = SECTIONS.filter((section) => section !== 'keywords').map((section) => ({
+    key: section,
+    label: `${t(`rules.${section}`)} ${String(routing[section].length)}`,
+    children: (
+      <SectionTable
+        section={section}
+        routing={routing}
+        problems={problems}
+        edit={mayChange ? setEdited : undefined}
+      />
+    ),
+  }));
+  const whole = {
+    key: 'config',
+    label: 'JSON',
+    children: <JsonEditor routing={routing} change={change} />,
+  };
+  return (
+    <Card size="small">
+      <DraftBar rules={rules} active={active} />
+      <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
+      <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
+    </Card>
+  );
+}

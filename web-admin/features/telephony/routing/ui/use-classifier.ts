@@ -1,0 +1,25 @@
+/** The rules and character readings that call control classifies with, so that the browser can do the same. */
+import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import type { KeywordRule } from '../model/edit-phrases.ts';
+import { readActive } from './read-routing.ts';
+
+async function fetchReadings(): Promise<Readings> {
+  const readings = new Map<string, string>();
+  for (const [reading, characters] of Object.entries(await callApi('GET /api/character-readings')))
+    for (const character of characters) readings.set(character, reading);
+  return (character) => readings.get(character);
+}
+
+export function useReadings(): UseQueryResult<Readings> {
+  return useQuery({ queryKey: ['readings'], queryFn: fetchReadings, staleTime: Infinity });
+}
+
+export function useActiveRules(): UseQueryResult<readonly KeywordRule[]> {
+  return useQuery({
+    queryKey: ['routing'],
+    queryFn: () => callApi('GET /api/routing'),
+    select: (answer) => readActive(answer).routing.keywords,
+  });
+}

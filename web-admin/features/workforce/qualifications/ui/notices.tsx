@@ -1,0 +1,121 @@
+/** Tells an agent, on every page, and the supervisor, in the console, why calls have stopped or soon will. */
+import { useQuery, keepPreviousData } from '@tanstack/react-query';
+import { Button, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
+import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { dateText, timeText } from '#web-admin/ui/clock.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { Notice, QueueStanding } from '../api.ts';
+import { QUALIFICATION_READERS } from '../model/roles.ts';
+
+const REFRESH_MS = 60_000;
+const DISMISSED_KEY = 'wardline.dismissedLicenceNotice';
+
+/**
+ * Reloads as soon as routing bars an agent or admits one again.
+ * @param agentId Only this agent's changes cause that.
+ */
+export function useNotices(isEnabled: boolean, agentId?: string): readonly Notice[] {
+  const barred = useLivePart(({ snapshot }) =>
+    (snapshot?.seats ?? [])
+      .filter((seat) => seat.barredDepartmentIds !== undefined && (agentId ?? seat.agentId) === seat.agentId)
+      .map((seat) => [seat.agentId, seat.barredDepartmentIds].join())
+      .join(),
+  );
+  const { data } = useQuery({
+    queryKey: ['qualifications', 'notices', barred],
+    queryFn: () => callApi('GET /api/qualifications/notices'),
+    enabled: isEnabled,
+    placeholderData: keepPreviousData,
+    refetchInterval: REFRESH_MS,
+  });
+  return data?.agents ?? [];
+}
+
+/** Returns a function that words what an agent lacks for a queue, and any exemption. */
+export function useReasons(): (queue: QueueStanding) => string {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  return ({ gaps, exemption, exemptUntilWallMs: untilWallMs }) => {
+    const reasons = gaps.map(({ reason, course }) => t(`gap.${reason}`, { course }));
+    if (untilWallMs !== null && exemption === 'override')
+      reasons.push(
+        t('qualifications.overrideUntil', { time: timeText(untilWallMs, zone, true).slice(0, -3) }),
+      );
+    if (untilWallMs !== null && exemption === 'transition')
+      reasons.push(t('qualifications.transitionUntil', { date: dateText(untilWallMs - 1, zone) }));
+    return reasons.join(t('qualifications.separator'));
+  };
+}
+
+/** One tag for each queue whose requirements the agent does not meet. */
+export function GapTags({ queues }: { readonly queues: readonly QueueStanding[] }): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const reasonsOf = useReasons();
+  return queues
+    .filter(({ gaps }) => gaps.length > 0)
+    .map((queue) => (
+      <div key={queue.departmentId}>
+        <Tag color={queue.isBarred ? 'red' : 'gold'} style={{ whiteSpace: 'normal' }}>
+          {t(queue.isBarred ? 'qualifications.barredTag' : 'qualifications.exemptTag', {
+            department: departmentName(directory, queue.departmentId, language),
+            reasons: reasonsOf(queue),
+          })}
+        </Tag>
+      </div>
+    ));
+}
+
+/** A reminder can be dismissed until its next stage. A notice that calls have stopped cannot. */
+export function QualificationStrip(): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const reasonsOf = useReasons();
+  const agentId = findAgent(directory, account.name)?.id;
+  const notices = useNotices(
+    agentId !== undefined && hasRole(account, ...QUALIFICATION_READERS),
+    agentId ?? '',
+  );
+  const storageKey = `${DISMISSED_KEY}.${account.accountId}`;
+  const [dismissed, setDismissed] = useState(() => window.localStorage.getItem(storageKey));
+  const { queues = [], expiring = [] } = notices.find(({ isOwn }) => isOwn) ?? {};
+  const describe = (queue: QueueStanding): string =>
+    t(queue.isBarred ? 'qualifications.barredStrip' : 'qualifications.exemptStrip', {
+      department: departmentName(directory, queue.departmentId, language),
+      reasons: reasonsOf(queue),
+    });
+  const isBarred = queues.some((queue) => queue.isBarred);
+  const stage = JSON.stringify([
+    queues,
+    expiring.map(({ expiresOn, daysLeft }) => [expiresOn, NOTICE_DAYS.find((days) => daysLeft <= days)]),
+  ]);
+  if (queues.length + expiring.length === 0 || (!isBarred && dismissed === stage)) return null;
+  const dismiss = (): void => {
+    window.localStorage.setItem(storageKey, stage);
+    setDismissed(stage);
+  };
+  return (
+    <div className={isBarred ? 'strip strip-bad' : 'strip strip-warn'} role="status">
+      {[
+        ...queues.map(describe),
+        ...(isBarred ? [t('qualifications.emergenciesRing')] : []),
+        ...expiring.map(({ expiresOn, daysLeft }) =>
+          t('qualifications.expiringStrip', { date: expiresOn, days: daysLeft }),
+        ),
+      ].join(' ')}{' '}
+      <Button size="small" href="#/qualifications">
+        {t('nav.qualifications')}
+      </Button>{' '}
+      {isBarred ? null : (
+        <Button size="small" onClick={dismiss}>
+          {t('qualifications.dismiss')}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,271 @@
+/** Page for licences and training. An agent sees the own records; a verifier sees the agents, queues and courses. */
+import { PlusOutlined } from '@ant-design/icons';
+import { Alert, Button, Drawer, Empty, Segmented, Table, Tabs, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { AgentView, Overview } from '../api.ts';
+import { POLICY_EDITORS, VERIFIERS } from '../model/roles.ts';
+import { AgentDetail } from './agent-detail.tsx';
+import { CourseEditor, NEW_COURSE, WithCourse } from './course-dialogs.tsx';
+import { GapTags } from './notices.tsx';
+import { column, isExpiring, LicenceTag, useOverview } from './parts.tsx';
+import './qualifications.css';
+import { PolicyDialog, RegistryDialog, RuleDialog } from './setting-dialogs.tsx';
+
+interface TabProps {
+  readonly overview: Overview;
+}
+
+type Rule = Overview['rules'][number];
+type Course = Overview['courses'][number];
+
+const PAGINATION = { pageSize: 50, hideOnSinglePage: true, showSizeChanger: false };
+const FILTERS = {
+  all: () => true,
+  toVerify: ({ licences }) => licences.some(({ state, isRecheckDue }) => state === 'pending' || isRecheckDue),
+  expiring: ({ licences }) => licences.some(isExpiring),
+  unqualified: ({ queues }) => queues.some(({ gaps }) => gaps.length > 0),
+} satisfies Record<string, (agent: AgentView) => boolean>;
+type Filter = keyof typeof FILTERS;
+
+function Agents({ overview }: TabProps): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const [filter, setFilter] = useState<Filter>('all');
+  const [openedId, setOpenedId] = useState<string>();
+  const opened = overview.agents.find(({ agentId }) => agentId === openedId);
+  const matching = (name: Filter): AgentView[] => overview.agents.filter(FILTERS[name]);
+  const columns = [
+    column<AgentView>(t('records.agent'), ({ agentId }) => (
+      <span className="qualification-line">
+        {agentName(directory, agentId)} <span className="hint">{agentId}</span>
+      </span>
+    )),
+    column<AgentView>(t('licence.title'), ({ licences }) =>
+      licences
+        .filter(({ state }) => state !== 'replaced')
+        .map((licence) => (
+          <div key={licence.licenceId} className="qualification-line">
+            {t(`licenceScope.${licence.scope}`)} <span className="hint">{licence.expiresOn}</span>{' '}
+            <LicenceTag licence={licence} />
+          </div>
+        )),
+    ),
+    column<AgentView>(t('qualifications.queues'), ({ queues }) => (
+      <>
+        {queues
+          .filter(({ gaps }) => gaps.length === 0)
+          .map(({ departmentId }) => departmentName(directory, departmentId, language))
+          .join(' · ')}
+        <GapTags queues={queues} />
+      </>
+    )),
+    column<AgentView>(t('console.actions'), ({ agentId }) => (
+      <Button
+        size="small"
+        aria-label={`${t('qualifications.open')} ${agentId}`}
+        onClick={() => setOpenedId(agentId)}
+      >
+        {t('qualifications.open')}
+      </Button>
+    )),
+  ];
+  const options = (Object.keys(FILTERS) as Filter[]).map((value) => ({
+    value,
+    label: `${t(`qualificationFilter.${value}`)} ${String(matching(value).length)}`,
+  }));
+  return (
+    <>
+      <Segmented
+        className="gap-below"
+        aria-label={t('licence.state')}
+        options={options}
+        value={filter}
+        onChange={setFilter}
+      />
+      <Table
+        size="small"
+        rowKey="agentId"
+        pagination={PAGINATION}
+        columns={columns}
+        dataSource={matching(filter)}
+        locale={{ emptyText: t('qualifications.noAgents') }}
+      />
+      {opened === undefined ? null : (
+        <Drawer
+          open
+          size={820}
+          title={`${agentName(directory, opened.agentId)} · ${opened.agentId}`}
+          onClose={() => setOpenedId(undefined)}
+        >
+          <AgentDetail agent={opened} overview={overview} />
+        </Drawer>
+      )}
+    </>
+  );
+}
+
+function Queues({ overview }: TabProps): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const [edited, setEdited] = useState<Rule>();
+  const mayEdit = hasRole(account, ...POLICY_EDITORS);
+  const nameOf = ({ departmentId }: Rule): string => departmentName(directory, departmentId, language);
+  const columns = [
+    column(t('qualifications.queue'), nameOf),
+    column<Rule>(t('licence.title'), ({ isClinical, scopes }) => {
+      if (!isClinical) return <span className="hint">{t('qualifications.notRequired')}</span>;
+      return scopes.length === 0
+        ? t('qualifications.anyScope')
+        : scopes.map((scope) => t(`licenceScope.${scope}`)).join(' / ');
+    }),
+    column<Rule>(t('qualifications.requiredCourses'), ({ courseIds }) =>
+      overview.courses.flatMap(({ courseId, title }) =>
+        courseIds.includes(courseId) ? <div key={courseId}>{title}</div> : [],
+      ),
+    ),
+    column<Rule>(t('qualifications.qualifiedAgents'), ({ departmentId }) => {
+      const members = overview.agents.flatMap(({ queues }) =>
+        queues.filter((queue) => queue.departmentId === departmentId),
+      );
+      return `${String(members.filter(({ gaps }) => gaps.length === 0).length)} / ${String(members.length)}`;
+    }),
+    column<Rule>(t('console.actions'), (rule) => (
+      <Button
+        size="small"
+        disabled={!mayEdit}
+        aria-label={`${t('qualifications.edit')} ${nameOf(rule)}`}
+        onClick={() => setEdited(rule)}
+      >
+        {t('qualifications.edit')}
+      </Button>
+    )),
+  ];
+  return (
+    <>
+      <p className="hint">{t('qualifications.queuesHelp')}</p>
+      <Table
+        size="small"
+        rowKey="departmentId"
+        pagination={PAGINATION}
+        columns={columns}
+        dataSource={overview.rules}
+      />
+      {edited === undefined ? null : (
+        <RuleDialog rule={edited} overview={overview} close={() => setEdited(undefined)} />
+      )}
+    </>
+  );
+}
+
+function Courses({ overview }: TabProps): ReactNode {
+  const t = useTexts();
+  const [edited, setEdited] = useState<{ readonly courseId: string; readonly isNew: boolean }>();
+  const close = (): void => setEdited(undefined);
+  const columns = [
+    column<Course>(t('course.title'), ({ title, isArchived }) => (
+      <>
+        {title} {isArchived ? <Tag>{t('course.archived')}</Tag> : null}
+      </>
+    )),
+    column<Course>(t('course.questions'), ({ questionCount }) => questionCount),
+    column<Course>(t('course.validDays'), ({ validDays }) => validDays ?? '–'),
+    column<Course>(
+      t('course.completedBy'),
+      ({ courseId }) =>
+        overview.agents.filter(({ completions }) =>
+          completions.some((one) => one.courseId === courseId && one.isValid),
+        ).length,
+    ),
+    column<Course>(t('console.actions'), ({ courseId, title }) => (
+      <Button
+        size="small"
+        aria-label={`${t('qualifications.edit')} ${title}`}
+        onClick={() => setEdited({ courseId, isNew: false })}
+      >
+        {t('qualifications.edit')}
+      </Button>
+    )),
+  ];
+  return (
+    <>
+      <Button
+        className="gap-below"
+        icon={<PlusOutlined />}
+        onClick={() => setEdited({ courseId: crypto.randomUUID(), isNew: true })}
+      >
+        {t('course.add')}
+      </Button>
+      <Table
+        size="small"
+        rowKey="courseId"
+        pagination={PAGINATION}
+        columns={columns}
+        dataSource={overview.courses}
+        locale={{ emptyText: t('course.none') }}
+      />
+      {edited === undefined ? null : edited.isNew ? (
+        <CourseEditor courseId={edited.courseId} course={NEW_COURSE} close={close} />
+      ) : (
+        <WithCourse courseId={edited.courseId}>
+          {(course) => <CourseEditor courseId={edited.courseId} course={course} close={close} />}
+        </WithCourse>
+      )}
+    </>
+  );
+}
+
+function Content({ overview }: TabProps): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const own = overview.agents.find(({ isOwn }) => isOwn);
+  const ownDetail = own && <AgentDetail agent={own} overview={overview} />;
+  if (!hasRole(account, ...VERIFIERS)) return ownDetail ?? <Empty description={t('seatPage.noAgent')} />;
+  const { isInTransition, transitionEndsOn } = overview.policy;
+  const tabs = [
+    { key: 'agents', label: t('staff.agents'), children: <Agents overview={overview} /> },
+    { key: 'queues', label: t('qualifications.requirements'), children: <Queues overview={overview} /> },
+    { key: 'courses', label: t('qualifications.courses'), children: <Courses overview={overview} /> },
+    ...(own === undefined ? [] : [{ key: 'own', label: t('qualifications.own'), children: ownDetail }]),
+  ];
+  return (
+    <>
+      {isInTransition && transitionEndsOn !== null ? (
+        <Alert showIcon type="warning" title={t('qualifications.transition', { date: transitionEndsOn })} />
+      ) : null}
+      <Tabs items={tabs} />
+    </>
+  );
+}
+
+export default function QualificationsPage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const query = useOverview();
+  const [dialog, setDialog] = useState<'policy' | 'registry'>();
+  const close = (): void => setDialog(undefined);
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('nav.qualifications')}</h1>
+        {hasRole(account, ...POLICY_EDITORS) ? (
+          <span className="row-acts">
+            <Button onClick={() => setDialog('policy')}>{t('qualifications.policy')}</Button>
+            <Button onClick={() => setDialog('registry')}>{t('licence.registry')}</Button>
+          </span>
+        ) : null}
+      </div>
+      {dialog === 'registry' ? <RegistryDialog close={close} /> : null}
+      <QueryResult query={query}>
+        {(overview) => (
+          <>
+            <Content overview={overview} />
+            {dialog === 'policy' ? <PolicyDialog overview={overview} close={close} /> : null}
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

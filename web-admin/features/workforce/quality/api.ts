@@ -1,0 +1,158 @@
+/** API contract for quality reviews. The recordings feature grants access to the calls and plays them. */
+import Type, { type Static } from 'typebox';
+import {
+  Done,
+  frozen,
+  nullable,
+  strict,
+  text,
+  type Endpoint,
+  type Frozen,
+} from '#web-admin/http/endpoint.js';
+import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { RATINGS, REVIEW_READERS } from './model/review-form.js';
+
+const wallMs = Type.Integer({
+  minimum: 0,
+  maximum: 8.64e15,
+  description: 'Enter a Unix time in milliseconds.',
+});
+const department = text(64, 'Enter a department ID.');
+const agent = text(16, 'Enter an agent number.');
+const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
+const percent = Type.Integer({
+  minimum: 1,
+  maximum: 100,
+  description: 'Enter a whole number from 1 to 100.',
+});
+const name = text(64, 'Enter a name of at most 64 characters.');
+const callParams = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
+const departmentParams = Type.Object({ department }, strict);
+
+const formFields = {
+  passMark: percent,
+  criteria: Type.Array(
+    Type.Object(
+      {
+        names: Type.Object({ zh: name, en: name }, strict),
+        weight: percent,
+        isCritical: Type.Boolean({ description: 'Use true or false.' }),
+      },
+      strict,
+    ),
+    { minItems: 1, maxItems: 30, description: 'List 1 to 30 criteria.' },
+  ),
+};
+const FormView = Type.Object({ ...formFields, revision }, strict);
+
+const ratings = Type.Array(Type.Enum(RATINGS, { description: 'Use met, partly, missed or notApplicable.' }), {
+  maxItems: 30,
+  description: 'Rate every criterion; at least one must apply.',
+});
+
+const summaryFields = {
+  callId: Type.String(),
+  callWallMs: Type.Number(),
+  talkedMs: Type.Number(),
+  agentId: Type.String(),
+  departmentId: Type.String(),
+  reviewer: Type.String({ description: 'Display name.' }),
+  score: nullable(Type.Integer({ description: '0 to 100; null until the call has been scored.' })),
+  passMark: Type.Integer(),
+};
+const ReviewSummary = Type.Object(summaryFields);
+export type ReviewSummary = Frozen<Static<typeof ReviewSummary>>;
+
+const ReviewView = Type.Object({
+  ...summaryFields,
+  revision,
+  criteria: formFields.criteria,
+  ratings,
+  comment: Type.String(),
+  mayScore: Type.Boolean(),
+});
+export type ReviewView = Frozen<Static<typeof ReviewView>>;
+
+const AgentScores = Type.Object({
+  agentId: Type.String(),
+  reviews: Type.Integer(),
+  passed: Type.Integer(),
+  average: Type.Number(),
+  weeks: Type.Array(Type.Object({ fromWallMs: Type.Number(), average: Type.Number() }), {
+    description: 'Average for each seven days from the start of the period, where there are reviews.',
+  }),
+});
+export type AgentScores = Frozen<Static<typeof AgentScores>>;
+
+export const QUALITY_API = {
+  'GET /api/quality/forms/:department': {
+    summary: "Get a department's review form",
+    access: SUPERVISOR_ROLES,
+    params: departmentParams,
+    response: frozen(FormView),
+  },
+  'POST /api/quality/forms/:department': {
+    summary: "Change a department's review form, for the calls that are sampled from now on",
+    access: SUPERVISOR_ROLES,
+    params: departmentParams,
+    body: FormView,
+    response: Done,
+  },
+  'POST /api/quality/samples': {
+    summary: "Add randomly chosen recorded calls to the account's pending reviews",
+    access: SUPERVISOR_ROLES,
+    body: Type.Object(
+      {
+        from: wallMs,
+        to: wallMs,
+        department: Type.Optional(department),
+        agent: Type.Optional(agent),
+        count: Type.Integer({ minimum: 1, maximum: 50, description: 'Enter 1 to 50 calls.' }),
+      },
+      strict,
+    ),
+    response: Type.Object({ sampled: Type.Integer() }),
+  },
+  'GET /api/quality/pending': {
+    summary: "List the account's pending reviews, oldest call first",
+    access: SUPERVISOR_ROLES,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          ...summaryFields,
+          access: Type.String({
+            description: "`none`, or the state of the account's request for the recording.",
+          }),
+        }),
+      ),
+    ),
+  },
+  'GET /api/quality/scores': {
+    summary: "Get each agent's scores for the calls of a period, and the latest 200 reviews",
+    access: REVIEW_READERS,
+    query: Type.Object({ from: wallMs, to: wallMs, agent: Type.Optional(agent) }, strict),
+    response: frozen(Type.Object({ agents: Type.Array(AgentScores), reviews: Type.Array(ReviewSummary) })),
+  },
+  'GET /api/quality/reviews/:callId': {
+    summary: 'Get the review of a call',
+    access: REVIEW_READERS,
+    params: callParams,
+    response: frozen(ReviewView),
+  },
+  'POST /api/quality/reviews/:callId': {
+    summary: 'Score a sampled call, which needs a grant for its recording, or correct the score',
+    access: SUPERVISOR_ROLES,
+    params: callParams,
+    body: Type.Object(
+      { ratings, comment: text(2000, 'Enter a comment of at most 2000 characters.', 0), revision },
+      strict,
+    ),
+    response: Done,
+  },
+  'DELETE /api/quality/reviews/:callId': {
+    summary: 'Skip a pending review; the call is not sampled again',
+    access: SUPERVISOR_ROLES,
+    params: callParams,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

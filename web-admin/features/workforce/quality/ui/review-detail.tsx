@@ -1,0 +1,138 @@
+/** One review: the recording and the scoring form for its reviewer, and the result for everyone else. */
+import { useQuery } from '@tanstack/react-query';
+import { App, Button, Card, Input, Radio, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
+import { callApi } from '#web-admin/ui/api.ts';
+import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { RecordingAccess } from '../../../recording/recordings/ui/recording-detail.tsx';
+import { supervises } from '#web-admin/auth/model/supervised.ts';
+import type { ReviewView } from '../api.ts';
+import { RATINGS, scoreOf, type Criterion, type Rating } from '../model/review-form.ts';
+import { column, Score } from './parts.tsx';
+
+type Row = Criterion & { readonly at: number };
+
+function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
+  const { t, language } = useI18n();
+  const { message } = App.useApp();
+  const [, navigate] = useLocation();
+  const { callId, criteria, passMark, revision, mayScore } = review;
+  const [ratings, setRatings] = useState<readonly (Rating | undefined)[]>(() =>
+    criteria.map((_, at) => review.ratings[at]),
+  );
+  const [comment, setComment] = useState(review.comment);
+  const { isBusy, notice, send } = useSubmission();
+  const score = scoreOf(review, ratings) ?? null;
+  const save = (): void =>
+    send(
+      () =>
+        callApi('POST /api/quality/reviews/:callId', {
+          params: { callId },
+          body: { ratings: ratings.filter((one) => one !== undefined), comment, revision },
+        }),
+      () => {
+        void message.success(t('quality.saved'));
+        navigate('/quality');
+      },
+    );
+  const columns = [
+    column<Row>(t('quality.criterion'), ({ names, isCritical }) => (
+      <>
+        {names[language]} {isCritical ? <Tag color="red">{t('quality.critical')}</Tag> : null}
+      </>
+    )),
+    column<Row>(t('quality.weight'), ({ weight }) => weight),
+    column<Row>(t('quality.rating'), ({ at, names }) => {
+      const rating = ratings[at];
+      if (!mayScore) return rating === undefined ? '–' : t(`rating.${rating}`);
+      return (
+        <Radio.Group
+          name={`rating-${String(at)}`}
+          aria-label={names[language]}
+          value={rating}
+          options={RATINGS.map((value) => ({ value, label: t(`rating.${value}`) }))}
+          onChange={({ target }) => setRatings(ratings.with(at, target.value as Rating))}
+        />
+      );
+    }),
+  ];
+  return (
+    <div className="quality-sheet">
+      <Table
+        size="small"
+        rowKey="at"
+        columns={columns}
+        dataSource={criteria.map((one, at) => ({ ...one, at }))}
+        pagination={false}
+      />
+      <Card
+        size="small"
+        title={t('quality.score')}
+        extra={
+          <output>
+            <Score score={score} passMark={passMark} />
+          </output>
+        }
+      >
+        {mayScore ? (
+          <>
+            <Input.TextArea
+              rows={5}
+              maxLength={2000}
+              aria-label={t('quality.comment')}
+              placeholder={t('quality.comment')}
+              value={comment}
+              onChange={({ target }) => setComment(target.value)}
+            />
+            <p className="hint">{t('quality.scoreHelp')}</p>
+            <div className="footer-notice">{notice}</div>
+            <Button type="primary" disabled={score === null} loading={isBusy} onClick={save}>
+              {t('quality.submit')}
+            </Button>
+          </>
+        ) : (
+          <>
+            <p className="quality-comment">{comment}</p>
+            <p className="hint">{t('quality.scoreHelp')}</p>
+          </>
+        )}
+      </Card>
+    </div>
+  );
+}
+
+export function ReviewDetail({ callId }: { readonly callId: string }): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory, settings } = useSite();
+  const query = useQuery({
+    queryKey: ['review', callId],
+    queryFn: () => callApi('GET /api/quality/reviews/:callId', { params: { callId } }),
+  });
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('nav.quality')}</h1>
+        <a href="#/quality">{t('quality.back')}</a>
+      </div>
+      <QueryResult query={query}>
+        {(review) => (
+          <>
+            <p>
+              <b>{agentName(directory, review.agentId)}</b> ·{' '}
+              {departmentName(directory, review.departmentId, language)} ·{' '}
+              {timeText(review.callWallMs, settings.zone, true)} · {durationText(review.talkedMs)} ·{' '}
+              {t('quality.reviewedBy', { name: review.reviewer, passMark: review.passMark })}
+            </p>
+            {supervises(account, [review.departmentId]) ? <RecordingAccess callId={callId} /> : null}
+            <Sheet review={review} />
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

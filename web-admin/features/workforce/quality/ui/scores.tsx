@@ -1,0 +1,125 @@
+/** Scores and weekly trends for each agent, and the reviews behind them. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Card, Table } from 'antd';
+import { useMemo, useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { EChart } from '#web-admin/ui/echart.tsx';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { lastDays, periodOf } from '#cluster/base/whole-days.ts';
+import type { AgentScores, ReviewSummary } from '../api.ts';
+import { column, DaysPicker, Score, useCallColumns } from './parts.tsx';
+
+/** Twelve whole weeks. */
+const DEFAULT_DAYS = 84;
+/** More lines cannot be told apart. */
+const COLOURS = ['#2fb3a3', '#e0a33a', '#5b8def', '#e5484d', '#a078e0', '#8b98a5'];
+
+function Trend({ agents }: { readonly agents: readonly AgentScores[] }): ReactNode {
+  const t = useTexts();
+  const { directory, settings } = useSite();
+  const option = useMemo(() => {
+    const shown = agents.toSorted((a, b) => a.average - b.average).slice(0, COLOURS.length);
+    const starts = [...new Set(shown.flatMap(({ weeks }) => weeks.map(({ fromWallMs }) => fromWallMs)))].sort(
+      (a, b) => a - b,
+    );
+    return {
+      color: COLOURS,
+      grid: { left: 36, right: 12, top: 34, bottom: 24 },
+      legend: { top: 0, left: 0 },
+      tooltip: { trigger: 'axis' },
+      xAxis: { type: 'category', data: starts.map((wallMs) => dateText(wallMs, settings.zone).slice(5)) },
+      yAxis: { type: 'value', scale: true, max: 100, splitNumber: 3 },
+      series: shown.map(({ agentId, weeks }) => ({
+        type: 'line',
+        name: agentName(directory, agentId),
+        connectNulls: true,
+        data: starts.map(
+          (start) => weeks.find(({ fromWallMs }) => fromWallMs === start)?.average.toFixed(1) ?? null,
+        ),
+      })),
+    };
+  }, [agents, directory, settings.zone]);
+  const title =
+    agents.length > COLOURS.length ? t('quality.trendLowest', { count: COLOURS.length }) : t('quality.trend');
+  return (
+    <Card size="small" title={title}>
+      <EChart option={option} label={title} />
+    </Card>
+  );
+}
+
+export function Scores(): ReactNode {
+  const t = useTexts();
+  const { directory, settings } = useSite();
+  const [days, setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), settings.zone));
+  const [agent, setAgent] = useState<string>();
+  const query = useQuery({
+    queryKey: ['scores', days, agent],
+    queryFn: () =>
+      callApi('GET /api/quality/scores', {
+        query: { ...periodOf(days, settings.zone), ...(agent === undefined ? {} : { agent }) },
+      }),
+  });
+  const agentColumns = [
+    column<AgentScores>(t('records.agent'), ({ agentId }) => (
+      <button type="button" className="plain-link" onClick={() => setAgent(agentId)}>
+        {agentName(directory, agentId)}
+      </button>
+    )),
+    column<AgentScores>(t('quality.reviews'), ({ reviews }) => reviews),
+    column<AgentScores>(t('quality.average'), ({ average }) => average.toFixed(1)),
+    column<AgentScores>(
+      t('quality.passRate'),
+      ({ passed, reviews }) => `${((100 * passed) / reviews).toFixed(0)}%`,
+    ),
+  ];
+  const reviewColumns = [
+    ...useCallColumns<ReviewSummary>(),
+    column<ReviewSummary>(t('quality.reviewer'), ({ reviewer }) => reviewer),
+    column<ReviewSummary>(t('quality.score'), ({ score, passMark }) => (
+      <Score score={score} passMark={passMark} />
+    )),
+  ];
+  const paged = (pageSize: number) => ({ pageSize, hideOnSinglePage: true, showSizeChanger: false });
+  return (
+    <>
+      <div className="row-acts gap-below">
+        <DaysPicker value={days} onChange={setDays} />
+        {agent === undefined ? null : (
+          <Button onClick={() => setAgent(undefined)}>{t('quality.allAgents')}</Button>
+        )}
+      </div>
+      <QueryResult
+        query={query}
+        isEmpty={({ reviews }) => reviews.length === 0}
+        emptyText={t('quality.noScores')}
+      >
+        {({ agents, reviews }) => (
+          <>
+            <div className="quality-columns gap-below">
+              <Table
+                size="small"
+                rowKey="agentId"
+                columns={agentColumns}
+                dataSource={agents}
+                pagination={paged(6)}
+              />
+              <Trend agents={agents} />
+            </div>
+            <Table
+              size="small"
+              rowKey="callId"
+              columns={reviewColumns}
+              dataSource={reviews}
+              pagination={paged(20)}
+            />
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}

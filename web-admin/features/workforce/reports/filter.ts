@@ -1,0 +1,64 @@
+/** Checks a report's filter, and turns it and the account's departments into an SQL condition. */
+import type { Statement } from '#cluster/store/store-port.js';
+import { isInScope, type CallerScope } from '#web-admin/auth/model/roles.js';
+import { panelErrors } from '#web-admin/errors.js';
+import { DAY_FIX, DEPARTMENT_FIX, type Filter } from './api.js';
+import { addDays } from '#cluster/base/local-days.js';
+
+const DAYS_MAX = 366;
+
+export function badField(path: string, fix: string): Error {
+  return panelErrors.PANEL_BAD_REQUEST({
+    problem: `wrong: ${path}`,
+    problems: [{ path, problem: 'is not valid', fix }],
+  });
+}
+
+/** @throws PANEL_BAD_REQUEST */
+export function checkDepartment(
+  department: string | undefined,
+  scope: CallerScope,
+  field = 'department',
+): void {
+  if (department !== undefined && !isInScope(scope, department)) throw badField(field, DEPARTMENT_FIX);
+}
+
+/** @throws PANEL_BAD_REQUEST */
+export function checkFilter(filter: Filter, scope: CallerScope): void {
+  for (const field of ['first', 'last'] as const) {
+    const day = filter[field];
+    if (Number.isNaN(Date.parse(day)) || addDays(day, 0) !== day) throw badField(field, DAY_FIX);
+  }
+  if (filter.last < filter.first || filter.last >= addDays(filter.first, DAYS_MAX))
+    throw badField(
+      'last',
+      'Choose a last day that is not before the first, and a period of at most 366 days.',
+    );
+  checkDepartment(filter.department, scope);
+}
+
+export function allOf(conditions: readonly Statement[]): Statement {
+  const sql = ['true', ...conditions.map(([one]) => `(${one})`)].join(' AND ');
+  return [sql, ...conditions.flatMap(([, ...values]) => values)];
+}
+
+export function equals(column: string, value: string | undefined): readonly Statement[] {
+  return value === undefined ? [] : [[`${column} = ?`, value]];
+}
+
+/** The conditions apply to the segments and to the roll-ups alike. */
+export function conditionsOf(
+  { department, agent, channel }: Filter,
+  scope: CallerScope,
+): readonly Statement[] {
+  const inScope: Statement[] =
+    scope.kind === 'all'
+      ? []
+      : [['department IN (SELECT value FROM json_each(?))', JSON.stringify([...scope.ids])]];
+  return [
+    ...inScope,
+    ...equals('department', department),
+    ...equals('agent', agent),
+    ...equals('channel', channel),
+  ];
+}

@@ -1,0 +1,190 @@
+/** Arranges a report and its contacts as tables, independent of the file format. Pure. */
+import type { Contact, Report } from '../api.js';
+import { localMsOf } from '#cluster/base/local-days.js';
+import {
+  BREAKDOWNS,
+  METRIC_NAMES,
+  METRICS,
+  type Breakdown,
+  type Figures,
+  type Metric,
+  type Unit,
+} from './metrics.js';
+import { WEEKDAYS, type Words } from './words.js';
+
+/** A `day` or `time` is a local time, written as if it were a UTC timestamp. */
+export type Cell = string | readonly [value: number | undefined, unit: Unit | 'day' | 'time'];
+export type Rows = readonly (readonly Cell[])[];
+
+export interface Sheet {
+  readonly title: string;
+  readonly header: readonly string[];
+  readonly rows: Rows;
+  /** Further rows, for a table that is too long to be held in memory. */
+  readonly more?: AsyncIterable<Rows>;
+}
+
+export const HOUR_MS = 3_600_000;
+
+const cellOf = (metric: Metric, figures: Figures): Cell => [
+  METRICS[metric].of(figures),
+  METRICS[metric].unit,
+];
+
+export function breakdownSheet(
+  report: Report,
+  breakdown: Breakdown,
+  words: Words,
+  metrics: readonly Metric[] = BREAKDOWNS[breakdown],
+): Sheet {
+  const { t } = words;
+  const isByDay = breakdown === 'trend' && report.filter.first !== report.filter.last;
+  return {
+    title: t(`reportBy.${breakdown}`),
+    header: [t(`reportColumn.${breakdown}`), ...metrics.map((metric) => t(`kpi.${metric}`))],
+    // Calls without a department and tickets without a channel are only part of the totals.
+    rows: report[breakdown]
+      .filter(({ id }) => id !== '')
+      .map(({ id, figures }) => [
+        isByDay ? [Date.parse(id), 'day'] : words.row(breakdown, id),
+        ...metrics.map((metric) => cellOf(metric, figures)),
+      ]),
+  };
+}
+
+export function metricsSheet({ totals }: Report, words: Words): Sheet {
+  const { t } = words;
+  return {
+    title: t('reports.summary'),
+    header: [t('reports.metric'), t('reports.value'), t('reports.definition')],
+    rows: METRIC_NAMES.map((metric) => [
+      t(`kpi.${metric}`),
+      cellOf(metric, totals),
+      words.definition(metric),
+    ]),
+  };
+}
+
+export type Distribution = 'waits' | 'enquiries' | 'dispositions';
+export const DISTRIBUTIONS: readonly Distribution[] = ['waits', 'enquiries', 'dispositions'];
+
+export function sharesOf(report: Report, distribution: Distribution, words: Words) {
+  const counts = report[distribution];
+  const total = counts.reduce((sum, { contacts }) => sum + contacts, 0);
+  const nameOf = (id: string): string => {
+    if (distribution === 'waits') return words.waitClass(Number(id));
+    return distribution === 'enquiries' ? words.enquiry(id) : words.disposition(id);
+  };
+  return counts.map(({ id, contacts }) => ({
+    id,
+    name: nameOf(id),
+    contacts,
+    percent: total === 0 ? undefined : (100 * contacts) / total,
+  }));
+}
+
+export function trunksSheet({ trunks }: Report, { t }: Words): Sheet {
+  return {
+    title: t('reportChart.trunks'),
+    header: (['trunk', 'trunkCalls', 'trunkHours', 'trunkPeak', 'trunkChannels', 'trunkUse'] as const).map(
+      (name) => t(`reports.${name}`),
+    ),
+    rows: trunks.map(({ id, calls, busyMs, peak, channels }) => [
+      id,
+      [calls, 'count'],
+      [busyMs / HOUR_MS, 'hours'],
+      [peak, 'count'],
+      [channels ?? undefined, 'count'],
+      [channels === null ? undefined : (100 * peak) / channels, 'percent'],
+    ]),
+  };
+}
+
+/** The first sheet says what the report covers. */
+export function reportSheets(report: Report, words: Words, zone: string): readonly Sheet[] {
+  const { t } = words;
+  const { filter, heatMap } = report;
+  const summary = metricsSheet(report, words);
+  const about: Rows = [
+    [t('reports.firstDay'), [Date.parse(filter.first), 'day'], zone],
+    [t('reports.lastDay'), [Date.parse(filter.last), 'day'], zone],
+    [t('reports.selection'), '', words.selection(filter)],
+    ...words.notices(report).map((notice) => [t('reports.notice'), '', notice]),
+  ];
+  const additive = METRIC_NAMES.filter((metric) => metric !== 'selfService');
+  return [
+    { ...summary, rows: [...about, ...summary.rows] },
+    breakdownSheet(report, 'trend', words, METRIC_NAMES),
+    breakdownSheet(report, 'departments', words, additive),
+    breakdownSheet(report, 'agents', words),
+    breakdownSheet(report, 'channels', words, additive),
+    ...DISTRIBUTIONS.map((distribution): Sheet => ({
+      title: t(`reportChart.${distribution}`),
+      header: [t(`reportChart.${distribution}`), t('reports.contacts'), t('reports.share')],
+      rows: sharesOf(report, distribution, words).map(({ name, contacts, percent }) => [
+        name,
+        [contacts, 'count'],
+        [percent, 'percent'],
+      ]),
+    })),
+    {
+      title: t('reportChart.heatMap'),
+      header: [t('reports.weekday'), ...(heatMap[0] ?? []).map((_, hour) => hourText(hour))],
+      rows: WEEKDAYS.map((key, at) => [
+        t(key),
+        ...(heatMap[at] ?? []).map((count): Cell => [count, 'count']),
+      ]),
+    },
+    trunksSheet(report, words),
+  ];
+}
+
+export function hourText(hour: number): string {
+  return `${String(hour).padStart(2, '0')}:00`;
+}
+
+export const secondsOf = (ms: number | null): number | undefined => (ms === null ? undefined : ms / 1000);
+
+export function contactsHeader({ t }: Words): readonly string[] {
+  const columns = [
+    'time',
+    'id',
+    'kind',
+    'channels',
+    'number',
+    'departments',
+    'agents',
+    'outcome',
+    'wait',
+    'talk',
+    'wrapUp',
+    'enquiry',
+    'disposition',
+    'rating',
+    'mos',
+    'source',
+  ] as const;
+  return columns.map((name) => t(`reportColumn.${name}`));
+}
+
+export function contactRow(contact: Contact, words: Words, zone: string): readonly Cell[] {
+  const { enquiry, disposition } = contact;
+  return [
+    [localMsOf(contact.wallMs, zone), 'time'],
+    contact.contactId,
+    words.t(`reportKind.${contact.kind}`),
+    words.channel(contact.channel),
+    contact.number,
+    words.department(contact.department),
+    words.agent(contact.agent),
+    words.outcome(contact),
+    [secondsOf(contact.waitMs), 'seconds'],
+    [secondsOf(contact.talkMs), 'seconds'],
+    [secondsOf(contact.wrapUpMs), 'seconds'],
+    enquiry === null ? '' : words.enquiry(enquiry),
+    disposition === null ? '' : words.disposition(disposition),
+    [contact.score ?? undefined, 'count'],
+    [contact.mos ?? undefined, 'score'],
+    contact.isDemo ? words.t('reports.demo') : '',
+  ];
+}

@@ -1,0 +1,136 @@
+/**
+ * Keeps the roll-ups up to date. Triggers in the store count the changes of each quarter hour, however late they arrive.
+ * This class derives the segments of a changed period again and rebuilds the days that they belong to.
+ *
+ * Two nodes may do so at once: each records the count that it had read, so a node that writes outdated segments also makes
+ * the period pending again.
+ */
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
+import { DepartmentSetting } from '../supervision/department-settings.js';
+import type { QueueRules } from './model/call-segments.js';
+import { addDays, DAY_MS, dayOf, QUARTER_HOUR_MS } from '#cluster/base/local-days.js';
+import { planDay, planSegments } from './plan-roll-up.js';
+import { readSegments } from './read-segments.js';
+
+const TIMEOUT_MS = 15_000;
+/** One transaction is kept small, because it blocks all other writes. */
+const BATCH = { periods: 24, segments: 1000, days: 2 } as const;
+/** Leaves the store to other clients between two transactions. */
+const PAUSE_MS = 250;
+const RUN_MS_MAX = 25_000;
+/** A segment begins at most this long after its period, because no call lasts longer. */
+const SPAN_MS = DAY_MS;
+
+const PENDING = `SELECT start_wall_ms, changes FROM report_periods WHERE changes > rolled_up
+  ORDER BY start_wall_ms DESC LIMIT ${String(BATCH.periods)}`;
+const OF_PERIOD = `FROM report_segments WHERE wall_ms BETWEEN ?1 AND ?1 + ${String(SPAN_MS)} AND period_wall_ms = ?1`;
+/** The other segments keep their keys and are replaced, so they outlive a conversation that has been deleted. */
+const DELETE_CALLS = `DELETE ${OF_PERIOD} AND channel = 'voice' AND kind NOT IN ('rating', 'ticket')`;
+const LAST_STORED = `SELECT MAX(MAX(wall_ms, COALESCE(trunk_from_wall_ms + trunk_ms, 0))) AS last ${OF_PERIOD}`;
+
+type Parts = Pick<RouteParts, 'store' | 'clock' | 'settings' | 'live'>;
+
+export async function readQueueRules({ store, live }: Parts): Promise<QueueRules> {
+  const targets = await new DepartmentSetting<ServiceTarget>(store, 'serviceTarget').readAll();
+  const emergencyIds = live.directory.departments.flatMap(({ id, isEmergency }) =>
+    isEmergency === true ? id : [],
+  );
+  const isEmergency = (id: string): boolean => emergencyIds.includes(id);
+  const targetMsOf = (id: string): number =>
+    (targets.get(id)?.value ?? DEFAULT_TARGETS[isEmergency(id) ? 'emergency' : 'regular']).seconds * 1000;
+  return { isEmergency, targetMsOf };
+}
+
+export class RollUp {
+  readonly #parts: Parts;
+  #outdatedDays: string[] | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Rolls up the pending periods, newest first, for up to 25 s.
+   * @throws The store's errors.
+   */
+  async run(): Promise<void> {
+    const { clock, live } = this.#parts;
+    // The default service level target depends on the department, which is unknown until call control has answered.
+    if (live.directory.departments.length === 0) return;
+    const untilMs = clock.monotonicMs() + RUN_MS_MAX;
+    while ((await this.step()) && clock.monotonicMs() < untilMs) await clock.sleep(PAUSE_MS);
+  }
+
+  /**
+   * Executes at most one transaction.
+   * @returns Whether there may be more to do.
+   */
+  async step(): Promise<boolean> {
+    const pending = await this.#read([PENDING]);
+    const isBehind = pending.length > 0 && (await this.#rollUp(pending));
+    return isBehind || (await this.#followZone());
+  }
+
+  async #rollUp(pending: readonly Row[]): Promise<boolean> {
+    const { store, settings } = this.#parts;
+    const rules = await readQueueRules(this.#parts);
+    const statements: Statement[] = [];
+    const days = new Set<string>();
+    let [periods, segmentCount] = [0, 0];
+    for (const row of pending) {
+      const start = Number(row['start_wall_ms']);
+      const day = dayOf(start, settings.zone);
+      if (segmentCount >= BATCH.segments || (days.size >= BATCH.days && !days.has(day))) break;
+      const segments = (await readSegments(store, [start, start + QUARTER_HOUR_MS - 1], rules)).map(
+        (one) => ({
+          ...one,
+          // The steps of a call that was taken over come from two clocks.
+          wallMs: Math.min(Math.max(one.wallMs, start), start + SPAN_MS),
+        }),
+      );
+      const [stored] = await this.#read([LAST_STORED, start]);
+      const lastWallMs = segments.reduce(
+        (last, { wallMs, trunkFromWallMs = 0, trunkMs = 0 }) =>
+          Math.max(last, wallMs, trunkFromWallMs + trunkMs),
+        Number(stored?.['last'] ?? start),
+      );
+      days.add(day);
+      if (dayOf(lastWallMs, settings.zone) > day) days.add(addDays(day, 1));
+      statements.push([DELETE_CALLS, start], planSegments(start, segments), [
+        'UPDATE report_periods SET rolled_up = ? WHERE start_wall_ms = ?',
+        Number(row['changes']),
+        start,
+      ]);
+      periods += 1;
+      segmentCount += segments.length;
+    }
+    await store.execute(
+      [...statements, ...[...days].flatMap((day) => planDay(day, settings.zone))],
+      TIMEOUT_MS,
+    );
+    return periods < pending.length || periods === BATCH.periods;
+  }
+
+  /** Rebuilds the days that were rolled up in another time zone, and the neighbours into which their contacts may have moved. */
+  async #followZone(): Promise<boolean> {
+    const { store, settings } = this.#parts;
+    if (this.#outdatedDays === undefined) {
+      const rows = await this.#read(['SELECT DISTINCT day FROM report_days WHERE zone <> ?', settings.zone]);
+      const days = new Set(rows.map((row) => String(row['day'])));
+      const neighbours = [...days].flatMap((day) => [addDays(day, -1), addDays(day, 1)]);
+      // The neighbours come first, because after a restart only the other days would be found again.
+      this.#outdatedDays = [...neighbours.filter((day) => !days.has(day)), ...days];
+    }
+    const [day] = this.#outdatedDays;
+    if (day === undefined) return false;
+    await store.execute(planDay(day, settings.zone), TIMEOUT_MS);
+    this.#outdatedDays.shift();
+    return true;
+  }
+
+  #read(statement: Statement): Promise<readonly Row[]> {
+    return this.#parts.store.query(statement, 'weak', TIMEOUT_MS);
+  }
+}

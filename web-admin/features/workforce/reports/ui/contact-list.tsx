@@ -1,0 +1,149 @@
+/** Lists and exports the contacts behind a figure. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { Button, Drawer, Space, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi, download } from '#web-admin/ui/api.ts';
+import { timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { CallSteps } from '../../../telephony/calls/ui/cdr-list.tsx';
+import { column } from '../../quality/ui/parts.tsx';
+import { TICKET_READERS } from '../../../patients/tickets/model/ticket-rules.ts';
+import type { Contact, Drill, Report } from '../api.ts';
+import { secondsOf } from '../model/sheets.ts';
+import { useWords } from './selection.tsx';
+
+export interface DrillDown {
+  readonly title: string;
+  /** These apply in addition to the report's filter. */
+  readonly conditions: Partial<Drill>;
+}
+
+export interface SectionProps {
+  readonly report: Report;
+  readonly drill: (drillDown: DrillDown) => void;
+}
+
+/** An export of a million rows takes minutes. */
+const EXPORT_TIMEOUT_MS = 15 * 60_000;
+
+function ContactLink({
+  contact,
+  showCall,
+}: {
+  readonly contact: Contact;
+  readonly showCall: () => void;
+}): ReactNode {
+  const { account, settings } = useSite();
+  const { contactId, kind, channel, isDemo, wallMs } = contact;
+  const time = timeText(wallMs, settings.zone, true);
+  if (isDemo) return time;
+  if (kind === 'ticket')
+    return hasRole(account, ...TICKET_READERS) ? <a href={`#/tickets/${contactId}`}>{time}</a> : time;
+  return channel === 'voice' ? (
+    <button type="button" className="plain-link" onClick={showCall}>
+      {time}
+    </button>
+  ) : (
+    time
+  );
+}
+
+export function ContactList({
+  title,
+  drill,
+  close,
+}: {
+  readonly title: string;
+  readonly drill: Drill;
+  readonly close: () => void;
+}): ReactNode {
+  const words = useWords();
+  const { t, language } = words;
+  const [callId, setCallId] = useState<string>();
+  const query = useInfiniteQuery({
+    queryKey: ['report contacts', drill],
+    queryFn: ({ pageParam: cursor }) =>
+      callApi('GET /api/reports/contacts', { query: cursor === '' ? drill : { ...drill, cursor } }),
+    initialPageParam: '',
+    getNextPageParam: ({ cursor }) => cursor,
+    select: ({ pages }) => pages.flatMap(({ contacts }) => contacts),
+  });
+  const { isBusy, notice, send } = useSubmission();
+  const exportAs = (format: 'xlsx' | 'csv'): void => {
+    const name = `${t('reports.contacts')} ${drill.first} ${drill.last}.${format}`;
+    const body = { ...drill, format, language };
+    send(
+      () => download('POST /api/reports/contacts/export', { body }, name, EXPORT_TIMEOUT_MS),
+      () => undefined,
+    );
+  };
+  const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds').replace(' ', '\u00a0');
+  const columns = [
+    column<Contact>(t('reportColumn.time'), (contact) => (
+      <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />
+    )),
+    column<Contact>(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
+    column<Contact>(t('reportColumn.number'), ({ number, isDemo }) =>
+      isDemo ? <Tag>{t('reports.demo')}</Tag> : number,
+    ),
+    column<Contact>(t('reportColumn.departments'), ({ department }) => words.department(department)),
+    column<Contact>(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),
+    column<Contact>(t('reportColumn.outcome'), (contact) => {
+      const parts = [
+        contact.kind === 'queue' ? '' : t(`reportKind.${contact.kind}`),
+        contact.score ?? words.outcome(contact),
+      ];
+      return parts.filter((part) => part !== '').join(' · ');
+    }),
+    column<Contact>(t('reportColumn.enquiry'), ({ enquiry }) =>
+      enquiry === null ? '' : words.enquiry(enquiry),
+    ),
+    column<Contact>(t('reportColumn.wait'), ({ waitMs }) => seconds(waitMs)),
+    column<Contact>(t('reportColumn.talk'), ({ talkMs }) => seconds(talkMs)),
+    column<Contact>(t('reportColumn.mos'), ({ mos }) => mos?.toFixed(1)),
+  ];
+  const exports = (['xlsx', 'csv'] as const).map((format) => (
+    <Button key={format} loading={isBusy} onClick={() => exportAs(format)}>
+      {t('reports.export')} {format.toUpperCase()}
+    </Button>
+  ));
+  return (
+    <Drawer
+      open
+      push={false}
+      onClose={close}
+      title={title}
+      size="min(1140px, 94vw)"
+      extra={<Space>{exports}</Space>}
+    >
+      {notice}
+      <QueryResult
+        query={query}
+        isEmpty={(contacts) => contacts.length === 0}
+        emptyText={t('reports.noContacts')}
+      >
+        {(contacts) => (
+          <Table<Contact>
+            size="small"
+            rowKey={({ contactId, kind, part }) => `${contactId} ${kind} ${String(part)}`}
+            dataSource={contacts}
+            columns={columns}
+            pagination={false}
+          />
+        )}
+      </QueryResult>
+      {query.hasNextPage ? (
+        <Button
+          className="gap-above"
+          loading={query.isFetchingNextPage}
+          onClick={() => void query.fetchNextPage()}
+        >
+          {t('reports.more')}
+        </Button>
+      ) : null}
+      {callId === undefined ? null : <CallSteps callId={callId} close={() => setCallId(undefined)} />}
+    </Drawer>
+  );
+}

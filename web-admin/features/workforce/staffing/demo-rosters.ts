@@ -1,0 +1,64 @@
+/** Gives the demo hospital published rosters for the previous, the current and the next week. */
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { periodOf } from '#cluster/base/whole-days.js';
+import { addDays } from '#cluster/base/local-days.js';
+import type { Forecasts } from './forecasts.js';
+import { readAgentStates } from './history.js';
+import type { LoggedIn } from './model/adherence.js';
+import { findViolations, spanOf, type Shift } from './model/shifts.js';
+import { datesOf, mondayOf, SLOT_MINUTES, timeOf } from './model/week.js';
+import { saveRosters } from './roster-store.js';
+import { proposeShifts, readRosterWeek, type Member } from './roster-week.js';
+
+const SLOT_MS = SLOT_MINUTES * 60_000;
+const SHIFT_SLOTS = 16;
+
+/** Derives an agent's past shifts from the demo history, so that adherence has content. They break no rule. */
+function deriveShifts(
+  week: string,
+  member: Member,
+  states: readonly LoggedIn[],
+  today: string,
+  zone: string,
+): Shift[] {
+  const shifts: Shift[] = [];
+  for (const date of datesOf(week).filter((one) => one < today)) {
+    const { from, to } = periodOf([date, date], zone);
+    const first = states.find(({ fromWallMs }) => fromWallMs >= from && fromWallMs <= to);
+    if (first === undefined) continue;
+    const start = Math.floor((first.fromWallMs - from) / SLOT_MS);
+    const shift = { date, from: timeOf(start), to: timeOf(start + SHIFT_SLOTS).replace('00:00', '24:00') };
+    const others = [...member.neighbours, ...shifts].map((other) => spanOf(week, other));
+    if (findViolations(spanOf(week, shift), others, member.constraints).length === 0) shifts.push(shift);
+  }
+  return shifts;
+}
+
+/**
+ * Fills the weeks that have no roster. Every node computes the same shifts.
+ * @returns False if the demo history is not there yet.
+ */
+export async function addDemoRosters(parts: RouteParts, forecasts: Forecasts): Promise<boolean> {
+  const { store, clock, settings } = parts;
+  const today = forecasts.today();
+  for (const week of [-7, 0, 7].map((days) => addDays(mondayOf(today), days))) {
+    const roster = await readRosterWeek(parts, week);
+    if (roster.members.some(({ row }) => row.revision > 0)) continue;
+    const { departments } = await forecasts.getWeek(week);
+    if (departments.length === 0) return false;
+    const { from, to } = periodOf([week, addDays(week, 6)], settings.zone);
+    const agentIds = roster.members.map(({ agentId }) => agentId);
+    const states = await readAgentStates(parts, { fromWallMs: from, toWallMs: to }, agentIds);
+    const members = roster.members.map((member) => {
+      const draft = deriveShifts(week, member, states.get(member.agentId) ?? [], today, settings.zone);
+      return { ...member, row: { ...member.row, draft } };
+    });
+    const proposed = await proposeShifts({ ...roster, members }, members, departments, today);
+    const changes = members.map(({ agentId, row }) => {
+      const draft = [...row.draft, ...(proposed.get(agentId) ?? [])];
+      return { agentId, draft, published: draft, publishedWallMs: Math.min(clock.wallMs(), from) };
+    });
+    await saveRosters(store, week, changes, 0, clock.wallMs());
+  }
+  return true;
+}

@@ -1,0 +1,189 @@
+/** The coverage of the draft roster and the adherence to the published one. */
+import { useQuery } from '@tanstack/react-query';
+import { Card, Empty, Progress, Table } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import type { AdherenceView, RosterView } from '../api.ts';
+import { datesOf, DAY_SLOTS, sum } from '../model/week.ts';
+import { dayText, shareText } from './parts.tsx';
+import { WeekChart } from './week-chart.tsx';
+
+type DepartmentCoverage = RosterView['coverage'][number];
+type Slots = DepartmentCoverage['slots'];
+
+const HOUR_MS = 3_600_000;
+
+const shortHoursOf = (slots: Slots): number =>
+  sum(slots.map(({ required, scheduled }) => Math.max(0, required - scheduled))) / 2;
+
+/** Returns the share of the required agent hours that are scheduled. */
+export function coverageText(slots: Slots): string {
+  const requiredHours = sum(slots.map(({ required }) => required)) / 2;
+  return shareText(requiredHours - shortHoursOf(slots), requiredHours);
+}
+
+/** Returns the hours in which a department needs an agent and has none. */
+export function unstaffedHoursOf(slots: Slots): number {
+  return slots.filter(({ required, scheduled }) => required > 0 && scheduled === 0).length / 2;
+}
+
+export function CoverageTab({
+  week,
+  roster,
+}: {
+  readonly week: string;
+  readonly roster: RosterView;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const [selectedId, select] = useState<string>();
+  const selected =
+    roster.coverage.find(({ departmentId }) => departmentId === selectedId) ?? roster.coverage[0];
+  if (selected === undefined) return <Empty description={t('roster.noCoverage')} />;
+  const nameOf = ({ departmentId }: DepartmentCoverage): string =>
+    departmentName(directory, departmentId, language);
+  const gapText = (hours: number): ReactNode => (hours === 0 ? '–' : <b className="bad-text">{hours}</b>);
+  const skillGapsOf = (slots: Slots): string => {
+    const missing = slots.flatMap(({ missingSkills }) => missingSkills);
+    return [...new Set(missing)]
+      .map((skill) => `${skill}: ${String(missing.filter((one) => one === skill).length / 2)}`)
+      .join(', ');
+  };
+  return (
+    <>
+      <Card size="small" title={nameOf(selected)} className="gap-below">
+        <WeekChart
+          isStepped
+          label={t('roster.coverage')}
+          week={week}
+          series={[
+            { name: t('roster.scheduledAgents'), data: selected.slots.map(({ scheduled }) => scheduled) },
+            { name: t('staffing.agents'), data: selected.slots.map(({ required }) => required) },
+          ]}
+        />
+      </Card>
+      <Table<DepartmentCoverage>
+        size="small"
+        rowKey="departmentId"
+        pagination={false}
+        dataSource={[...roster.coverage]}
+        columns={[
+          {
+            title: t('staffing.department'),
+            key: 'department',
+            render: (_, one) => (
+              <button
+                type="button"
+                className="roster-cell roster-link"
+                aria-pressed={one === selected}
+                onClick={() => {
+                  select(one.departmentId);
+                }}
+              >
+                {nameOf(one)}
+              </button>
+            ),
+          },
+          {
+            title: t('roster.coverage'),
+            key: 'coverage',
+            align: 'right',
+            render: (_, { slots }) => coverageText(slots),
+          },
+          {
+            title: t('roster.unstaffed'),
+            key: 'unstaffed',
+            align: 'right',
+            render: (_, { slots }) => gapText(unstaffedHoursOf(slots)),
+          },
+          {
+            title: t('roster.skillGaps'),
+            key: 'skills',
+            hidden: roster.coverage.every(({ slots }) => skillGapsOf(slots) === ''),
+            render: (_, { slots }) => skillGapsOf(slots),
+          },
+          {
+            title: t('roster.shortHours'),
+            children: datesOf(week).map((date, day) => ({
+              title: dayText(t, date),
+              key: date,
+              align: 'right' as const,
+              render: (_: unknown, { slots }: DepartmentCoverage) =>
+                gapText(shortHoursOf(slots.slice(day * DAY_SLOTS, (day + 1) * DAY_SLOTS))),
+            })),
+          },
+        ]}
+      />
+      <p className="hint">{t('roster.coverageHelp')}</p>
+    </>
+  );
+}
+
+export function AdherenceTab({ week }: { readonly week: string }): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const query = useQuery({
+    queryKey: ['adherence', week],
+    queryFn: () => callApi('GET /api/rosters/:week/adherence', { params: { week } }),
+    refetchInterval: 60_000,
+  });
+  const hoursColumn = (
+    name: 'scheduled' | 'adherent' | 'notReady' | 'absent' | 'unscheduled',
+    msOf: (row: AdherenceView) => number,
+  ) => ({
+    title: t(`adherence.${name}`),
+    key: name,
+    align: 'right' as const,
+    render: (_: unknown, row: AdherenceView) => (msOf(row) / HOUR_MS).toFixed(1),
+  });
+  return (
+    <QueryResult
+      query={query}
+      isEmpty={({ agents }) => agents.every(({ scheduledMs }) => scheduledMs === 0)}
+      emptyText={t('adherence.none')}
+    >
+      {({ agents }) => (
+        <>
+          <Table<AdherenceView>
+            size="small"
+            rowKey="agentId"
+            dataSource={[...agents]}
+            pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+            columns={[
+              {
+                title: t('roster.agent'),
+                key: 'agent',
+                render: (_, { agentId }) => agentName(directory, agentId),
+              },
+              {
+                title: t('adherence.title'),
+                key: 'adherence',
+                width: 260,
+                render: (_, { adherentMs, scheduledMs }) =>
+                  scheduledMs === 0 ? (
+                    '–'
+                  ) : (
+                    <Progress
+                      size="small"
+                      status="normal"
+                      aria-label={t('adherence.title')}
+                      percent={Math.round((100 * adherentMs) / scheduledMs)}
+                    />
+                  ),
+              },
+              hoursColumn('scheduled', (row) => row.scheduledMs),
+              hoursColumn('adherent', (row) => row.adherentMs),
+              hoursColumn('notReady', (row) => row.notReadyMs),
+              hoursColumn('absent', (row) => row.scheduledMs - row.adherentMs - row.notReadyMs),
+              hoursColumn('unscheduled', (row) => row.unscheduledMs),
+            ]}
+          />
+          <p className="hint">{t('adherence.help')}</p>
+        </>
+      )}
+    </QueryResult>
+  );
+}

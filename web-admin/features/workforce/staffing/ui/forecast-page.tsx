@@ -1,0 +1,196 @@
+/** The forecast page: a department's expected calls, the agents that they need, and what-if scenarios. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { Card, Empty, Segmented, Select, Space, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
+import { maySee } from '#web-admin/auth/model/supervised.ts';
+import type { Forecast } from '../api.ts';
+import { HISTORY_DAYS_MIN } from '../model/forecast.ts';
+import { datesOf, DAY_SLOTS, sum, timeOf } from '../model/week.ts';
+import { dayText, retryTimeout, useWeek, WeekPicker } from './parts.tsx';
+import { WeekChart } from './week-chart.tsx';
+import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';
+
+const WHOLE_WEEK = -1;
+
+function Figures({ forecast: { slots, backtest } }: { readonly forecast: Forecast }): ReactNode {
+  const t = useTexts();
+  const agents = slots.map(({ scenarioAgents }) => scenarioAgents);
+  return (
+    <div className="figures staffing-figures gap-below">
+      <Figure title={t('staffing.weekCalls')} value={Math.round(sum(slots.map(({ calls }) => calls)))} />
+      <Figure title={t('staffing.peakAgents')} value={Math.max(...agents)} />
+      <Figure title={t('staffing.agentHours')} value={sum(agents) / 2} />
+      <Figure
+        title={t('staffing.error')}
+        value={backtest === null ? '–' : `${backtest.errorPercent.toFixed(0)}%`}
+      />
+    </div>
+  );
+}
+
+/** Lists the days of the week, or the half hours of one day. */
+function ForecastTable(props: {
+  readonly forecast: Forecast;
+  readonly week: string;
+  readonly day: number;
+}): ReactNode {
+  const { forecast, week, day } = props;
+  const t = useTexts();
+  const slotsOf = (at: number) => forecast.slots.slice(at * DAY_SLOTS, (at + 1) * DAY_SLOTS);
+  const rows =
+    day === WHOLE_WEEK
+      ? datesOf(week).map((date, at) => ({ period: dayText(t, date), slots: slotsOf(at) }))
+      : slotsOf(day).map((slot, at) => ({ period: timeOf(at), slots: [slot] }));
+  return (
+    <Table
+      size="small"
+      className="gap-above"
+      rowKey="period"
+      pagination={false}
+      dataSource={rows.map(({ period, slots }) => ({
+        period,
+        calls: sum(slots.map(({ calls }) => calls)).toFixed(day === WHOLE_WEEK ? 0 : 1),
+        agents: Math.max(...slots.map(({ scenarioAgents }) => scenarioAgents)),
+        hours: sum(slots.map(({ scenarioAgents }) => scenarioAgents)) / 2,
+      }))}
+      columns={[
+        { title: t('staffing.period'), dataIndex: 'period' },
+        { title: t('staffing.calls'), dataIndex: 'calls', align: 'right' },
+        {
+          title: t(day === WHOLE_WEEK ? 'staffing.peakAgents' : 'staffing.agents'),
+          dataIndex: 'agents',
+          align: 'right',
+        },
+        { title: t('staffing.agentHours'), dataIndex: 'hours', align: 'right' },
+      ]}
+    />
+  );
+}
+
+function Charts(props: {
+  readonly forecast: Forecast;
+  readonly week: string;
+  readonly hasScenario: boolean;
+}): ReactNode {
+  const { forecast, week, hasScenario } = props;
+  const { slots, actual, backtest, target, handleSeconds, shrinkagePercent } = forecast;
+  const t = useTexts();
+  const [day, setDay] = useState(WHOLE_WEEK);
+  const shownDay = day === WHOLE_WEEK ? undefined : day;
+  const days = datesOf(week).map((date, value) => ({ value, label: dayText(t, date).slice(0, -6) }));
+  return (
+    <Card size="small">
+      <Segmented
+        size="small"
+        aria-label={t('staffing.period')}
+        value={day}
+        options={[{ value: WHOLE_WEEK, label: t('staffing.wholeWeek') }, ...days]}
+        onChange={setDay}
+      />
+      <WeekChart
+        label={t('staffing.callsChart')}
+        week={week}
+        day={shownDay}
+        series={[
+          { name: t('staffing.callsChart'), data: slots.map(({ calls }) => calls) },
+          ...(actual.length === 0 ? [] : [{ name: t('staffing.actual'), data: actual }]),
+        ]}
+      />
+      <p className="hint">
+        {backtest === null
+          ? t('staffing.noBacktest')
+          : t('staffing.backtest', {
+              weeks: backtest.weeks,
+              error: backtest.errorPercent.toFixed(0),
+              daily: backtest.dailyErrorPercent.toFixed(0),
+              naive: backtest.naiveErrorPercent.toFixed(0),
+            })}
+      </p>
+      <WeekChart
+        isStepped
+        label={t('staffing.agents')}
+        week={week}
+        day={shownDay}
+        series={[
+          { name: t('staffing.agents'), data: slots.map(({ agents }) => agents) },
+          ...(hasScenario
+            ? [{ name: t('staffing.scenarioAgents'), data: slots.map((slot) => slot.scenarioAgents) }]
+            : []),
+        ]}
+      />
+      <p className="hint">
+        {t('staffing.inputs', {
+          percent: target.percent,
+          seconds: target.seconds,
+          handle: Math.round(handleSeconds),
+          shrinkage: shrinkagePercent,
+        })}
+      </p>
+      <ForecastTable forecast={forecast} week={week} day={day} />
+    </Card>
+  );
+}
+
+export default function ForecastPage(): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const [week, setWeek] = useWeek(7);
+  const [department, setDepartment] = useState<string>();
+  const [scenario, setScenario] = useState<Scenario>({});
+  const query = useQuery({
+    queryKey: ['forecast', week, department, scenario],
+    retry: retryTimeout,
+    queryFn: async () => {
+      const asked = { ...scenario, ...(department === undefined ? {} : { department }) };
+      return { ...(await callApi('GET /api/forecasts/:week', { params: { week }, query: asked })), week };
+    },
+    // The inputs keep their focus while a scenario is calculated.
+    placeholderData: keepPreviousData,
+  });
+  return (
+    <>
+      <div className="page-head">
+        <h1>
+          {t('nav.forecast')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
+        </h1>
+        <Space size="large">
+          <Select
+            className="staffing-select"
+            aria-label={t('staffing.department')}
+            value={department ?? query.data?.departmentId ?? ''}
+            options={directory.departments
+              .filter(({ id }) => maySee(account, [id]))
+              .map(({ id, names }) => ({ value: id, label: names[language] }))}
+            onChange={setDepartment}
+          />
+          <WeekPicker week={week} onChange={setWeek} />
+        </Space>
+      </div>
+      <QueryResult query={query}>
+        {({ forecast, historyDays, week: shown }) =>
+          forecast === null ? (
+            <Empty
+              description={t(historyDays < HISTORY_DAYS_MIN ? 'staffing.tooLittle' : 'staffing.noCalls', {
+                days: historyDays,
+                min: HISTORY_DAYS_MIN,
+              })}
+            />
+          ) : (
+            <>
+              <Figures forecast={forecast} />
+              <div className="forecast-grid">
+                <Charts forecast={forecast} week={shown} hasScenario={isWhatIf(scenario)} />
+                <WhatIf forecast={forecast} scenario={scenario} onChange={setScenario} />
+              </div>
+            </>
+          )
+        }
+      </QueryResult>
+    </>
+  );
+}

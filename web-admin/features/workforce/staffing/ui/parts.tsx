@@ -1,0 +1,73 @@
+/** Components and texts that the forecast and roster pages share. */
+import { LeftOutlined, RightOutlined } from '@ant-design/icons';
+import { Button, Space } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { toApiError } from '#web-admin/ui/api.ts';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { addDays, weekdayOf } from '#cluster/base/local-days.ts';
+import type { Hours } from '../model/shifts.ts';
+import { mondayOf } from '../model/week.ts';
+import './staffing.css';
+
+const RETRIES_MAX = 3;
+
+/** Retries a request that timed out. The demo's first request creates its history, which is slow on a busy machine. */
+export function retryTimeout(failures: number, error: Error): boolean {
+  return failures < RETRIES_MAX && toApiError(error).status === 0;
+}
+
+export function useToday(): string {
+  return dateText(nodeNowMs(), useSite().settings.zone);
+}
+
+/** Returns the selected week, which is initially the one that contains the day `daysAhead` from today. */
+export function useWeek(daysAhead: number): readonly [string, (week: string) => void] {
+  return useState(mondayOf(addDays(useToday(), daysAhead)));
+}
+
+/** Formats a date as `Mon 12-28`. */
+export function dayText(t: Texts, date: string): string {
+  return `${codeText(t, 'day', String(weekdayOf(date) + 1))} ${date.slice(5)}`;
+}
+
+export const hoursText = ({ from, to }: Hours): string => `${from}–${to}`;
+
+/** Distinguishes night, day and evening shifts by colour. */
+export function shiftClass(from: string): string {
+  if (from < '06:00' || from >= '20:00') return 'shift shift-night';
+  return from < '14:00' ? 'shift shift-day' : 'shift shift-evening';
+}
+
+export function shareText(part: number, whole: number): string {
+  return whole === 0 ? '–' : `${((100 * part) / whole).toFixed(0)}%`;
+}
+
+export function WeekPicker(props: {
+  readonly week: string;
+  readonly onChange: (week: string) => void;
+}): ReactNode {
+  const { week, onChange } = props;
+  const t = useTexts();
+  return (
+    <Space>
+      <Button
+        icon={<LeftOutlined />}
+        aria-label={t('roster.previousWeek')}
+        onClick={() => {
+          onChange(addDays(week, -7));
+        }}
+      />
+      <b aria-live="polite">{`${week} – ${addDays(week, 6).slice(5)}`}</b>
+      <Button
+        icon={<RightOutlined />}
+        aria-label={t('roster.nextWeek')}
+        onClick={() => {
+          onChange(addDays(week, 7));
+        }}
+      />
+    </Space>
+  );
+}

@@ -1,0 +1,46 @@
+/** API contract of the supervisor console and of agents' requests for help. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { Done, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+
+const agentParams = Type.Object({ agentId: text(16, 'Enter an agent number.') }, strict);
+
+export const SUPERVISION_API = {
+  'POST /api/supervision/agents/:agentId/state': {
+    summary: "Force an agent's state; during a call it applies when the call ends",
+    access: SUPERVISOR_ROLES,
+    params: agentParams,
+    body: Type.Object(
+      {
+        state: Type.Enum(['ready', 'notReady', 'loggedOut'], {
+          description: 'Use ready, notReady or loggedOut.',
+        }),
+        reason: Type.Optional(
+          Type.String({
+            pattern: '^\\d{1,16}$',
+            description: 'Enter a code from the list, or leave it empty.',
+          }),
+        ),
+      },
+      strict,
+    ),
+    response: Type.Object({ done: Type.Boolean(), outcome: Type.String() }),
+  },
+  'POST /api/supervision/agents/:agentId/help': {
+    summary: "Acknowledge an agent's request for help",
+    access: SUPERVISOR_ROLES,
+    params: agentParams,
+    response: Done,
+  },
+  'POST /api/help-request': {
+    summary: "Ask the supervisors of the logged-in agent's departments for help",
+    access: AGENT_ROLES,
+    response: Done,
+  },
+  'DELETE /api/help-request': {
+    summary: "Cancel the logged-in agent's request for help",
+    access: AGENT_ROLES,
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,181 @@
+/** The supervised agents: their state and call, and what a supervisor can do about them. */
+import { DownOutlined, EditOutlined } from '@ant-design/icons';
+import { App, Button, Dropdown, Table, Tag, type TableColumnsType } from 'antd';
+import type { ReactNode } from 'react';
+import type { Body } from '#web-admin/http/contract.ts';
+import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { errorText } from '#web-admin/ui/error-text.ts';
+import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import type { Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
+import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
+import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
+import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
+import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
+import { findSeatCall, findSeatOf, mayManageAgent, supervises } from '#web-admin/auth/model/supervised.ts';
+import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+
+interface AgentRow {
+  readonly agent: Agent;
+  readonly seat: SnapshotSeat | undefined;
+  readonly call: SnapshotCall | undefined;
+}
+
+const PAGE_SIZE = 50;
+const STATE_COLOURS: Readonly<Record<string, string>> = {
+  ready: 'green',
+  talking: 'cyan',
+  wrapUp: 'gold',
+  notReady: 'gold',
+  unreachable: 'red',
+};
+
+function State({ seat }: Pick<AgentRow, 'seat'>): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  if (seat === undefined) return <Tag>{t('seatState.loggedOut')}</Tag>;
+  const { state, isReachable, reason, stateSinceWallMs } = seat;
+  const shown = isReachable ? state : 'unreachable';
+  const why =
+    reason === 'noAnswer'
+      ? t('console.missedCalls')
+      : directory.reasons.find(({ code }) => code === reason)?.names[language];
+  return (
+    <>
+      <Tag color={STATE_COLOURS[shown] ?? 'default'}>
+        {codeText(t, 'seatState', shown)}
+        {state === 'notReady' && why !== undefined ? ` · ${why}` : ''}
+      </Tag>{' '}
+      {stateSinceWallMs === undefined ? null : <Elapsed sinceWallMs={stateSinceWallMs} />}
+    </>
+  );
+}
+
+function ForceState({ agent, seat }: { readonly agent: Agent; readonly seat: SnapshotSeat }): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const { message } = App.useApp();
+  const { id: agentId, name } = agent;
+  const item = (label: string, body: Body<'POST /api/supervision/agents/:agentId/state'>) => ({
+    key: `${body.state} ${body.reason ?? ''}`,
+    label,
+    danger: body.state === 'loggedOut',
+    onClick: () => {
+      callApi('POST /api/supervision/agents/:agentId/state', { params: { agentId }, body }).then(
+        ({ done, outcome }) => {
+          const text = seat.state === 'talking' ? 'console.forcedAfterCall' : 'console.forced';
+          if (done) void message.success(t(text, { name, state: label }));
+          else void message.warning(codeText(t, 'seatOutcome', outcome));
+        },
+        (error: unknown) => void message.error(errorText(t, error)),
+      );
+    },
+  });
+  const notReady = t('seatState.notReady');
+  const items = [
+    item(t('seatState.ready'), { state: 'ready' }),
+    item(notReady, { state: 'notReady' }),
+    ...directory.reasons.map(({ code, names }) =>
+      item(`${notReady} · ${names[language]}`, { state: 'notReady', reason: code }),
+    ),
+    item(t('seatState.loggedOut'), { state: 'loggedOut' }),
+  ];
+  return (
+    <Dropdown menu={{ items }} trigger={['click']} autoFocus>
+      <Button size="small" aria-label={`${t('console.force')} ${name}`}>
+        {t('console.force')} <DownOutlined />
+      </Button>
+    </Dropdown>
+  );
+}
+
+export function AgentTable(props: {
+  readonly today: TodayView | undefined;
+  readonly edit: (agent: Agent) => void;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
+  const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
+  const notices = useNotices(true);
+  const rows = directory.agents
+    .map((agent) => {
+      const seat = findSeatOf(seats, agent.id);
+      return { agent, seat, call: seat && findSeatCall(calls, seat.seatId) };
+    })
+    .filter(({ agent, seat }) => supervises(account, seat?.departmentIds ?? agent.departments))
+    // Rows move only at login and logout, so that a button does not slip from under the pointer.
+    .sort((a, b) => Number(a.seat === undefined) - Number(b.seat === undefined));
+  const column = (title: string, render: (row: AgentRow) => ReactNode) => ({
+    title,
+    key: title,
+    render: (_: unknown, row: AgentRow) => render(row),
+  });
+  const columns: TableColumnsType<AgentRow> = [
+    column(t('records.agent'), ({ agent, seat }) => (
+      <span className="no-wrap">
+        {agent.name} <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
+      </span>
+    )),
+    column(t('console.duties'), ({ agent }) => (
+      <>
+        <span className="hint">
+          {[...agent.departments.map((id) => departmentName(directory, id, language)), ...agent.skills].join(
+            ' · ',
+          )}
+        </span>
+        <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
+      </>
+    )),
+    { ...column(t('console.state'), ({ seat }) => <State seat={seat} />), className: 'no-wrap' },
+    column(t('console.call'), ({ call }) =>
+      call === undefined ? null : (
+        <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
+          {call.emergency === null ? '' : `${t('seat.emergencies')} `}
+          {findExternalNumber(call) ?? call.dialled}{' '}
+          {call.keywordAlert === undefined ? null : <Tag color="red">{call.keywordAlert.phrase}</Tag>}
+        </span>
+      ),
+    ),
+    {
+      ...column(
+        t('metric.answered'),
+        ({ agent }) => props.today?.agents.find(({ agentId }) => agentId === agent.id)?.answered ?? '–',
+      ),
+      align: 'right',
+    },
+    {
+      ...column(t('console.actions'), ({ agent, seat, call }) => (
+        <span className="row-acts">
+          {seat === undefined || call === undefined ? null : (
+            <MonitorButtons call={call} seatId={seat.seatId} />
+          )}
+          {seat === undefined ? null : <ForceState agent={agent} seat={seat} />}
+          <Button
+            type="text"
+            size="small"
+            icon={<EditOutlined />}
+            aria-label={`${t('staff.edit')} ${agent.name}`}
+            disabled={!mayManageAgent(account, agent.departments)}
+            onClick={() => props.edit(agent)}
+          />
+        </span>
+      )),
+      align: 'right',
+    },
+  ];
+  return (
+    <section aria-label={t('staff.agents')}>
+      <Table
+        size="small"
+        rowKey={({ agent }) => agent.id}
+        columns={columns}
+        dataSource={rows}
+        pagination={{ pageSize: PAGE_SIZE, hideOnSinglePage: true, showSizeChanger: false }}
+        locale={{ emptyText: t('console.noAgents') }}
+      />
+    </section>
+  );
+}

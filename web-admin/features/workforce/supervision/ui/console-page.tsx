@@ -1,0 +1,88 @@
+/** The supervisor console: the queues and agents of the account's departments, live and for today. */
+import { ExpandOutlined, PlusOutlined } from '@ant-design/icons';
+import { Alert, Button, Card, Empty, Skeleton } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
+import { durationText, useNow } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { AgentForm, type Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
+import { DefinitionsButton } from '../../../telephony/queue-metrics/ui/definitions.tsx';
+import { Figure, TodayFigures, TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
+import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
+import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { AgentTable } from './agent-table.tsx';
+import { HelpRequests } from './help-requests.tsx';
+import './console.css';
+import { QueueTable } from './queue-table.tsx';
+
+function LiveFigures({ queues }: { readonly queues: readonly SnapshotQueue[] }): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const nowMs = useNow();
+  const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
+  const loggedIn = seats.filter(
+    ({ agentId, departmentIds }) => agentId !== null && supervises(account, departmentIds),
+  );
+  const ready = loggedIn.filter(({ state, isReachable }) => state === 'ready' && isReachable);
+  const oldestWallMs = Math.min(...queues.map((queue) => queue.oldestWallMs ?? Infinity));
+  return (
+    <>
+      <Figure title={t('figure.waiting')} value={queues.reduce((sum, { waiting }) => sum + waiting, 0)} />
+      <Figure
+        title={t('console.oldest')}
+        value={oldestWallMs === Infinity ? '–' : durationText(nowMs - oldestWallMs)}
+      />
+      <Figure title={t('figure.ready')} value={`${String(ready.length)} / ${String(loggedIn.length)}`} />
+    </>
+  );
+}
+
+export default function ConsolePage(): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const query = useToday('own');
+  const today = currentOf(query);
+  const [edited, setEdited] = useState<{ readonly agent?: Agent }>();
+  const queues = useLivePart(({ snapshot }) => snapshot?.queues)?.filter(({ departmentId }) =>
+    supervises(account, [departmentId]),
+  );
+  if (queues === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
+  return (
+    <>
+      <div className="page-head">
+        <h1>{t('console.title')}</h1>
+        <span className="row-acts">
+          <DefinitionsButton />
+          <Button icon={<PlusOutlined />} disabled={queues.length === 0} onClick={() => setEdited({})}>
+            {t('staff.add')}
+          </Button>
+          <Button icon={<ExpandOutlined />} href="#/wall">
+            {t('overview.wall')}
+          </Button>
+        </span>
+      </div>
+      {queues.length === 0 ? (
+        <Empty description={t('console.noDepartments')} />
+      ) : (
+        <div className="console">
+          <HelpRequests />
+          {today === undefined && query.errorUpdateCount > 0 ? (
+            <Alert showIcon type="warning" title={t('today.unavailable')} />
+          ) : null}
+          <div className="figures">
+            <LiveFigures queues={queues} />
+            <TodayFigures today={today} />
+          </div>
+          <QueueTable queues={queues} query={query} />
+          <AgentTable today={today} edit={(agent) => setEdited({ agent })} />
+          <Card size="small" title={t('today.chart')}>
+            <TodayHistory query={query} />
+          </Card>
+        </div>
+      )}
+      {edited === undefined ? null : <AgentForm agent={edited.agent} close={() => setEdited(undefined)} />}
+    </>
+  );
+}

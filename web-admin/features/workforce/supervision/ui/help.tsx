@@ -1,0 +1,62 @@
+/** An agent's request for help: the agent's button, and the notice that supervisors see on every page. */
+import { App } from 'antd';
+import type { ReactNode } from 'react';
+import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { errorText } from '#web-admin/ui/error-text.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
+import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+
+export function HelpButton(): ReactNode {
+  const t = useTexts();
+  const { account, directory } = useSite();
+  const { message } = App.useApp();
+  const ownId = findAgent(directory, account.name)?.id;
+  const request = useLivePart(({ snapshot }) =>
+    snapshot?.helpRequests?.find(({ agentId }) => agentId === ownId),
+  );
+  const isOpen = request?.state === 'open';
+  const toggle = (): void => {
+    callApi(isOpen ? 'DELETE /api/help-request' : 'POST /api/help-request').catch(
+      (error: unknown) => void message.error(errorText(t, error)),
+    );
+  };
+  return (
+    <>
+      <ShortcutButton
+        keys="Alt+S"
+        label={t(isOpen ? 'help.cancel' : 'help.ask')}
+        danger={isOpen}
+        onPress={toggle}
+      />
+      <span role="status">
+        {isOpen ? (
+          <>
+            {t('help.waiting')} <Elapsed sinceWallMs={request.requestedWallMs} />
+          </>
+        ) : null}
+        {request?.state === 'acknowledged' ? t('help.acknowledgedBy', { name: request.by }) : null}
+      </span>
+    </>
+  );
+}
+
+export function HelpStrip(): ReactNode {
+  const t = useTexts();
+  const { account, directory } = useSite();
+  const names = useLivePart(({ snapshot }) =>
+    (snapshot?.helpRequests ?? [])
+      .filter(({ state, departmentIds }) => state === 'open' && supervises(account, departmentIds))
+      .map(({ agentId }) => agentName(directory, agentId))
+      .join(', '),
+  );
+  return names === '' ? null : (
+    <div className="strip strip-warn" role="alert">
+      {t('help.asks', { name: names })} <a href="#/supervisor">{t('help.open')}</a>
+    </div>
+  );
+}

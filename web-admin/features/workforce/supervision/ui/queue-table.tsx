@@ -1,0 +1,130 @@
+/** The live state and today's metrics of each supervised queue. */
+import { Form, InputNumber, Table, Tag, type TableColumnsType } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import type { DepartmentToday } from '../../../telephony/queue-metrics/api.ts';
+import { ratiosOf, type ServiceTarget } from '../../../telephony/queue-metrics/model/queue-metrics.ts';
+import { ServiceLevel } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
+import {
+  currentOf,
+  percentText,
+  waitText,
+  type TodayQuery,
+} from '../../../telephony/queue-metrics/ui/use-today.ts';
+import { isOperator } from '#web-admin/auth/model/supervised.ts';
+import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+
+function TargetForm(props: {
+  readonly department: DepartmentToday;
+  readonly reload: () => void;
+  readonly close: () => void;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const { departmentId, target } = props.department;
+  const needed = [{ required: true, message: t('login.needed') }];
+  const send = (values: ServiceTarget): Promise<unknown> =>
+    callApi('POST /api/queue-metrics/targets/:department', {
+      params: { department: departmentId },
+      body: { ...values, revision: target.revision },
+    }).finally(props.reload);
+  return (
+    <FormFrame<ServiceTarget>
+      title={t('target.title', { department: departmentName(directory, departmentId, language) })}
+      initial={target}
+      send={send}
+      close={props.close}
+    >
+      <Form.Item name="percent" label={t('target.percent')} rules={needed}>
+        <InputNumber min={1} max={100} precision={0} />
+      </Form.Item>
+      <Form.Item name="seconds" label={t('target.seconds')} extra={t('target.help')} rules={needed}>
+        <InputNumber min={1} max={600} precision={0} />
+      </Form.Item>
+    </FormFrame>
+  );
+}
+
+export function QueueTable(props: {
+  readonly queues: readonly SnapshotQueue[];
+  readonly query: TodayQuery;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { account, directory } = useSite();
+  const [edited, setEdited] = useState<DepartmentToday>();
+  const today = currentOf(props.query);
+  const live = (title: string, render: (queue: SnapshotQueue) => ReactNode) => ({
+    title,
+    key: title,
+    align: 'right' as const,
+    render: (_: unknown, queue: SnapshotQueue) => render(queue),
+  });
+  const metric = (title: string, render: (department: DepartmentToday) => ReactNode) =>
+    live(title, ({ departmentId }) => {
+      const department = today?.departments.find((one) => one.departmentId === departmentId);
+      return department === undefined ? '–' : render(department);
+    });
+  const columns: TableColumnsType<SnapshotQueue> = [
+    {
+      ...live(t('console.queue'), ({ departmentId, emergencies }) => (
+        <>
+          {departmentName(directory, departmentId, language)}{' '}
+          {emergencies > 0 ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        </>
+      )),
+      align: 'left',
+    },
+    live(t('figure.waiting'), ({ waiting }) => (waiting === 0 ? 0 : <b>{waiting}</b>)),
+    live(t('console.oldest'), ({ oldestWallMs }) =>
+      oldestWallMs === null ? '–' : <Elapsed sinceWallMs={oldestWallMs} />,
+    ),
+    live(t('figure.ready'), ({ seatsReady, seatsIn, waiting }) => (
+      <span className={waiting > 0 && seatsReady === 0 ? 'bad-text' : undefined}>
+        {seatsReady} / {seatsIn}
+      </span>
+    )),
+    metric(t('metric.offered'), ({ counts }) => counts.offered),
+    metric(t('metric.answered'), ({ counts }) => counts.answered),
+    metric(t('metric.serviceLevel'), (department) => <ServiceLevel department={department} />),
+    metric(t('target.column'), (department) => {
+      const text = t('target.value', {
+        percent: department.target.percent,
+        seconds: department.target.seconds,
+      });
+      return isOperator(account) ? (
+        <button type="button" className="plain-link" onClick={() => setEdited(department)}>
+          {text}
+        </button>
+      ) : (
+        text
+      );
+    }),
+    metric(t('metric.abandonment'), ({ counts }) => percentText(ratiosOf(counts).abandonmentPercent)),
+    metric(t('metric.asa'), ({ counts }) => waitText(ratiosOf(counts).asaMs)),
+    metric(t('metric.longestWait'), ({ counts }) =>
+      waitText(counts.offered === 0 ? undefined : counts.longestWaitMs),
+    ),
+  ];
+  return (
+    <section className="console-queues" aria-label={t('overview.queues')}>
+      <Table
+        size="small"
+        rowKey="departmentId"
+        columns={columns}
+        dataSource={props.queues}
+        pagination={false}
+      />
+      {edited === undefined ? null : (
+        <TargetForm
+          department={edited}
+          reload={() => void props.query.refetch()}
+          close={() => setEdited(undefined)}
+        />
+      )}
+    </section>
+  );
+}
