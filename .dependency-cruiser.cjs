@@ -53,6 +53,8 @@ const CALL_CONTROL_FOLDERS = [
 ];
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
+/** The modules of cluster/base that need nothing from Node.js. */
+const BROWSER_BASE = '^cluster/base/(bytes-text|local-days|whole-days)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.](en|zh)[.]ts$';
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
@@ -338,7 +340,7 @@ module.exports = {
       from: { path: BROWSER },
       to: {
         path: ROOMS,
-        pathNot: [BROWSER, MESSAGES, PURE, SCHEMA, SCHEMA_CHECK],
+        pathNot: [BROWSER, MESSAGES, PURE, BROWSER_BASE, SCHEMA, SCHEMA_CHECK],
         dependencyTypesNot: TYPES_ONLY,
       },
     },
