@@ -14,16 +14,23 @@ async function findCallIds(panel: PanelSession, number: string): Promise<readonl
   return cdrs.map(({ callId }) => callId);
 }
 
-/** Routes the main number to the pharmacy, which the story's agents do not serve. */
-async function misrouteMainNumber(panel: PanelSession): Promise<void> {
+/**
+ * Routes the main number to the pharmacy, which the story's agents do not serve.
+ * @returns A function that brings the previous routing back.
+ */
+async function misrouteMainNumber(panel: PanelSession): Promise<() => Promise<void>> {
   const readActive = async () => (await panel.get<RoutingResponse>('routing')).status!;
   const { config } = await readActive();
+  const activate = async (next: typeof config): Promise<void> => {
+    const { version } = await panel.post<VersionView>('routing/versions', { config: next });
+    await panel.post(`routing/versions/${String(version)}/activate`);
+    await waitFor('call control uses the routing', async () => (await readActive()).version === version);
+  };
   const numbers = config.numbers.map((rule) =>
     rule.id === 'main-line' ? { ...rule, departmentId: 'pharmacy' } : rule,
   );
-  const { version } = await panel.post<VersionView>('routing/versions', { config: { ...config, numbers } });
-  await panel.post(`routing/versions/${String(version)}/activate`);
-  await waitFor('call control uses the wrong routing', async () => (await readActive()).version === version);
+  await activate({ ...config, numbers });
+  return () => activate(config);
 }
 
 story('restoring a backup brings back the routing and a lost CDR, and keeps a later call', async (site) => {
@@ -44,24 +51,30 @@ story('restoring a backup brings back the routing and a lost CDR, and keeps a la
   });
 
   const later = await site.answer(await site.logInAgent('8005'), await site.dial(MAIN_NUMBER, '13800137102'));
-  await misrouteMainNumber(operator);
-  const body = [
-    ['DELETE FROM calls WHERE call_id = ?', callId],
-    [
-      "UPDATE accounts SET revision = 99, json = json_set(json, '$.revision', 99, '$.isDisabled', json('true')) WHERE name = 'demo.operations'",
-    ],
-  ];
-  await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body });
-  // The search reads the node's own replica, which may apply the write a moment later.
-  await waitFor('the CDR is gone', async () => (await findCallIds(manager, '13800137101')).length === 0);
   const problems = async () => (await readSealFindings(operator)).join();
-  await waitFor('a panel reports the forged account', async () => (await problems()) !== '', {
-    deadlineMs: 20_000,
-    intervalMs: 500,
-  });
+  const repairRouting = await misrouteMainNumber(operator);
+  try {
+    const body = [
+      ['DELETE FROM calls WHERE call_id = ?', callId],
+      [
+        "UPDATE accounts SET revision = 99, json = json_set(json, '$.revision', 99, '$.isDisabled', json('true')) WHERE name = 'demo.operations'",
+      ],
+    ];
+    await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body });
+    // The search reads the node's own replica, which may apply the write a moment later.
+    await waitFor('the CDR is gone', async () => (await findCallIds(manager, '13800137101')).length === 0);
+    await waitFor('a panel reports the forged account', async () => (await problems()) !== '', {
+      deadlineMs: 20_000,
+      intervalMs: 500,
+    });
 
-  await requestAndApprove(operator, manager, { kind: 'restore', subject: backupId });
-  await untilPassed(manager, 'restore');
+    await requestAndApprove(operator, manager, { kind: 'restore', subject: backupId });
+    await untilPassed(manager, 'restore');
+  } catch (error) {
+    // The later stories share the site.
+    await repairRouting();
+    throw error;
+  }
 
   assert.equal(await findCallIds(manager, '13800137101'), [callId]);
   assert.is((await findCallIds(manager, '13800137102')).length, 1);
