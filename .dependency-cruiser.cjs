@@ -54,7 +54,7 @@ const CALL_CONTROL_FOLDERS = [
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
-const BROWSER_BASE = '^cluster/base/(bytes-text|local-days|whole-days)[.]ts$';
+const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.](en|zh)[.]ts$';
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
@@ -70,7 +70,7 @@ const PANEL_IMPORTS = [
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|identity/account-trust|retry-during-election)[.]ts$',
   '^cluster/store/seals/',
-  '^cluster/(conversations|outbound|pdf|qualifications|risk|tickets)/',
+  '^cluster/(conversations|outbound|pdf|qualifications|risk|tabular|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
@@ -116,7 +116,8 @@ const PACKAGE_ROOMS = [
     room: '^(appliance/sip-engine/observability|web-admin/features/console/metrics)/',
   },
   { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/patients/his/soap/' },
-  { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/telephony/phones/read-csv[.]ts$' },
+  { package: 'csv', names: 'csv-parse|csv-stringify', room: '^cluster/tabular/' },
+  { package: 'luxon', names: 'luxon', room: '^cluster/base/calendar[.]ts$' },
   {
     package: 'pinyin-pro',
     names: 'pinyin-pro',
@@ -149,7 +150,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'fflate',
     names: 'fflate',
-    room: '^web-admin/features/(workforce/reports/write-xlsx|patients/consents/evidence-bundle)[.]ts$',
+    room: '^cluster/tabular/|/consents/evidence-bundle[.]ts$',
   },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },

@@ -1,7 +1,8 @@
 /** Derives the vault's alarms from its state. Pure. */
+import { utcDayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { VaultAlarmCode, VaultKey, VaultStatus } from '#cluster/contracts/key-vault.js';
 import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
-import { DAY_MS } from './keys/key-plan.js';
 
 const WARNING_DAYS = [1, 7, 30];
 const CONSOLE_PIN_ALARM_MS = 7 * DAY_MS;
@@ -28,7 +29,7 @@ export interface AlarmInput {
 
 /** The text changes at each threshold, and not in between. */
 function findExpiryText(expiresWallMs: number, nowWallMs: number): string | undefined {
-  const date = new Date(expiresWallMs).toISOString().slice(0, 10);
+  const date = utcDayOf(expiresWallMs);
   if (nowWallMs >= expiresWallMs) return `expired on ${date}`;
   const days = WARNING_DAYS.find((limit) => expiresWallMs - nowWallMs <= limit * DAY_MS);
   if (days === undefined) return undefined;

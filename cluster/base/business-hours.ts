@@ -1,4 +1,6 @@
 /** Calculates with a department's business hours. Pure. */
+import { localTimeOf, type LocalTime } from './calendar.js';
+import { DAY_MS, MINUTE_MS } from './durations.js';
 
 /**
  * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
@@ -15,31 +17,11 @@ export interface BusinessHours {
   readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
 }
 
-export interface LocalTime {
-  /** `2026-11-26` */
-  readonly date: string;
-  /** 1 is Monday. */
-  readonly weekday: number;
-  /** Minutes since midnight. */
-  readonly minutes: number;
-}
-
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 /** The maximum number of consecutive days for which a department is assumed to be closed. */
 const HOLIDAYS_MAX = 14;
 
 /** A department that is closed for this long is assumed to have no business hours. */
 const SEARCHED_DAYS_MAX = 400;
-
-/** Returns the function that converts a timestamp to the local time of an IANA time zone. */
-export function localTimeIn(timeZone: string): (wallMs: number) => LocalTime {
-  const format = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' });
-  return (wallMs) => {
-    const [date = '', time = ''] = format.format(wallMs).split(' ');
-    return { date, weekday: ((new Date(date).getUTCDay() + 6) % 7) + 1, minutes: minutesOf(time) };
-  };
-}
 
 /** Converts a time such as `08:30` to minutes since midnight. */
 export function minutesOf(text: string): number {
@@ -63,13 +45,13 @@ export function isOpen(hours: BusinessHours | undefined, at: LocalTime): boolean
 export function closedUntil(
   hours: BusinessHours | undefined,
   nowWallMs: number,
-  localTimeOf: (wallMs: number) => LocalTime,
+  timeOf: (wallMs: number) => LocalTime,
 ): number | undefined {
-  const { minutes } = localTimeOf(nowWallMs);
-  if (hours === undefined || isOpen(hours, localTimeOf(nowWallMs))) return undefined;
+  const { minutes } = timeOf(nowWallMs);
+  if (hours === undefined || isOpen(hours, timeOf(nowWallMs))) return undefined;
   for (let day = 0; day < HOLIDAYS_MAX; day += 1) {
     const wallMs = nowWallMs + day * DAY_MS;
-    const openings = hoursOf(hours, localTimeOf(wallMs)).map(({ from }) => minutesOf(from) - minutes);
+    const openings = hoursOf(hours, timeOf(wallMs)).map(({ from }) => minutesOf(from) - minutes);
     const [first] = openings.filter((inMinutes) => day > 0 || inMinutes > 0).sort((a, b) => a - b);
     if (first !== undefined) return wallMs + first * MINUTE_MS;
   }
@@ -81,12 +63,12 @@ export function addBusinessMinutes(
   hours: BusinessHours | undefined,
   fromWallMs: number,
   minutes: number,
-  localTimeOf: (wallMs: number) => LocalTime,
+  zone: string,
 ): number {
   let wallMs = fromWallMs;
   let left = minutes;
   while (hours !== undefined && wallMs < fromWallMs + SEARCHED_DAYS_MAX * DAY_MS) {
-    const at = localTimeOf(wallMs);
+    const at = localTimeOf(wallMs, zone);
     const changes = hoursOf(hours, at).flatMap(({ from, to }) => [minutesOf(from), minutesOf(to)]);
     const next = Math.min(DAY_MS / MINUTE_MS, ...changes.filter((one) => one > at.minutes));
     // Steps end on a whole minute, at which the department may open or close.

@@ -1,21 +1,22 @@
 /** HL7 timestamps (data type DTM). Pure. */
+import { dateTimeText, wallMsOf, zoneOffsetMs } from '../base/calendar.js';
+import { MINUTE_MS } from '../base/durations.js';
 
 const PATTERN = /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?(?:(\d\d)(?:\.\d{1,6})?)?([+-]\d{4})?$/;
-const MINUTE_MS = 60_000;
 
 /** Converts between instants and timestamps. A timestamp without an offset is in the hospital's time zone. */
 export class Timestamps {
-  readonly #offsets: Intl.DateTimeFormat;
+  readonly #zone: string;
 
   constructor(timeZone: string) {
-    this.#offsets = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
+    this.#zone = timeZone;
   }
 
   /** Returns local time with its offset, so that a peer that ignores offsets reads the right time too. */
   format(wallMs: number): string {
-    const offset = this.#offsetAt(wallMs);
-    const local = new Date(wallMs + offsetMs(offset)).toISOString();
-    return `${local.slice(0, 19).replaceAll(/\D/g, '')}${offset}`;
+    const aheadMs = zoneOffsetMs(wallMs, this.#zone);
+    const offset = new Date(Math.abs(aheadMs)).toISOString().slice(11, 16).replace(':', '');
+    return `${dateTimeText(wallMs, this.#zone).replaceAll(/\D/g, '')}${aheadMs < 0 ? '-' : '+'}${offset}`;
   }
 
   /** @returns Wall time in milliseconds, or undefined unless the text is a valid timestamp with at least a day. */
@@ -26,14 +27,7 @@ export class Timestamps {
     const written = `${year}-${month}-${day}T${hour}:${minute}:${second}.000Z`;
     const localMs = Date.parse(written);
     if (Number.isNaN(localMs) || new Date(localMs).toISOString() !== written) return undefined;
-    if (offset !== undefined) return localMs - offsetMs(offset);
-    // The offset depends on the instant, which is known only approximately at first.
-    return localMs - offsetMs(this.#offsetAt(localMs - offsetMs(this.#offsetAt(localMs))));
-  }
-
-  /** For example `+0800`. */
-  #offsetAt(wallMs: number): string {
-    return /GMT([+-]\d\d:\d\d)/.exec(this.#offsets.format(wallMs))?.[1]?.replace(':', '') ?? '+0000';
+    return offset === undefined ? wallMsOf(localMs, this.#zone) : localMs - offsetMs(offset);
   }
 }
 

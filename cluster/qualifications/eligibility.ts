@@ -1,7 +1,6 @@
 /** Decides whether an agent may take the calls of a queue. Pure; routing and the panel use the same rules. */
+import { DAY_MS } from '../base/durations.js';
 import type { GapReason, LicenceScope, LicenceState } from '#firmware-config/schema/qualifications.js';
-
-export const DAY_MS = 86_400_000;
 
 export interface QualificationPolicy {
   /** Until then, an agent who has never had a licence verified needs none. Null if no end has been set yet. */

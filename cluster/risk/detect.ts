@@ -2,6 +2,7 @@
  * The detectors. Each reads records that other features already write. Live detection, shadow mode and the trial on
  * history all use `detect`, with different periods.
  */
+import { MINUTE_MS } from '../base/durations.js';
 import { normaliseNumber, type NumberPlan } from '../base/telephone-number.js';
 import { DETECTORS, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
 import { showNumber } from '../store/cdr/call-numbers.js';
@@ -37,7 +38,6 @@ export interface Period {
   readonly quietUntil: ReadonlyMap<string, number>;
 }
 
-export const MINUTE_MS = 60_000;
 /** Bounds the memory and time of one query. The newest are kept. */
 const OBSERVATIONS_MAX = 50_000;
 

@@ -1,4 +1,5 @@
 /** Reads the rule packs that apply. */
+import { utcDayOf } from '../base/calendar.js';
 import { BUILT_IN_PACK, BUILT_IN_PACK_ID, type RulePack } from '#firmware-config/schema/risk.js';
 import type { Row, Statement } from '../store/store-port.js';
 
@@ -35,5 +36,5 @@ export async function readAppliedPacks(
 }
 
 export function isExpired({ expiresOn }: RulePack, nowWallMs: number): boolean {
-  return expiresOn < new Date(nowWallMs).toISOString().slice(0, 10);
+  return expiresOn < utcDayOf(nowWallMs);
 }

@@ -6,7 +6,7 @@ import {
   type TicketPriority,
 } from '#firmware-config/schema/tickets.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
-import { addBusinessMinutes, localTimeIn } from '../base/business-hours.js';
+import { addBusinessMinutes } from '../base/business-hours.js';
 import type { Row, Statement } from '../store/store-port.js';
 
 export type ReadRows = (statement: Statement) => Promise<readonly Row[]>;
@@ -40,11 +40,10 @@ export async function loadSla(read: ReadRows, timeZone: string): Promise<FindDue
   const [targets, [routing]] = await Promise.all([readSlaTargets(read), read([DEPARTMENTS])]);
   const json = routing?.['departments'];
   const departments = typeof json === 'string' ? (JSON.parse(json) as Routing['departments']) : [];
-  const localTimeOf = localTimeIn(timeZone);
   return (department, priority, createdWallMs) => {
     const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS.normal;
     const hours = priority === 'urgent' ? undefined : departments.find(({ id }) => id === department)?.hours;
-    const after = (minutes: number): number => addBusinessMinutes(hours, createdWallMs, minutes, localTimeOf);
+    const after = (minutes: number): number => addBusinessMinutes(hours, createdWallMs, minutes, timeZone);
     return {
       responseDueWallMs: after(target.responseMinutes),
       resolutionDueWallMs: after(target.resolutionMinutes),

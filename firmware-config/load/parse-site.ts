@@ -2,6 +2,7 @@
  * Parses a site config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
+import { isTimeZone } from '#cluster/base/calendar.js';
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import { countNodesAt, layoutOf, LAYOUTS } from '#cluster/base/site-layout.js';
 import { DEFAULTS } from '../defaults/defaults.js';
@@ -261,13 +262,9 @@ function checkRaft(site: Site): Problem[] {
 
 /** Rejects an unknown time zone, with which a process would fall back to UTC. */
 function checkTimeZone({ timeZone }: Site): Problem[] {
-  try {
-    new Intl.DateTimeFormat('en', { timeZone });
-    return [];
-  } catch {
-    const fix = 'Enter an IANA time zone name such as Asia/Shanghai.';
-    return [{ path: 'timeZone', problem: `unknown time zone ${timeZone}`, fix }];
-  }
+  if (isTimeZone(timeZone)) return [];
+  const fix = 'Enter an IANA time zone name such as Asia/Shanghai.';
+  return [{ path: 'timeZone', problem: `unknown time zone ${timeZone}`, fix }];
 }
 
 /**

@@ -4,11 +4,9 @@
  * enough to register as any seat.
  */
 import Type, { type Static } from 'typebox';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
 import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
-
-const DAY_MS = 86_400_000;
-const HOUR_MS = 3_600_000;
 
 const digits = (what: string, most: number, example: string) =>
   Type.String({

@@ -14,6 +14,7 @@ import {
   type KeyObject,
 } from 'node:crypto';
 import { allCasOf, retireCas } from '#cluster/base/ca-file.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 
@@ -31,7 +32,6 @@ const SERVICE_EXTENSIONS = Buffer.from(
 );
 const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
 
-const DAY_MS = 86_400_000;
 const SERVICE_VALIDITY_DAYS = 825;
 
 /** RFC 5280 section 4.1.2.5 requires UTCTime before 2050. */

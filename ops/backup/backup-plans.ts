@@ -1,5 +1,6 @@
 /** The plans that make, verify and restore a backup. Each works with the files of its own node. */
 import { rm, stat } from 'node:fs/promises';
+import { dateTimeText } from '#cluster/base/calendar.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
 import { DataKey } from '#cluster/store/data-key.js';
@@ -107,12 +108,7 @@ async function makeBackup(
   await folder.assertSpace((STORE_COPIES + 1) * (await checkStore(services, signal)));
   const key = await keyring.getOwn();
   const createdWallMs = Math.floor(clock.wallMs());
-  const format = new Intl.DateTimeFormat('sv-SE', {
-    timeZone: zone,
-    dateStyle: 'short',
-    timeStyle: 'medium',
-  });
-  const backupId = `${format.format(createdWallMs).replaceAll(/[-:]/g, '').replace(' ', '-')}-${host.nodeId}`;
+  const backupId = `${dateTimeText(createdWallMs, zone).replaceAll(/[-:]/g, '').replace(' ', '-')}-${host.nodeId}`;
   const work = await folder.createWork();
   try {
     const file = await writeBackupFile(services, { backupId, createdWallMs, key, work }, signal);

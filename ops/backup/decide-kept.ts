@@ -1,4 +1,5 @@
 /** Decides which backups the site keeps. Every node decides alike from the same list. Pure. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { BackupInfo } from './contract.js';
 
 export interface Retention {
@@ -11,7 +12,6 @@ export interface Retention {
   readonly formerKeyIds?: readonly string[] | undefined;
 }
 
-const DAY_MS = 86_400_000;
 const EXTRA_KEPT_MS = 30 * DAY_MS;
 const FORMER_KEPT_MS = 365 * DAY_MS;
 /** IDs start with the local date. */

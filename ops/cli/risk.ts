@@ -2,6 +2,7 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
+import { utcDayOf } from '#cluster/base/calendar.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
 import { packErrors } from '../risk/errors.js';
@@ -40,7 +41,7 @@ export function addRiskCommands(program: Command): void {
     .command('template')
     .description('Print the built-in rules as a pack to edit.')
     .action(() => {
-      const expiresOn = new Date(clock.wallMs() + YEAR_MS).toISOString().slice(0, 10);
+      const expiresOn = utcDayOf(clock.wallMs() + YEAR_MS);
       const pack = { ...BUILT_IN_PACK, name: 'Hospital rules', version: 1, expiresOn, notices: [] };
       process.stdout.write(`${JSON.stringify(pack, undefined, 2)}\n`);
     });

@@ -1,4 +1,5 @@
 /** Keeps the machine's usage at three resolutions. Pure. */
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { HistoryRange, UsageSample } from '#cluster/contracts/host.js';
 
 export type UsageHistory = Readonly<Record<HistoryRange, readonly UsageSample[]>>;
@@ -6,7 +7,6 @@ export type UsageHistory = Readonly<Record<HistoryRange, readonly UsageSample[]>
 export const NO_HISTORY: UsageHistory = { hour: [], day: [], month: [] };
 export const SAMPLE_INTERVAL_MS = 10_000;
 
-const HOUR_MS = 3_600_000;
 const DAY_STEP_MS = 300_000;
 
 /** Averages samples, except for the number of calls, of which the peak matters. */

@@ -1,11 +1,12 @@
 /** The text that the `wardline vault` commands print. Pure. */
+import { utcDayOf } from '#cluster/base/calendar.js';
 import type { ApproverState, VaultKey, VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { CeremonyRecord, ConsoleStatus, JournalReport } from '#cluster/contracts/vault-console.js';
 
 const DETAIL_LENGTH_MAX = 400;
 
 function dateOf(wallMs: number): string {
-  return new Date(wallMs).toISOString().slice(0, 10);
+  return utcDayOf(wallMs);
 }
 
 /** Replaces control characters, with which an account name from the panel could forge a line on the terminal. */

@@ -1,6 +1,7 @@
 /** The membership of a site made by `wardline init`, as each of its hosts keeps it on disk. Only root can read it. */
 import { createHash, createPublicKey, X509Certificate } from 'node:crypto';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { RotationPhase } from '#cluster/contracts/membership.js';
 import { fingerprintOf, type Members } from '#cluster/pki/credentials.js';
 import { hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
@@ -74,7 +75,6 @@ export interface ApplyOutcome {
   readonly problem?: string;
 }
 
-const DAY_MS = 86_400_000;
 const RENEWAL_DAYS = 270;
 
 /** A JSON file in the membership folder. */

@@ -3,6 +3,7 @@
  * session revocations.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import type { Task } from './schedule.js';
 
@@ -14,10 +15,9 @@ export interface CdrTaskOptions {
   readonly clock: Pick<Clock, 'wallMs' | 'sleep'>;
 }
 
-const DAY_MS = 24 * 3_600_000;
 const YEAR_MS = 366 * DAY_MS;
 /** rtpengine ends every call after at most a day (`media.finalTimeoutSeconds`). */
-const CALL_MS_MAX = DAY_MS + 3_600_000;
+const CALL_MS_MAX = DAY_MS + HOUR_MS;
 /** No session lasts this long, and panels do not query older revocations. */
 const SESSION_MS_MAX = 2 * DAY_MS;
 /** Covers more than a day's calls, and limits the data lost if the clock is years ahead for one night. */

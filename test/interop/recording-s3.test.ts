@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { segmentsName } from '#appliance/recorder/archive/call-store.js';
-import { DAY_MS } from '#appliance/recorder/archive/disk-space.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { S3_KEYS, SeaweedFs } from '#test/support/interop/seaweedfs.js';
 import { withCode } from '#test/support/recording/archive-checks.js';
 import { ArchiveSite, type TestPart } from '#test/support/recording/archive-site.js';

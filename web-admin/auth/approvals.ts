@@ -2,6 +2,7 @@
  * The two-person rule. It reads only the identity cache and writes only to this node's journal, so it works without a
  * quorum, a vault or the directory (continuity rule 20).
  */
+import { HOUR_MS } from '#cluster/base/durations.js';
 import { findSoleFounder, isConfirmed, trustOf } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
@@ -18,7 +19,6 @@ import {
   type ApprovalKind,
 } from './model/approval-actions.js';
 
-const HOUR_MS = 3_600_000;
 /** How long a request that `withApproval` has filed can be approved and used. */
 const VALID_HOURS = 24;
 

@@ -1,10 +1,10 @@
 /** The panel's cluster certificate. The panel runs without it, and finds it as soon as it has been installed. */
 import { X509Certificate } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { FeatureAlarm } from './service-alarms.js';
 
-const DAY_MS = 86_400_000;
 const WARNING_MS = 30 * DAY_MS;
 
 export class ClusterCertificate<Credentials extends { readonly cert: string }> {

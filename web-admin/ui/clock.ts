@@ -1,5 +1,6 @@
 /** Time hooks and formatting in the hospital's time zone. */
 import { useEffect, useState } from 'react';
+import { dateTimeText, dayOf } from '#cluster/base/calendar.ts';
 import { nodeNowMs, useLivePart } from './live.ts';
 
 /** Returns the nodes' current time, updated every second. */
@@ -34,20 +35,10 @@ export function durationText(ms: number): string {
     : `${String(minutes)}:${two(seconds % 60)}`;
 }
 
-/** Creating a formatter costs far more than using one, and tables format many times on every render. */
-const formatters = new Map<string, Intl.DateTimeFormat>();
-
-function format(wallMs: number, options: Intl.DateTimeFormatOptions): string {
-  const key = JSON.stringify(options);
-  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat('sv-SE', options);
-  formatters.set(key, formatter);
-  return formatter.format(wallMs);
-}
-
 export function timeText(wallMs: number, zone: string, withDate = false): string {
-  return format(wallMs, { timeZone: zone, timeStyle: 'medium', ...(withDate ? { dateStyle: 'short' } : {}) });
+  return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);
 }
 
 export function dateText(wallMs: number, zone: string): string {
-  return format(wallMs, { timeZone: zone, dateStyle: 'short' });
+  return dayOf(wallMs, zone);
 }

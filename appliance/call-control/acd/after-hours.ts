@@ -2,10 +2,10 @@
  * Handles callers who are still queued when their department closes. They keep waiting while any agent is logged in
  * there. After that they move to the covering department or hear the closed announcement.
  */
+import type { LocalTime } from '#cluster/base/calendar.js';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import { planClosing } from '../routing/model/plan-route.js';
 import type { DispatchState } from './model/dispatch-types.js';
-import type { LocalTime } from '#cluster/base/business-hours.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { CallSession } from '../calls/call-session.js';
 

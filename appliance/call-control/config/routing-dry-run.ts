@@ -4,6 +4,7 @@
  * results can be read at any time, so the user need not keep the page open.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Cdr, CdrReadPort, PastTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import { localTimeOf } from '../routing/local-time.js';
@@ -17,7 +18,6 @@ import {
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 
 const DAYS = 30;
-const DAY_MS = 86_400_000;
 const PAGE_CALLS = 500;
 /** Smaller, because each trigger is matched against all keywords of both versions. */
 const PAGE_TRIGGERS = 100;

@@ -3,6 +3,7 @@
  * that fails lets the call through.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
@@ -29,7 +30,6 @@ export interface CallScreeningOptions {
 
 /** Counted on each node. */
 const LIMITED_CALLS_PER_HOUR = 3;
-const HOUR_MS = 3_600_000;
 
 export class CallScreening {
   readonly #options: CallScreeningOptions;

@@ -2,7 +2,7 @@
  * Converts a timestamp to the hospital's local time. Call control is started in the time zone of the site
  * configuration.
  */
-import type { LocalTime } from '#cluster/base/business-hours.js';
+import type { LocalTime } from '#cluster/base/calendar.js';
 
 export function localTimeOf(wallMs: number): LocalTime {
   const date = new Date(wallMs);

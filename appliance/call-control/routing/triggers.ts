@@ -2,12 +2,12 @@
  * Applies triggers to local calls: DTMF digits, keywords from people or recognisers, and the agent's hot key. The rules
  * decide the action (routing/model/decide-trigger.ts), and each trigger is recorded with its outcome.
  */
+import type { LocalTime } from '#cluster/base/calendar.js';
 import type { Log } from '#cluster/base/log.js';
 import { classify, type Classification, type Intent } from '#firmware-config/intent/model/classify.js';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
-import type { LocalTime } from '#cluster/base/business-hours.js';
 import { findOpen } from './model/decide-route.js';
 import {
   decideTrigger,

@@ -1,4 +1,5 @@
 /** Parses the header values that call control needs. Pure; no input from a peer makes it throw. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Diversion, Redirect, RegisterContact, ReplacedDialog } from '../ports/signalling-port.js';
 
 /** Values are truncated to this length; no real number is longer. */
@@ -250,8 +251,6 @@ export function grantedSeconds(
   const granted = contactExpires ?? (/^\d{1,10}$/.test(general) ? general : undefined);
   return granted === undefined ? asked : Number(granted);
 }
-
-const DAY_MS = 86_400_000;
 
 /**
  * Returns the milliseconds elapsed since a time of day; 0 if it is malformed or in the future.

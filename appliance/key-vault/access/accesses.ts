@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
 import type { Clock } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Approval, Grant, KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
 import {
   deriveSegmentKey,
@@ -12,7 +13,6 @@ import {
 } from '#cluster/openpgp/open-segment.js';
 import { refusal, vaultErrors } from '../errors.js';
 import { sha256, type Journal } from '../journal/journal.js';
-import { DAY_MS } from '../keys/key-plan.js';
 import type { Keyring } from '../keys/keyring.js';
 import type { Approvers } from './approvers.js';
 import type { AuditWitness } from './audit-witness.js';

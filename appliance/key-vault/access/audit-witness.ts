@@ -2,13 +2,13 @@
 import type { AuditProof, TreeHead } from '#cluster/audit/audit-types.js';
 import { nodeOfLog, signHead, verifyAuditProof } from '#cluster/audit/verify-proof.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { withoutRetiredCas } from '#cluster/base/ca-file.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { AccessOpened } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';
-import { DAY_MS } from '../keys/key-plan.js';
 
 const MISMATCH_ALARM_MS = 7 * DAY_MS;
 const PROBLEMS = {

@@ -2,9 +2,9 @@
  * Release 1.0 accepted a voicemail grant with one signature. An upgraded vault honours those grants for 30 days, so that
  * departments keep hearing their messages while two people sign the replacements. A new vault never does.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { Journal } from '../journal/journal.js';
-import { DAY_MS } from '../keys/key-plan.js';
 
 const TRANSITION_MS = 30 * DAY_MS;
 

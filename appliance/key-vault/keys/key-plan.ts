@@ -1,8 +1,8 @@
 /** The names and lifetimes of the vault's keys. Pure. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { VaultKey } from '#cluster/contracts/key-vault.js';
 import { RETENTION_CLASSES, type RetentionClass } from '#cluster/contracts/recorder.js';
 
-export const DAY_MS = 86_400_000;
 /** A quarter's key is generated this long before the quarter, and recorders use it from then on. */
 const LEAD_MS = 14 * DAY_MS;
 /** With the lead, this leaves 35 days from a rotation to the old key's expiry, so the 30-day alarm means a fault. */

@@ -1,8 +1,9 @@
 /** Reports the archive's usage, backlogs and alarms. */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { ArchiveAlarmCode, RecorderStatus, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { ChangeLog } from './change-log.js';
-import { DAY_MS, predictFullWallMs, type DailyUsage, type DiskSpace } from './disk-space.js';
+import { predictFullWallMs, type DailyUsage, type DiskSpace } from './disk-space.js';
 import type { PartWriters } from './part-writers.js';
 import type { Progress } from './progress.js';
 import type { Repair } from './repair.js';

@@ -1,10 +1,11 @@
 /** Watches the free space of the archive's disk, and predicts when it will run out. */
 import { statfs } from 'node:fs/promises';
+import { addDays, dayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import type { ChangeLog } from './change-log.js';
 import { archiveErrors } from './errors.js';
 
-export const DAY_MS = 86_400_000;
 const CHART_DAYS = 30;
 const FORECAST_DAYS = 7;
 const RESERVE_SHARE = 0.05;
@@ -57,7 +58,6 @@ type Daily = RecorderStatus['disk']['daily'];
 export class DailyUsage {
   readonly #changes: ChangeLog;
   readonly #timeZone: string;
-  #format: Intl.DateTimeFormat | undefined;
   /** The running total at the start of each day, which never changes once the day has begun. */
   readonly #bytesBefore = new Map<string, number>();
 
@@ -68,11 +68,11 @@ export class DailyUsage {
 
   /** Returns the last 30 days up to today, without those before the first recording. */
   async read(nowWallMs: number): Promise<Daily> {
-    const todayMs = Date.parse(this.#dayOf(nowWallMs));
+    const today = dayOf(nowWallMs, this.#timeZone);
     const daily: Daily[number][] = [];
     let bytesAfter = this.#changes.totals.bytes;
     for (let ago = 0; ago < CHART_DAYS && bytesAfter > 0; ago += 1) {
-      const day = new Date(todayMs - ago * DAY_MS).toISOString().slice(0, 10);
+      const day = addDays(today, -ago);
       const bytesBefore = this.#bytesBefore.get(day) ?? (await this.#readBytesBefore(day));
       this.#bytesBefore.set(day, bytesBefore);
       daily.unshift({ day, bytes: Math.max(0, bytesAfter - bytesBefore) });
@@ -82,14 +82,8 @@ export class DailyUsage {
   }
 
   async #readBytesBefore(day: string): Promise<number> {
-    const position = await this.#changes.positionOf((wallMs) => this.#dayOf(wallMs) >= day);
+    const position = await this.#changes.positionOf((wallMs) => dayOf(wallMs, this.#timeZone) >= day);
     return (await this.#changes.totalsBefore(position)).bytes;
-  }
-
-  /** The Swedish format is YYYY-MM-DD. */
-  #dayOf(wallMs: number): string {
-    this.#format ??= new Intl.DateTimeFormat('sv', { timeZone: this.#timeZone });
-    return this.#format.format(wallMs);
   }
 }
 

@@ -3,6 +3,7 @@
  * fit is stated as a gap in the manifest.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
@@ -10,7 +11,7 @@ import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js'
 import { sha256Of } from '#cluster/recording/manifest.js';
 import type { ArchivePort, NewPart, PartWriter, SealedSegment } from './archive-port.js';
 import { segmentsName } from './call-store.js';
-import { DAY_MS, type DiskSpace } from './disk-space.js';
+import type { DiskSpace } from './disk-space.js';
 import type { OpenPart, OpenParts } from './open-parts.js';
 
 /** About 20 s of 100 calls, or half an hour of one. */

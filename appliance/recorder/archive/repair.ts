@@ -1,12 +1,12 @@
 /** Finds damaged recordings by reading all of them slowly, and repairs them from the other nodes. */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ClosedPart } from '#cluster/contracts/recorder-replication.js';
 import { rangeOf, rangesOf, type CallStore, type SegmentRange } from './call-store.js';
 import type { ChangeLog } from './change-log.js';
 import type { CallCopier, Peer } from './copy-call.js';
-import { DAY_MS } from './disk-space.js';
 import type { PartReader } from './part-reader.js';
 import type { Progress } from './progress.js';
 import type { Tasks } from './tasks.js';

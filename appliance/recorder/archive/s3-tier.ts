@@ -3,6 +3,7 @@
  * coordinate: each one reads the whole object back, and uploads it if necessary, before it deletes its own copy.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { idTimeMs } from '#cluster/base/ids.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import type { Connector } from '#cluster/outbound/connector.js';
@@ -15,7 +16,6 @@ import {
   type SegmentRange,
 } from './call-store.js';
 import type { ChangeLog } from './change-log.js';
-import { DAY_MS } from './disk-space.js';
 import { archiveErrors } from './errors.js';
 import { bytesOf } from './merge-parts.js';
 import type { Progress } from './progress.js';

@@ -1,4 +1,5 @@
 /** The tables whose rows grant authority, and how two versions of a row are merged. Pure. */
+import { DAY_MS } from '../../base/durations.js';
 import type { EncryptedField } from '../data-key-port.js';
 import { OVERRIDE_ID_PREFIX, type AccountRecord } from '../identity/identity-port.js';
 import { trustOf } from '../identity/account-trust.js';
@@ -18,8 +19,6 @@ export interface SealRule {
   /** The field of the row's ciphertexts. */
   readonly encrypted?: EncryptedField;
 }
-
-const DAY_MS = 86_400_000;
 
 /** A migration indexes this expression. */
 export const OPERATION_START = "iif(json_valid(record), record ->> 'startedWallMs', NULL)";

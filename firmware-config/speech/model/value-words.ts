@@ -1,4 +1,5 @@
 /** Writes dates, times and numbers as the words that are spoken. */
+import { isDay } from '#cluster/base/calendar.js';
 import type { SpeechLanguage, ValueSegment } from './speech-segment.js';
 import { CARDINAL_MAX, CHINESE_DIGITS, chineseCount, chineseNumber } from './spoken-numbers.js';
 
@@ -31,9 +32,8 @@ export const ENGLISH_WORDS: readonly string[] = [
 ];
 
 function dateWords(text: string, language: SpeechLanguage): string | undefined {
-  const date = new Date(`${text}T00:00:00Z`);
-  // The comparison rejects dates such as 30 February, which Date moves into the next month.
-  if (Number.isNaN(date.getTime()) || date.toISOString().slice(0, 10) !== text) return undefined;
+  if (!isDay(text)) return undefined;
+  const date = new Date(text);
   const [month, day, weekday] = [date.getUTCMonth(), date.getUTCDate(), date.getUTCDay()];
   if (language === 'en') return `${WEEKDAYS[weekday] ?? ''} , ${MONTHS[month] ?? ''} ${ordinal(day)}`;
   return `${chineseNumber(month + 1)}月 ${chineseNumber(day)}号，星期${CHINESE_WEEKDAYS.charAt(weekday)}`;

@@ -1,8 +1,9 @@
 /** Builds the segments and feed messages of the demo HIS. Pure. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { segment } from '#cluster/hl7/message.js';
 import type { Timestamps } from '#cluster/hl7/timestamp.js';
 import { demoPatient, type DemoPatient } from './demo-patients.js';
-import { DAY_MS, type DemoAppointment, type DemoSlot } from './demo-schedule.js';
+import type { DemoAppointment, DemoSlot } from './demo-schedule.js';
 
 /** A message without its MSH segment. */
 export interface FeedMessage {

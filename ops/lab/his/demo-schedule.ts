@@ -1,4 +1,5 @@
 /** The appointments and slots of the demo HIS. They are kept in memory, and start afresh with each lab site. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Timestamps } from '#cluster/hl7/timestamp.js';
 import type { DemoPatient } from './demo-patients.js';
 
@@ -20,7 +21,6 @@ export interface DemoAppointment extends DemoSlot {
   readonly slotId?: string;
 }
 
-export const DAY_MS = 86_400_000;
 const SLOT_DAYS = 14;
 const SLOT_TIMES = ['08', '10', '14'];
 

@@ -1,7 +1,7 @@
 /** Back-tests the forecast on a year of the demo hospital's simulated calls. */
 import { seededRng } from '#cluster/base/rng.js';
 import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
-import { listDays } from '#cluster/base/local-days.js';
+import { listDays } from '#cluster/base/calendar.js';
 import { backtest, HISTORY_DAYS } from '#web-admin/features/workforce/staffing/model/forecast.js';
 import { DAY_SLOTS, range } from '#web-admin/features/workforce/staffing/model/week.js';
 import { DEMO_DIRECTORY } from '#test/support/staffing/staffing-site.js';

@@ -1,6 +1,6 @@
 /** Tests how the archives of several nodes converge after dead nodes, outages, empty disks and damaged files. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { DAY_MS } from '#appliance/recorder/archive/disk-space.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/recording/manifest.js';
 import {
   assertAudio,

@@ -6,16 +6,17 @@ import type { AddressInfo } from 'node:net';
 import { buffer, json } from 'node:stream/consumers';
 import PdfDocument from 'pdfkit';
 import { QualificationFollower } from '#appliance/call-control/config/qualification-follower.js';
+import { endOfDay } from '#cluster/base/calendar.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
-import { DAY_MS, listBarredQueues } from '#cluster/qualifications/eligibility.js';
+import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
 import { SignedFile } from '#cluster/store/config/signed-file.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { CourseView, Notice, Overview } from '#web-admin/features/workforce/qualifications/api.js';
-import { parseEndOfDay } from '#web-admin/features/workforce/qualifications/dates.js';
 import { sampleCertificate } from '#web-admin/features/workforce/qualifications/demo-qualifications.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
@@ -247,7 +248,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
       agents[0]?.licences.map(({ state }) => state),
       ['verified', 'replaced'],
     );
-    assert.is(parseEndOfDay('2027-03-27', 'Europe/Berlin'), Date.parse('2027-03-28T00:00:00+01:00'));
+    assert.is(endOfDay('2027-03-27', 'Europe/Berlin'), Date.parse('2027-03-28T00:00:00+01:00'));
   });
 
   it('verifies again through the registry, and stops calls only if it reports a revocation', async (t) => {

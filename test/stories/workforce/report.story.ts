@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Contact, Report } from '#web-admin/features/workforce/reports/api.js';
-import { dayOf } from '#cluster/base/local-days.js';
+import { dayOf } from '#cluster/base/calendar.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { clock } from '#test/support/box/test-box.js';
 import type { PanelSession } from '#test/support/site/panel-session.js';

@@ -1,7 +1,7 @@
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { inNamespace } from '#ops/lab/shell.js';
-import { addDays, dayOf } from '#cluster/base/local-days.js';
+import { addDays, dayOf } from '#cluster/base/calendar.js';
 import type { AgreementView } from '#web-admin/features/governance/sharing/api.js';
 import { clock } from '../box/test-box.js';
 import type { RecordingClient } from '../panel/recording-client.js';

@@ -1,18 +1,11 @@
 /** Keeps reminders in step with the appointments of the HIS, and passes the patients' answers back. */
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
 import { isOpen, present } from '../../patients/his/records.js';
 import type { CampaignParts } from './campaign-parts.js';
-import {
-  DAY_MS,
-  findPatientNumber,
-  followsHis,
-  HOUR_MS,
-  MINUTE_MS,
-  offsetMsOf,
-  validMsOf,
-} from './campaign-rules.js';
+import { findPatientNumber, followsHis, offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { planWithdrawal, type Contact, type Recipient } from './recipient-store.js';
 

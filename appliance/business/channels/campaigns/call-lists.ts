@@ -1,4 +1,5 @@
 /** The lists from which agents call patients. A recipient is reserved for one agent at a time. */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CallTask, CampaignsContract } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import { businessErrors } from '../../errors.js';
@@ -6,7 +7,7 @@ import type { AppointmentReminders } from './appointment-reminders.js';
 import type { CampaignDispatcher } from './campaign-dispatcher.js';
 import { writeText } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { decideRetry, MINUTE_MS } from './campaign-rules.js';
+import { decideRetry } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import type { ContactCheck } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';

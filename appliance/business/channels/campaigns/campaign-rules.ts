@@ -1,4 +1,5 @@
 /** The decisions of campaigns: valid settings, quiet hours, the audience of a broadcast, and outcomes. Pure. */
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import { ageRangeOf, findPhones } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
@@ -15,9 +16,6 @@ import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-te
 import { businessErrors } from '../../errors.js';
 import type { Recipient } from './recipient-store.js';
 
-export const MINUTE_MS = 60_000;
-export const HOUR_MS = 60 * MINUTE_MS;
-export const DAY_MS = 24 * HOUR_MS;
 /** The `problem` of a queued message or call that its campaign has taken back. */
 export const WITHDRAWN = 'withdrawn by its campaign';
 /** After this time a message without a receipt counts as unknown. A later receipt still corrects that. */

@@ -1,7 +1,7 @@
 /** The changes that time or a campaign's state make due. One query of the local replica finds them all. */
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { DAY_MS, MINUTE_MS } from './campaign-rules.js';
 import { isWaitingFor, OUTBOX_TABLES, WITHDRAW } from './recipient-store.js';
 
 /** A rule without assignments deletes its rows. */

@@ -1,4 +1,5 @@
 /** Turns the lines of a CSV file into contacts, or reports every bad line. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { findDate, foldText, plainText } from '#cluster/base/written-text.js';
 import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
@@ -10,7 +11,7 @@ import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/his/patients/decide-identity.js';
 import { present } from '../../patients/his/records.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { DAY_MS, findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
+import { findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
 import type { Contact } from './recipient-store.js';
 
 type Cells = Readonly<Partial<Record<ListColumn, string>>>;

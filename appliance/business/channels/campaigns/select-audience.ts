@@ -1,6 +1,7 @@
 /** Selects the recipients of a broadcast from the patient index. Any node can continue after the last stored page. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { DAY_MS, findPatientNumber, findRegion, isInAudience } from './campaign-rules.js';
+import { findPatientNumber, findRegion, isInAudience } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 
 const PAGE_PATIENTS = 1000;

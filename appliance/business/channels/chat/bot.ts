@@ -3,6 +3,7 @@
  * the date of birth, which also tells apart the relatives who share a number.
  */
 import { randomInt, randomUUID } from 'node:crypto';
+import { localeTimeText } from '#cluster/base/calendar.js';
 import { findDate, plainText } from '#cluster/base/written-text.js';
 import type { Conversation, ConversationLanguage, MessageBody } from '#cluster/contracts/conversations.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
@@ -219,8 +220,7 @@ export class Bot {
       : selfService.nextAppointments(request));
     if (result.outcome !== 'ok') return this.#giveUp(input, 'unavailable');
     const format = (wallMs: number, options: Intl.DateTimeFormatOptions = {}): string =>
-      new Date(wallMs).toLocaleString(language === 'zh' ? 'zh-CN' : 'en-GB', {
-        timeZone: this.#context.timeZone,
+      localeTimeText(wallMs, this.#context.timeZone, language === 'zh' ? 'zh-CN' : 'en-GB', {
         month: 'long',
         day: 'numeric',
         ...options,

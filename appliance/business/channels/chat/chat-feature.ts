@@ -1,4 +1,5 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { ChatContract, ChatStatus, PublicContract } from '#cluster/contracts/chat.js';
 import type { Handlers } from '#cluster/base/contract.js';
@@ -22,7 +23,6 @@ interface Parts extends Pick<PatientChatsParts, 'conversations' | 'queue' | 'off
 const UPKEEP_INTERVAL_MS = 30_000;
 const LISTENER_SILENT_MS = 30_000;
 const BOT_IDLE_MS = 30 * 60_000;
-const DAY_MS = 86_400_000;
 const DONE = { done: true } as const;
 
 const UNCHANGED = 'SELECT id FROM conversations WHERE state = ? AND changed_wall_ms < ? LIMIT 200';

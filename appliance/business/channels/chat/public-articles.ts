@@ -1,4 +1,5 @@
 /** Finds the published articles of the knowledge base that are marked as public. The bot can read no others. */
+import { dayOf } from '#cluster/base/calendar.js';
 import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
 import { matchSubject } from '#firmware-config/knowledge/model/search-terms.js';
 import type { Row } from '#cluster/store/store-port.js';
@@ -43,7 +44,6 @@ function articleOf(row: Row): PublicArticle {
 
 export class PublicArticles {
   readonly #context: FeatureContext;
-  #dates: Intl.DateTimeFormat | undefined;
 
   constructor(context: FeatureContext) {
     this.#context = context;
@@ -69,7 +69,6 @@ export class PublicArticles {
 
   #today(): string {
     const { timeZone, clock } = this.#context;
-    this.#dates ??= new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short' });
-    return this.#dates.format(clock.wallMs());
+    return dayOf(clock.wallMs(), timeZone);
   }
 }

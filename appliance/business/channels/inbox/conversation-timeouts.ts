@@ -1,4 +1,5 @@
 /** Ends the queued and active conversations that have fallen silent. One that is still owed a reply becomes a ticket. */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
   inState,
@@ -13,7 +14,6 @@ import { loadSla } from '#cluster/tickets/sla.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/conversations.js';
 
-const MINUTE_MS = 60_000;
 /** The silence after which a conversation ends, by who wrote last. */
 const SILENCE_MS = {
   chat: { agent: 10 * MINUTE_MS, patient: 30 * MINUTE_MS },

@@ -2,6 +2,7 @@
  * Adds each received SMS to its sender's open conversation, or to a new one. The transaction that adds a message also
  * marks the SMS, so it is added once however many nodes try, or die while trying.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
 import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
@@ -13,7 +14,7 @@ import type { Conversations } from '../conversations/conversations.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import type { SmsFeature } from '../sms/sms-feature.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
-import { DAY_MS, SEALED } from '../sms/sms-outbox.js';
+import { SEALED } from '../sms/sms-outbox.js';
 import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 
 export interface SmsConversationParts {

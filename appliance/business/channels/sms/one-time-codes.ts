@@ -1,4 +1,5 @@
 /** Sends one-time codes by SMS, but only to patients' registered numbers and within limits. */
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { BusinessContract } from '#cluster/contracts/business.js';
 import type { Handlers } from '#cluster/base/contract.js';
@@ -20,8 +21,6 @@ export interface CodeRequest {
 type FindPatients = Handlers<BusinessContract>['patientCards'];
 
 export const CODE_VALID_MS = 300_000;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** The daily limits leave room for reminders within the SMS settings' default limit per number. */
 export const ANONYMOUS_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
 /** Anyone can request chat or IVR codes for a number, which must not keep its owner from signing or withdrawing a consent. */

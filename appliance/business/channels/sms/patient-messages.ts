@@ -1,4 +1,5 @@
 /** The SMS of self-service. They go only to a mobile number that the HIS has registered for the patient. */
+import { localeTimeText } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { ANONYMOUS_LIMITS, type OneTimeCodes } from './one-time-codes.js';
@@ -53,9 +54,8 @@ export class PatientMessages {
     const { timeZone, log } = this.#context;
     const [number] = this.#sms.listMobileNumbers(phones);
     if (number === undefined || !this.#codes.isAvailable) return;
-    const start = new Date(startWallMs);
-    const date = start.toLocaleDateString('zh-CN', { timeZone, month: 'long', day: 'numeric' });
-    const time = start.toLocaleTimeString('zh-CN', { timeZone, timeStyle: 'short' });
+    const date = localeTimeText(startWallMs, timeZone, 'zh-CN', { month: 'long', day: 'numeric' });
+    const time = localeTimeText(startWallMs, timeZone, 'zh-CN', { timeStyle: 'short' });
     const change = CHANGES[kind];
     const text = `您${date} ${time}的门诊${change}。如非本人操作，请致电医院。`;
     const values = Object.entries({ date, time, change, text }).map(([name, value]) => ({ name, value }));

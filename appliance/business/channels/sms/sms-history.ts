@@ -1,10 +1,11 @@
 /** Reads the message history and the opt-out list, and deletes old messages. */
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { SmsContract, SmsEntry } from '#cluster/contracts/sms.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
-import { DAY_MS, SEALED } from './sms-outbox.js';
+import { SEALED } from './sms-outbox.js';
 
 const LIST_MAX = 200;
 const MESSAGE_DAYS = 180;

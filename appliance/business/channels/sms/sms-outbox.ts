@@ -3,6 +3,7 @@
  * A claim that expires makes the outcome unknown; it never makes the message due again.
  */
 import { randomUUID } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
@@ -32,7 +33,6 @@ export interface Backlog {
 }
 
 export const SEALED = 'sms_messages.sealed';
-export const DAY_MS = 86_400_000;
 /** Messages of this priority and later ones are not sent to a number that has opted out. */
 export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
 const UNLIMITED: readonly SmsPurpose[] = ['alert', 'reply', 'test'];

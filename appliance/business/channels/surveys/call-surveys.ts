@@ -1,4 +1,5 @@
 /** Reads the CDRs: it stores the results of keypad surveys, and creates the SMS links for sampled calls. */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
@@ -9,7 +10,6 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SurveyLinks } from './survey-links.js';
 import { BATCH, findSampled, textOrNull, type Contact, type SurveyResponses } from './survey-responses.js';
 
-const MINUTE_MS = 60_000;
 /** A link is created only for a call that has ended within this time. */
 const RECENT_MS = 30 * MINUTE_MS;
 const CALL_MS_MAX = 120 * MINUTE_MS;

@@ -2,7 +2,8 @@
  * Sends new links by SMS, after publishing them at the outside service if there is one, and fetches the answers. Each
  * step is safe to repeat, so every serving node does this without a claim.
  */
-import { localTimeIn, type LocalTime } from '#cluster/base/business-hours.js';
+import { localTimeOf } from '#cluster/base/calendar.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -11,7 +12,6 @@ import { exchange, withoutTrailingSlash } from './outside-service.js';
 import type { SurveyLinks } from './survey-links.js';
 import type { ActiveSurveySettings } from './survey-settings.js';
 
-const MINUTE_MS = 60_000;
 const FETCH_INTERVAL_MS = 30_000;
 /** Bounds one run, even if the service keeps returning answers. */
 const FETCH_ROUNDS_MAX = 20;
@@ -21,7 +21,6 @@ export class LinkCourier {
   readonly #context: FeatureContext;
   readonly #links: SurveyLinks;
   readonly #sms: Pick<SmsFeature, 'queue'>;
-  #localTimeOf: ((wallMs: number) => LocalTime) | undefined;
   #fetchedWallMs = -Infinity;
   #fetchProblem: string | null = null;
   #workedMs: number;
@@ -57,7 +56,7 @@ export class LinkCourier {
     const { isOutside, url, templateId, fromHour, toHour } = active.settings.links;
     const { clock, timeZone } = this.#context;
     if (url === undefined) return;
-    const { minutes } = (this.#localTimeOf ??= localTimeIn(timeZone))(clock.wallMs());
+    const { minutes } = localTimeOf(clock.wallMs(), timeZone);
     const links = minutes >= fromHour * 60 && minutes < toHour * 60 ? await this.#links.listUnsent() : [];
     if (links.length === 0) return;
     if (isOutside) {

@@ -1,12 +1,13 @@
 /** Creates survey links, and accepts one answer for each. Links are found by the hash of their token. */
 import { randomBytes } from 'node:crypto';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/surveys/answers.js';
 import type { SurveyPage } from '#cluster/surveys/form.js';
 import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
 import type { Question, Questionnaire } from '#firmware-config/schema/surveys.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { BATCH, DAY_MS, type Contact, type SurveyResponses } from './survey-responses.js';
+import { BATCH, type Contact, type SurveyResponses } from './survey-responses.js';
 
 /** The content of `survey_links.sealed`. It has its own copy of the questions, which later edits do not change. */
 interface Sealed {
@@ -22,7 +23,6 @@ export interface Link extends Sealed {
 }
 
 const FIELD = 'survey_links.sealed';
-const HOUR_MS = 3_600_000;
 /** An outside service keeps an answer for this long after its link has expired. */
 const FETCHED_LATE_MS = 30 * DAY_MS;
 const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms

@@ -3,6 +3,7 @@
  * effect once however many nodes send it.
  */
 import { createHash } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket, type NewTicket } from '#cluster/tickets/open-ticket.js';
@@ -35,7 +36,6 @@ interface Personal {
 
 /** Kept small because a write blocks all others. The rest follows in the next tick. */
 export const BATCH = 50;
-export const DAY_MS = 86_400_000;
 /** After this time only the scores remain. It is also the longest `repeatAfterDays`. */
 const PERSONAL_DATA_MS = 180 * DAY_MS;
 const FIELD = 'survey_responses.sealed';

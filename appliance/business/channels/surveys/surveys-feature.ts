@@ -1,4 +1,5 @@
 /** Satisfaction surveys (docs/developer/surveys.md). */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { PublicContract } from '#cluster/contracts/chat.js';
@@ -14,7 +15,7 @@ import { CallSurveys } from './call-surveys.js';
 import { LinkCourier } from './link-courier.js';
 import { exchange } from './outside-service.js';
 import { SurveyLinks } from './survey-links.js';
-import { DAY_MS, SurveyResponses, type Contact } from './survey-responses.js';
+import { SurveyResponses, type Contact } from './survey-responses.js';
 import { SurveySettingsStore } from './survey-settings.js';
 
 const UPKEEP_INTERVAL_MS = 10 * 60_000;

@@ -3,7 +3,8 @@
  * does all of it. Each write is conditional, so it takes effect once.
  */
 import { createHash } from 'node:crypto';
-import { detect, MINUTE_MS, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { detect, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
 import { numberKeys } from '#cluster/risk/numbers.js';
 import { readAppliedPacks, type AppliedPack } from '#cluster/risk/packs.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
@@ -14,8 +15,6 @@ import { RISK_DEPARTMENT, type Detector, type RiskRule } from '#firmware-config/
 import type { Feature, FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 /** A record that reaches the store this late can still trigger a rule. */
 const LATE_MS = 10 * MINUTE_MS;
 /** Kept small because a write blocks all others. The rest follows in the next tick. */

@@ -3,6 +3,7 @@
  * receipt link, which follows the signature, serves the PDF and the withdrawal. The table has only hashes.
  */
 import { createHash, randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Consent } from '#cluster/contracts/consents.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
@@ -21,7 +22,6 @@ export interface Link {
   readonly verifiedWallMs: number | undefined;
 }
 
-const HOUR_MS = 3_600_000;
 const RECEIPT_VALID_MS = 365 * 24 * HOUR_MS;
 const SESSION_MS = HOUR_MS;
 /** This many wrong codes in a row lock a link for good. */

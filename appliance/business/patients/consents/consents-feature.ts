@@ -1,5 +1,6 @@
 /** Consent forms with electronic signatures (docs/developer/consents.md). */
 import { randomUUID } from 'node:crypto';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Consent, ConsentPageContract, ConsentsContract } from '#cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
@@ -16,7 +17,6 @@ import { consentErrors } from './errors.js';
 import { PatientVisits } from './patient-visits.js';
 import { runSigner } from './signer/run-signer.js';
 
-const HOUR_MS = 3_600_000;
 /** Less than the panel's deadline. */
 const CHECK_MS = 9000;
 const CHECKS_MAX = 2;

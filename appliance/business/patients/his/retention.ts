@@ -1,7 +1,7 @@
 /** Deletes expired rows of the HIS tables in small batches. The HIS remains the system of record for all of them. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { DAY_MS } from './patients/index-writer.js';
 
 const MESSAGES_KEPT = { days: 7, count: 50_000 };
 const IDENTITY_CHECK_DAYS = 7;

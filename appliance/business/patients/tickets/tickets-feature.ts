@@ -2,6 +2,7 @@
  * The background work of tickets: SLA escalation, and a ticket for each voicemail message. Every serving node does both.
  * Each write is one conditional transaction, so it takes effect once however many nodes send it, or die while sending it.
  */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
@@ -11,7 +12,6 @@ import type { Feature, FeatureContext } from '../../base/feature.js';
 
 /** Kept small because a write blocks all others. The rest follows in the next tick. */
 const BATCH = 100;
-const MINUTE_MS = 60_000;
 /** A message can reach the store this late from the journal of a node that was down. */
 const VOICEMAIL_LATE_MS = 7 * 24 * 60 * MINUTE_MS;
 /** A message whose call is still open after this time gets its ticket anyway. */

@@ -1,6 +1,6 @@
 import { FakeClock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import {
-  DAY_MS,
   decideEligibility,
   NO_QUALIFICATIONS,
   type AgentFacts,

@@ -1,4 +1,5 @@
-import { DAY_MS, predictFullWallMs } from '#appliance/recorder/archive/disk-space.js';
+import { predictFullWallMs } from '#appliance/recorder/archive/disk-space.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const diskWith = (...days: readonly number[]) => ({

@@ -1,10 +1,5 @@
 import { localTimeOf } from '#appliance/call-control/routing/local-time.js';
-import {
-  addBusinessMinutes,
-  closedUntil,
-  localTimeIn,
-  type BusinessHours,
-} from '#cluster/base/business-hours.js';
+import { addBusinessMinutes, closedUntil, type BusinessHours } from '#cluster/base/business-hours.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** Saturdays are mornings only; the following Monday is a holiday. */
@@ -47,7 +42,7 @@ spec('addBusinessMinutes', (it) => {
     from: string,
     minutes: number,
     zone = 'Asia/Shanghai',
-  ): number => addBusinessMinutes(hours, Date.parse(from), minutes, localTimeIn(zone));
+  ): number => addBusinessMinutes(hours, Date.parse(from), minutes, zone);
 
   it('skips breaks, nights, Sundays and holidays', () => {
     assert.is(add(WEEK, '2026-11-26T11:30:20+08:00', 60), Date.parse('2026-11-26T14:00:20+08:00'));

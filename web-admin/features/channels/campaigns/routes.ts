@@ -1,11 +1,15 @@
 /** Routes for reminders, broadcasts and the agents' call lists. */
+import { buffer } from 'node:stream/consumers';
 import Type from 'typebox';
+import { decodeText } from '#cluster/base/decode-text.js';
 import type {
   CallTask,
   CampaignDetail,
   CampaignProgress,
   RecipientEntry,
 } from '#cluster/contracts/campaigns.js';
+import { openSheet, timeCell, type Column, type Pages } from '#cluster/tabular/sheet.js';
+import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
@@ -13,28 +17,14 @@ import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { BOM, csvLine } from '../../telephony/calls/calls-csv.js';
 import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { readCsv } from '../../telephony/phones/read-csv.js';
+import { readCsv } from '#cluster/tabular/read-csv.js';
 import { checkDepartment } from '../../workforce/reports/filter.js';
 import { managersOf } from './model/roles.js';
 
 const LIST_ROWS_MAX = 10_000;
 const PAGE_ROWS = 200;
 const REPORT_ROWS = { page: 2000, max: 100_000 };
-const REPORT_HEADER = [
-  'Number',
-  'Name',
-  'Appointment',
-  'Channel',
-  'State',
-  'Result',
-  'Detail',
-  'Attempts',
-  'Agent',
-  'HIS write',
-  'Changed',
-];
 const REPORT_CUT =
   '已达导出上限，更早的记录未导出。 Export limit reached; earlier recipients are not included.';
 const AUDITED = {
@@ -49,15 +39,6 @@ const ListRow = Type.Object({
   ...Object.fromEntries(LIST_COLUMNS.map((column) => [column, Type.Optional(Type.String())])),
   number: Type.String(),
 });
-
-/** Excel on a Chinese system saves CSV in GBK, which GB18030 includes. */
-function decodeText(bytes: Buffer): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('gb18030').decode(bytes);
-  }
-}
 
 /** @returns The lines that could be split into cells, and the problems of the others. */
 async function readRows(csvBase64: string) {
@@ -135,6 +116,39 @@ function addManagementRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
+function reportColumns(zone: string): readonly Column<RecipientEntry>[] {
+  return [
+    ['Number', ({ number }) => number],
+    ['Name', ({ name }) => name],
+    ['Appointment', ({ appointmentWallMs }) => timeCell(appointmentWallMs, zone)],
+    ['Channel', ({ channel }) => channel],
+    ['State', ({ state }) => state],
+    ['Result', ({ result }) => result],
+    ['Detail', ({ problem }) => problem],
+    ['Attempts', ({ attempts }) => [attempts, 'count']],
+    ['Agent', ({ agent }) => agent],
+    ['HIS write', ({ writeState }) => writeState],
+    ['Changed', ({ changedWallMs }) => timeCell(changedWallMs, zone)],
+  ];
+}
+
+async function* readRecipients(
+  { commands }: RouteParts,
+  session: Session,
+  id: string,
+): Pages<RecipientEntry> {
+  let beforePosition = Number.MAX_SAFE_INTEGER;
+  for (let count = 0; count < REPORT_ROWS.max; count += REPORT_ROWS.page) {
+    const filter = { id, beforePosition, limit: REPORT_ROWS.page };
+    const { entries } = await commands.ask('business', 'campaignRecipients', filter);
+    yield masked(entries, session);
+    const last = entries[REPORT_ROWS.page - 1];
+    if (last === undefined) return;
+    beforePosition = last.position;
+  }
+  yield REPORT_CUT;
+}
+
 function addReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity, settings } = parts;
   const detailOf = ({ account }: Session) => (seesFullNumbers(account.roles) ? { fullNumbers: 'true' } : {});
@@ -152,34 +166,13 @@ function addReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('GET /api/campaigns/:id/report', async ({ params: { id }, session, reply }) => {
     await getCampaign(parts, session, id);
-    const format = new Intl.DateTimeFormat('sv-SE', {
-      timeZone: settings.zone,
-      dateStyle: 'short',
-      timeStyle: 'medium',
-    });
-    const time = (wallMs: number | null): string | null => (wallMs === null ? null : format.format(wallMs));
-    const lines = [csvLine(REPORT_HEADER)];
-    for (let beforePosition: number | undefined = Number.MAX_SAFE_INTEGER; beforePosition !== undefined;) {
-      if (lines.length > REPORT_ROWS.max) {
-        lines.push(csvLine([REPORT_CUT]));
-        break;
-      }
-      const filter = { id, beforePosition, limit: REPORT_ROWS.page };
-      const entries: readonly RecipientEntry[] = (
-        await commands.ask('business', 'campaignRecipients', filter)
-      ).entries;
-      for (const one of masked(entries, session)) {
-        const patient = [one.number, one.name, time(one.appointmentWallMs)];
-        const outcome = [one.state, one.result, one.problem, one.attempts, one.agent, one.writeState];
-        lines.push(csvLine([...patient, one.channel, ...outcome, time(one.changedWallMs)]));
-      }
-      beforePosition = entries[REPORT_ROWS.page - 1]?.position;
-    }
+    const pages = readRecipients(parts, session, id);
+    const file = await buffer(writeCsv([await openSheet('Recipients', reportColumns(settings.zone), pages)]));
     identity.audit(session.account.accountId, 'campaignExported', id, 'done', detailOf(session));
     return reply
       .type('text/csv; charset=utf-8')
       .header('content-disposition', 'attachment; filename="delivery-report.csv"')
-      .send(BOM + lines.join(''));
+      .send(file);
   });
 }
 

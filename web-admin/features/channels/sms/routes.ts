@@ -1,4 +1,5 @@
 /** Routes for the SMS settings, messages and opt-outs. */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -6,7 +7,6 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
 
-const MINUTE_MS = 60_000;
 const DAY_MINUTES = 1440;
 
 const listOf = (values: Readonly<Record<string, string>>) =>

@@ -1,7 +1,7 @@
 /** Gives the demo hospital 90 days of survey responses. Their contact IDs start with `demo-`. */
+import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { lastDays, periodOf } from '#cluster/base/whole-days.js';
 
 const DAYS = 90;
 const DAY_MS = 86_400_000;

@@ -1,12 +1,12 @@
 /** Routes for the patient access report and its exports. */
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
+import { dateTimeText } from '#cluster/base/calendar.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
+import { writeCsv } from '#cluster/tabular/write-csv.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { en, zh } from '#web-admin/ui/messages.js';
-import { BOM, csvLine } from '../../telephony/calls/calls-csv.js';
-import { wallTimeText } from '../../platform/operations/model/describe-operation.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { ensureDemoSharing } from '../sharing/demo-sharing.js';
 import type { AccessReportView } from './api.js';
@@ -22,7 +22,7 @@ async function renderReport(
 ): Promise<Buffer> {
   const [texts, all] = [textsOf(language, settings.zone), language === 'zh' ? zh : en];
   const t = (key: string, params?: Record<string, string>): string => texts.find(key, params) ?? key;
-  const at = (wallMs: number): string => wallTimeText(wallMs, texts);
+  const at = (wallMs: number): string => dateTimeText(wallMs, texts.zone);
   const kindOf = (isPartner: boolean): string => t(isPartner ? 'accessReport.partner' : 'accessReport.staff');
   const rows = report.entries.map((entry) => [
     at(entry.wallMs),
@@ -42,8 +42,12 @@ async function renderReport(
       'auditPage.subject',
       'auditPage.entry',
     ];
-    const lines = [header.map((key) => t(key)), ...rows, ...warnings.map((warning) => [warning])];
-    return Buffer.from(BOM + lines.map(csvLine).join(''));
+    const sheet = {
+      title: t('accessReport.title'),
+      header: header.map((key) => t(key)),
+      rows: [...rows, ...warnings.map((warning) => [warning])],
+    };
+    return buffer(writeCsv([sheet]));
   }
   const pdf = await createPdf(t('accessReport.title'), language, clock.wallMs());
   const write = (size: number, ...lines: readonly string[]): void => {

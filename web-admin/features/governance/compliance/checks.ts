@@ -1,5 +1,6 @@
 /** Decides the technical compliance checks from facts about the site. Pure. docs/compliance/checks.md gives the sources. */
 import type { AuditReport } from '#cluster/audit/audit-port.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
 import type { Operation } from '#ops/runner/plan.js';
@@ -50,7 +51,6 @@ export interface Check {
 
 type Verdict = readonly [Check['state'], finding: string, params?: Check['params']];
 
-const DAY_MS = 86_400_000;
 const LEGAL_YEARS: Years = { emergency: 2, outpatient: 15, inpatient: 30 };
 /** The rules ask for regular backups and drills without naming a period, so these are the product's own limits. */
 const BACKUP_DAYS_MAX = 7;

@@ -1,11 +1,11 @@
 /** Routes for the technical compliance checks. The facts come from this node, so the page needs no store leader. */
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
+import { dateTimeText } from '#cluster/base/calendar.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { en, zh } from '#web-admin/ui/messages.js';
 import { describeSetting, findSetting } from '../crypto-profile/setting.js';
-import { wallTimeText } from '../../platform/operations/model/describe-operation.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { findYears } from '../../recording/retention/periods.js';
@@ -77,7 +77,7 @@ async function renderReport(
   const write = (text: string, color = INK, size = 9.5): void => {
     pdf.fontSize(size).fillColor(color).text(text, { lineGap: 3 });
   };
-  const time = `${wallTimeText(clock.wallMs(), texts)} (${settings.zone})`;
+  const time = `${dateTimeText(clock.wallMs(), texts.zone)} (${settings.zone})`;
   const { siteId, node, version } = settings;
   write(t('compliance.title'), INK, 18);
   write(t('compliance.origin', { siteId, node: node.toUpperCase(), version, time, exportedBy }));

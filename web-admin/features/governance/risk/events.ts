@@ -1,5 +1,6 @@
 /** The events that the rules have raised, their trend and their alarms. */
-import { localTimeIn } from '#cluster/base/business-hours.js';
+import { dayOf, lastDays, listDays, utcDayOf } from '#cluster/base/calendar.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { IS_IN_FORCE } from '#cluster/risk/numbers.js';
 import { ACTIVE_PACK_ID } from '#cluster/risk/packs.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
@@ -15,8 +16,6 @@ import { read, write } from '../../patients/tickets/ticket-store.js';
 import type { RiskEvent } from './api.js';
 import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 const TREND_DAYS = 30;
 /** Every time zone's day starts at a multiple of this. */
 const BUCKET_MS = 900_000;
@@ -43,16 +42,16 @@ const ALARMS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE wall_ms > ?1 - ${
   (SELECT pack ->> 'expiresOn' FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID} AND pack ->> 'expiresOn' < ?2) AS riskPackExpired`;
 
 export async function readOverview(parts: RouteParts): Promise<ApiResponse<'GET /api/risk'>> {
-  const [nowWallMs, localTimeOf] = [nowOf(parts), localTimeIn(parts.settings.zone)];
-  const todayMs = Date.parse(localTimeOf(nowWallMs).date);
-  const days = Array.from({ length: TREND_DAYS }, (_, index) => ({
-    date: new Date(todayMs - (TREND_DAYS - 1 - index) * DAY_MS).toISOString().slice(0, 10),
+  const { zone } = parts.settings;
+  const nowWallMs = nowOf(parts);
+  const days = listDays(lastDays(TREND_DAYS, nowWallMs, zone)).map((date) => ({
+    date,
     callers: 0,
     phones: 0,
     staff: 0,
   }));
   for (const row of await read(parts, [TREND, nowWallMs - TREND_DAYS * DAY_MS])) {
-    const { date } = localTimeOf(Number(row['wall_ms']));
+    const date = dayOf(Number(row['wall_ms']), zone);
     const day = days.find((one) => one.date === date);
     if (day !== undefined) day[GROUPS[DETECTORS[row['detector'] as Detector]]] += Number(row['count']);
   }
@@ -116,7 +115,7 @@ export async function liftEvent(
 
 /** Wallboards show alarms, so these name neither a number nor a user. */
 export async function readAlarms(parts: RouteParts): Promise<readonly FeatureAlarm[]> {
-  const today = new Date(nowOf(parts)).toISOString().slice(0, 10);
+  const today = utcDayOf(nowOf(parts));
   const [row = {}] = await parts.store.query([ALARMS, nowOf(parts), today], 'none', ALARM_TIMEOUT_MS);
   return Object.entries(row as Record<string, string | number | null>).flatMap(([code, detail]) =>
     detail ? { code, severity: 'warning', params: { detail: String(detail) } } : [],

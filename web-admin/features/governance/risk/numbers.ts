@@ -1,4 +1,5 @@
 /** The block, watch and allow lists, and the warning that an agent sees. */
+import { endOfDay, isDay } from '#cluster/base/calendar.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import {
@@ -15,8 +16,7 @@ import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { readCsv, type LineProblem } from '../../telephony/phones/read-csv.js';
-import { parseEndOfDay } from '../../workforce/qualifications/dates.js';
+import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import { nowOf } from '../../workforce/qualifications/qualification-store.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { read, write } from '../../patients/tickets/ticket-store.js';
@@ -88,12 +88,9 @@ function getPattern(parts: RouteParts, written: string): string {
 /** @returns Null for an empty date, and undefined for one that is invalid or past. */
 function findExpiry(parts: RouteParts, date: string): number | null | undefined {
   if (date === '') return null;
-  try {
-    const wallMs = parseEndOfDay(date, parts.settings.zone);
-    return wallMs > nowOf(parts) ? wallMs : undefined;
-  } catch {
-    return undefined;
-  }
+  if (!isDay(date)) return undefined;
+  const wallMs = endOfDay(date, parts.settings.zone);
+  return wallMs > nowOf(parts) ? wallMs : undefined;
 }
 
 function openEntry({ dataKey }: RouteParts, sealed: unknown): Sealed {

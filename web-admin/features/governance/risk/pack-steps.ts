@@ -4,7 +4,8 @@
  *     received --trial--> received --shadow--> shadow --approve--> approved --rollback--> rolledBack
  *         \-------------------reject-------------/--> rejected
  */
-import { detect, MINUTE_MS } from '#cluster/risk/detect.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
+import { detect } from '#cluster/risk/detect.js';
 import { ACTIVE_PACK_ID, isExpired } from '#cluster/risk/packs.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { PackState, RulePack } from '#firmware-config/schema/risk.js';

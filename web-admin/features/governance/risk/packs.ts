@@ -1,5 +1,6 @@
 /** Receives rule packs from an upload or the feed, and lists them. */
 import { createHash } from 'node:crypto';
+import { endOfDay } from '#cluster/base/calendar.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { isSuccess, sendHttp } from '#cluster/outbound/http.js';
@@ -15,7 +16,6 @@ import {
   type RulePack,
 } from '#firmware-config/schema/risk.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { parseEndOfDay } from '../../workforce/qualifications/dates.js';
 import { nowOf } from '../../workforce/qualifications/qualification-store.js';
 import { read, readBack, write } from '../../patients/tickets/ticket-store.js';
 import { PACK_BYTES_MAX, type FeedCheck, type PackSource, type PackView, type Trial } from './api.js';
@@ -98,7 +98,7 @@ function ticketIdOf({ id, title, text, reviewBy }: RegulatoryNotice): string {
 }
 
 function planReviewTask(parts: RouteParts, notice: RegulatoryNotice): Statement {
-  const dueWallMs = parseEndOfDay(notice.reviewBy, parts.settings.zone);
+  const dueWallMs = endOfDay(notice.reviewBy, parts.settings.zone);
   return planOpenTicket(
     parts.dataKey,
     () => ({ responseDueWallMs: dueWallMs, resolutionDueWallMs: dueWallMs }),

@@ -1,5 +1,6 @@
 /** Agreements: their documents, both parties' signatures, and the state that follows from them. */
 import { createHash, X509Certificate } from 'node:crypto';
+import { isDay, periodOf } from '#cluster/base/calendar.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
@@ -7,7 +8,6 @@ import { isSignedBy } from '#ops/witness/partner-signature.js';
 import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { periodOf } from '#cluster/base/whole-days.js';
 import type { SharingFact } from '../compliance/checks.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { FIXES } from './api.js';
@@ -170,9 +170,7 @@ export function signedCopyOf({ agreementId, state, text, partnerSignature, hospi
 
 function checkTerms(partner: Partner, terms: Terms, zone: string, nowWallMs: number): void {
   for (const field of ['firstDay', 'lastDay'] as const) {
-    const wallMs = Date.parse(terms[field]);
-    if (Number.isNaN(wallMs) || !new Date(wallMs).toISOString().startsWith(terms[field]))
-      throw badField(field, 'there is no such day', FIXES.day);
+    if (!isDay(terms[field])) throw badField(field, 'there is no such day', FIXES.day);
   }
   const { from, to } = periodOf([terms.firstDay, terms.lastDay], zone);
   if (to < Math.max(from, nowWallMs)) throw badField('lastDay', 'it is too early', FIXES.lastDay);

@@ -1,4 +1,5 @@
 /** Decides a partner's request for patient data, and writes the decision to the audit log before it takes effect. */
+import { localTimeOf } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -111,7 +112,7 @@ export async function decideAccess(parts: RouteParts, request: DataRequest): Pro
     action,
     purpose,
     nowWallMs,
-    hour: Number(new Date(nowWallMs).toLocaleTimeString('sv-SE', { timeZone: settings.zone }).slice(0, 2)),
+    hour: Math.floor(localTimeOf(nowWallMs, settings.zone).minutes / 60),
     address,
     consentMethod: consent?.method,
     hasRecordingGrant: recordings.length > 0,

@@ -1,9 +1,9 @@
 /** The sample partner and agreements of the lab's demo hospital. The private keys of the partner have been discarded. */
 import { generateKeyPairSync, sign } from 'node:crypto';
+import { lastDays } from '#cluster/base/calendar.js';
 import { witnessTextOf } from '#ops/witness/partner-signature.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findPatients } from '../access-report/patients.js';
-import { lastDays } from '#cluster/base/whole-days.js';
 import { draftDocument, addAgreement, changeAgreement, signForHospital } from './agreements.js';
 import { addConsent, withdrawConsent } from './consents.js';
 import type { Terms } from './model/terms.js';

@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto';
 // oxlint-disable-next-line no-restricted-imports -- it only yields to the event loop, and waits for no time
 import { setImmediate } from 'node:timers/promises';
+import { dayOf } from '#cluster/base/calendar.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
@@ -75,18 +76,16 @@ const textOrNull = (value: unknown): string | null => (typeof value === 'string'
 
 export class ArticleStore {
   readonly #options: ArticleStoreOptions;
-  readonly #dates: Intl.DateTimeFormat;
   #freshUntilMs = 0;
   #lastVersionId = 0;
 
   constructor(options: ArticleStoreOptions) {
     this.#options = options;
-    this.#dates = new Intl.DateTimeFormat('sv-SE', { timeZone: options.zone, dateStyle: 'short' });
   }
 
   /** Returns the date in the hospital's time zone as YYYY-MM-DD. */
   dateIn(ms: number): string {
-    return this.#dates.format(this.#options.clock.wallMs() + ms);
+    return dayOf(this.#options.clock.wallMs() + ms, this.#options.zone);
   }
 
   async overview(): Promise<Overview> {

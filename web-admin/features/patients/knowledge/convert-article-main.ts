@@ -8,7 +8,8 @@ import { buffer } from 'node:stream/consumers';
 import mammoth from 'mammoth';
 import { marked } from 'marked';
 import Type from 'typebox';
-import { readCsv } from '../../telephony/phones/read-csv.js';
+import { decodeText } from '#cluster/base/decode-text.js';
+import { readCsv } from '#cluster/tabular/read-csv.js';
 import { ArticleContent } from './api.js';
 import type { Conversion } from './import-file.js';
 import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
@@ -33,15 +34,10 @@ const [name = '', defaultCategory = ''] = process.argv.slice(2);
 const defaults = { category: defaultCategory, keywords: '', isMedication: false };
 const problems: Conversion['problems'][number][] = [];
 
-/** Chinese versions of Windows and Excel save text as GBK. */
 function decode(content: Buffer): string {
   if (content[0] === 0xff && content[1] === 0xfe) return new TextDecoder('utf-16le').decode(content);
   if (content.includes(0)) throw new Error('not a text file');
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(content);
-  } catch {
-    return new TextDecoder('gb18030', { fatal: true }).decode(content);
-  }
+  return decodeText(content, { fatal: true });
 }
 
 function fromMarkdown(text: string): string {

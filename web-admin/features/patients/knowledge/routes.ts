@@ -1,5 +1,6 @@
 /** Routes of the knowledge base. */
 import { createHash } from 'node:crypto';
+import { isDay } from '#cluster/base/calendar.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { ArticleContent } from './api.js';
 import { ArticleStore } from './article-store.js';
@@ -51,9 +52,7 @@ function addSamplesForChat(
 }
 
 function hasValidExpiry({ expiresOn }: ArticleContent, today: string): boolean {
-  if (expiresOn === undefined) return true;
-  const wallMs = Date.parse(expiresOn);
-  return expiresOn >= today && !Number.isNaN(wallMs) && new Date(wallMs).toISOString().startsWith(expiresOn);
+  return expiresOn === undefined || (isDay(expiresOn) && expiresOn >= today);
 }
 
 function addImportRoute(

@@ -1,4 +1,6 @@
 /** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
+import { dayOf } from '#cluster/base/calendar.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findRiskWarning } from '../../governance/risk/numbers.js';
@@ -11,7 +13,6 @@ import { summaryOf } from './model/mask-patient.js';
 import { addNoteDraftRoutes } from './note-drafts.js';
 import { accessOf, addRecordRoutes } from './record-routes.js';
 
-const HOUR_MS = 3_600_000;
 const SEARCHES_MAX = { perCall: 3, perHour: 20 } as const;
 
 /** Limits each account's searches. Like login attempts, they are counted on each node. */
@@ -49,7 +50,6 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   const { identity, commands, clock, settings } = parts;
   const patients = new CallPatients(parts);
   const searches = new SearchLimit();
-  const dates = new Intl.DateTimeFormat('sv-SE', { timeZone: settings.zone, dateStyle: 'short' });
   /** Builds the screen pop, and audits each patient that it shows. */
   const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
     const { account, callId } = call;
@@ -62,7 +62,8 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       call.isFromPatient && !isEmergency ? findRiskWarning(parts, call.number) : undefined,
     ]);
     const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
-    const summarise = (card: PatientCard): PatientSummary => summaryOf(card, dates.format(clock.wallMs()));
+    const summarise = (card: PatientCard): PatientSummary =>
+      summaryOf(card, dayOf(clock.wallMs(), settings.zone));
     const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
     const detail = { patient: selected?.ref ?? '', candidates: others.join(', ') };
     if (cards.length > 0) identity.audit(account.accountId, 'patientViewed', callId, 'done', detail);

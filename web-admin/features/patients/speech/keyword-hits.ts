@@ -1,10 +1,9 @@
 /** Reads the keyword hits that call control has written to the trigger log. It needs no store leader. */
+import { dayOf, lastDays, listDays, periodOf } from '#cluster/base/calendar.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { lastDays, periodOf } from '#cluster/base/whole-days.js';
 import type { KeywordQuality } from './api.js';
 import { summariseHits } from './model/keyword-quality.js';
 
-const DAY_MS = 86_400_000;
 const QUERY_TIMEOUT_MS = 5000;
 
 /** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
@@ -23,18 +22,15 @@ export async function readKeywordQuality(
   { store, clock, settings }: RouteParts,
   dayCount: number,
 ): Promise<KeywordQuality> {
-  const dates = new Intl.DateTimeFormat('sv-SE', { timeZone: settings.zone, dateStyle: 'short' });
   const period = lastDays(dayCount, clock.wallMs(), settings.zone);
-  const days = Array.from({ length: dayCount }, (_, index) =>
-    new Date(Date.parse(period[0]) + index * DAY_MS).toISOString().slice(0, 10),
-  );
+  const days = listDays(period);
   const fromWallMs = periodOf(period, settings.zone).from;
   const [rows, [routed]] = await Promise.all([
     store.query([HITS, fromWallMs], 'none', QUERY_TIMEOUT_MS),
     store.query([ROUTED, fromWallMs], 'none', QUERY_TIMEOUT_MS),
   ]);
   const hits = rows.map((row) => ({
-    day: dates.format(Number(row['wall_ms'])),
+    day: dayOf(Number(row['wall_ms']), settings.zone),
     phrase: String(row['word']),
     place: String(row['source']),
     isFalseAlarm: row['undone_wall_ms'] !== null,

@@ -1,4 +1,5 @@
 /** Words alert messages in a channel's language. */
+import { localeTimeText } from '#cluster/base/calendar.js';
 import type { Directory } from '#web-admin/site-state/directory.js';
 import { en, zh } from '#web-admin/ui/messages.js';
 import type { Alert, ChannelInput, Delivery } from './api.js';
@@ -48,15 +49,16 @@ export function composeMessage(
   const { alertId, code, severity, params, raisedWallMs } = alert;
   const clearedWallMs = event === 'cleared' ? alert.clearedWallMs : null;
   const { title, next } = wordsOf(alert, language, directory);
-  const format = new Intl.DateTimeFormat('sv-SE', { timeZone: zone, dateStyle: 'short', timeStyle: 'long' });
+  const format = (wallMs: number): string =>
+    localeTimeText(wallMs, zone, 'sv-SE', { dateStyle: 'short', timeStyle: 'long' });
   const id = `${alertId}-${event}`;
   const subject = `[Wardline ${siteId}] [${texts[`alertEvent.${event}`]}] ${title}`;
   const lines = [
     subject,
-    texts['alertMessage.raised'] + format.format(raisedWallMs),
+    texts['alertMessage.raised'] + format(raisedWallMs),
     clearedWallMs === null
       ? texts['alertMessage.next'] + next
-      : texts['alertMessage.cleared'] + format.format(clearedWallMs),
+      : texts['alertMessage.cleared'] + format(clearedWallMs),
     texts['alertMessage.node'] + node.toUpperCase(),
   ];
   const json = {

@@ -1,16 +1,11 @@
 /** Lays out a report as a PDF. */
 import { buffer } from 'node:stream/consumers';
+import { dateTimeText } from '#cluster/base/calendar.js';
 import { createPdf, MARGIN } from '#cluster/pdf/create-pdf.js';
 import type { Report } from '#ops/report/report.js';
 import { MARK } from '#ops/report/signed-file.js';
 import type { StepRecord } from '#ops/runner/plan.js';
-import {
-  describeKind,
-  describeStep,
-  secondsText,
-  wallTimeText,
-  type OperationTexts,
-} from './model/describe-operation.js';
+import { describeKind, describeStep, secondsText, type OperationTexts } from './model/describe-operation.js';
 
 const LABEL_WIDTH = 125;
 const STATE_WIDTH = 62;
@@ -121,10 +116,10 @@ function addSummary(page: Layout, { siteId, rtoMs, rpoMs, operation }: Report, t
   page.heading(page.t('report.summary'));
   page.field('report.result', page.t(`operationState.${state}`), { color: colorOf(state) });
   page.field('report.site', siteId);
-  page.field('report.started', `${wallTimeText(startedWallMs, texts)} (${texts.zone})`);
+  page.field('report.started', `${dateTimeText(startedWallMs, texts.zone)} (${texts.zone})`);
   page.field(
     'report.ended',
-    `${wallTimeText(endedWallMs, texts)} (${secondsText(endedWallMs - startedWallMs, texts)})`,
+    `${dateTimeText(endedWallMs, texts.zone)} (${secondsText(endedWallMs - startedWallMs, texts)})`,
   );
   page.field('report.participants', participants.join(', ') || page.t('operation.scheduled'));
   if (abortedBy !== undefined) page.field('report.abortedBy', abortedBy);
@@ -143,7 +138,7 @@ function addAudit(
   const { entry, index, inclusion, signedHead } = operation.proof;
   const { logId, size, rootHash } = signedHead.head;
   const hash = { size: 8 };
-  page.field('report.entry', `${entry.entryId}, ${wallTimeText(entry.wallMs, texts)}`);
+  page.field('report.entry', `${entry.entryId}, ${dateTimeText(entry.wallMs, texts.zone)}`);
   page.field(
     'report.position',
     page.t('report.positionValue', { logId, index: String(index), size: String(size) }),

@@ -1,4 +1,5 @@
 /** Routes that create, list and decide requests for recordings. */
+import { HOUR_MS } from '#cluster/base/durations.js';
 import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
@@ -15,7 +16,6 @@ import {
 } from './model/access-request.js';
 import type { Recording } from './recording-index.js';
 
-const HOUR_MS = 3_600_000;
 const QUERY_TIMEOUT_MS = 5000;
 /** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
 const LISTED_CALLS_MAX = 500;

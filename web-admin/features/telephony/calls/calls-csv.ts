@@ -1,36 +1,16 @@
 /** Exports CDRs as CSV (RFC 4180), with times in the hospital's time zone. */
+import { buffer } from 'node:stream/consumers';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { openSheet, timeCell, type Cell, type Column, type Pages } from '#cluster/tabular/sheet.js';
+import { writeCsv } from '#cluster/tabular/write-csv.js';
 
-/** Spreadsheets treat text with these prefixes as a formula, and callers control their caller ID. */
-const FORMULA = /^[=+\-@\t\r]/;
-/** The byte order mark makes spreadsheets read the file as UTF-8. */
-export const BOM = '\ufeff';
-
+export const CSV_ROWS_MAX = 10_000;
 const CUT =
   '已达导出上限，更早的通话未导出，请缩小日期范围。 Export limit reached; older calls are not included. Select a shorter date range.';
 
-function cell(value: string | number | boolean | null): string {
-  const text = value === null ? '' : String(value);
-  const safe = typeof value === 'string' && FORMULA.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
-}
-
-export function csvLine(cells: readonly Parameters<typeof cell>[0][]): string {
-  return `${cells.map(cell).join(',')}\r\n`;
-}
-
-type Column = readonly [string, (call: Cdr) => string | number | boolean | null];
-
-function columnsIn(zone: string): readonly Column[] {
-  // Use one formatter for the whole file: creating one takes a hundred times as long as using it.
-  const format = new Intl.DateTimeFormat('sv-SE', {
-    timeZone: zone,
-    dateStyle: 'short',
-    timeStyle: 'medium',
-  });
-  /** Formats a time as `2026-11-27 08:30:00`. */
-  const time = (wallMs: number | null): string | null => (wallMs === null ? null : format.format(wallMs));
-  const seconds = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 1000));
+function columnsIn(zone: string): readonly Column<Cdr>[] {
+  const time = (wallMs: number | null): Cell => timeCell(wallMs, zone);
+  const seconds = (ms: number | null): Cell => (ms === null ? null : [Math.round(ms / 1000), 'seconds']);
   return [
     ['Call ID', ({ callId }) => callId],
     ['Node', ({ node }) => node],
@@ -41,7 +21,7 @@ function columnsIn(zone: string): readonly Column[] {
     ['Caller', ({ caller }) => caller],
     ['Called number', ({ dialled }) => dialled],
     ['Department', ({ department }) => department],
-    ['Emergency', ({ isEmergency }) => isEmergency],
+    ['Emergency', ({ isEmergency }) => String(isEmergency)],
     ['Seat', ({ seat }) => seat],
     ['Agent', ({ agent }) => agent],
     ['Wait time (s)', ({ waitedMs }) => seconds(waitedMs)],
@@ -49,36 +29,23 @@ function columnsIn(zone: string): readonly Column[] {
     ['Result', ({ endReason }) => endReason],
     ['Disposition', ({ disposition }) => disposition],
     ['Diverted from', ({ divertedFrom }) => (divertedFrom === '' ? 'withheld' : divertedFrom)],
-    ['End time estimated', ({ isEndEstimated }) => isEndEstimated],
+    ['End time estimated', ({ isEndEstimated }) => String(isEndEstimated)],
   ];
 }
 
-/** Builds the CSV page by page, because formatting all records at once would block other requests. */
-export class CallsCsv {
-  readonly #columns: readonly Column[];
-  #text: string;
-  #count = 0;
-
-  constructor(zone: string) {
-    this.#columns = columnsIn(zone);
-    this.#text = BOM + csvLine(this.#columns.map(([name]) => name));
+/** Returns the file and the number of calls in it. A final line says so if the row limit was reached. */
+export async function exportCalls(
+  pages: AsyncIterable<readonly Cdr[]>,
+  zone: string,
+): Promise<{ readonly file: Buffer; readonly count: number }> {
+  let count = 0;
+  async function* countPages(): Pages<Cdr> {
+    for await (const page of pages) {
+      count += page.length;
+      yield page;
+    }
+    if (count >= CSV_ROWS_MAX) yield CUT;
   }
-
-  /** The number of calls added so far. */
-  get count(): number {
-    return this.#count;
-  }
-
-  add(calls: readonly Cdr[]): void {
-    this.#text += calls.map((call) => csvLine(this.#columns.map(([, read]) => read(call)))).join('');
-    this.#count += calls.length;
-  }
-
-  /**
-   * Returns the CSV text.
-   * @param isWhole False if older calls were omitted; a final line then says so.
-   */
-  end(isWhole: boolean): string {
-    return isWhole ? this.#text : this.#text + csvLine([CUT]);
-  }
+  const file = await buffer(writeCsv([await openSheet('Calls', columnsIn(zone), countPages())]));
+  return { file, count };
 }

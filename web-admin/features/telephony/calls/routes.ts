@@ -11,7 +11,7 @@ import { panelErrors } from '#web-admin/errors.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { handlersOf } from '#web-admin/site-state/model/own-seat.js';
-import { CallsCsv } from './calls-csv.js';
+import { CSV_ROWS_MAX, exportCalls } from './calls-csv.js';
 import {
   findExternalNumber,
   findRecordedNumber,
@@ -24,7 +24,6 @@ import { digitsToFind } from './number-search.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 
-const CSV_ROWS_MAX = 10_000;
 const PAGE_MAX = 1000;
 
 interface SearchCriteria {
@@ -217,14 +216,14 @@ export function addCallRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return findRecords(parts, session, { ...filterOf(parts, session, wanted), ...before, limit });
   });
   routes.add('POST /api/calls/csv', async ({ body, session, reply }) => {
-    const csv = new CallsCsv(parts.settings.zone);
-    for await (const page of findPages(parts, session, filterOf(parts, session, body))) csv.add(page);
+    const pages = findPages(parts, session, filterOf(parts, session, body));
+    const { file, count } = await exportCalls(pages, parts.settings.zone);
     const detail = seesFullNumbers(session.account.roles) ? { fullNumbers: 'true' } : {};
-    identity.audit(session.account.accountId, 'callsExported', String(csv.count), 'done', detail);
+    identity.audit(session.account.accountId, 'callsExported', String(count), 'done', detail);
     return reply
       .type('text/csv; charset=utf-8')
       .header('content-disposition', 'attachment; filename="calls.csv"')
-      .send(csv.end(csv.count < CSV_ROWS_MAX));
+      .send(file);
   });
   routes.add('GET /api/calls/:callId', async ({ params, session }) => {
     const history = await getHistory(parts, session, params.callId);

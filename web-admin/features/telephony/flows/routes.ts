@@ -1,11 +1,10 @@
 /** Routes for IVR flows. Call control validates and applies versions; the panel keeps the drafts. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { audited, readConfig } from '../../platform/config-versions/routes.js';
 import { Tables } from '../../recording/keys/tables.js';
 import type { FlowsDraft } from './api.js';
 import { countCalls } from './count-calls.js';
-
-const DAY_MS = 86_400_000;
 
 function addDrafts(routes: RouteRegistry, tables: Tables): void {
   routes.add('GET /api/flows/draft', async ({ session }) => {

@@ -11,7 +11,7 @@ import type { Answers, Applied, Credentials } from './api.js';
 import { deviceErrors } from './errors.js';
 import { provisioningPathOf } from './model/phone-files.js';
 import { addProvisioningRoutes } from './provisioning.js';
-import { readCsv, type LineProblem } from './read-csv.js';
+import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import { askNode, callNodesOf, followMediaNetworks, rollOut } from './rollout.js';
 
 type Changed = Applied & { readonly phones: readonly Credentials[] };

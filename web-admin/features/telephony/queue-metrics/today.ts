@@ -2,8 +2,8 @@
  * Today's queue counts. They are computed on request and shared by all viewers of this node, so a node that has no viewers
  * does no work.
  */
+import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { lastDays, periodOf } from '#cluster/base/whole-days.js';
 import type { DepartmentSetting } from '../../workforce/supervision/department-settings.js';
 import type { DepartmentToday } from './api.js';
 import {

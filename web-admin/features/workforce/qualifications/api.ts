@@ -17,7 +17,7 @@ import { POLICY_EDITORS, QUALIFICATION_READERS, VERIFIERS } from './model/roles.
 const flag = Type.Boolean({ description: 'Use true or false.' });
 const filled = (lengthMax: number, description: string) =>
   Type.String({ pattern: '\\S', maxLength: lengthMax, description });
-const date = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: DATE_FIX });
+const date = Type.String({ format: 'date', pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: DATE_FIX });
 const id = Type.String({
   pattern: '^[\\w-]{1,64}$',
   description: 'Use an ID from the qualifications overview.',

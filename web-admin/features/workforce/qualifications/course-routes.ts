@@ -1,5 +1,6 @@
 /** Routes for courses, quizzes and completion records. */
-import { DAY_MS } from '#cluster/qualifications/eligibility.js';
+import { endOfDay } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { QUIZ_ATTEMPTS_PER_DAY } from '#firmware-config/schema/qualifications.js';
@@ -11,7 +12,6 @@ import { badField } from '../../recording/recordings/access-rules.js';
 import { read, readBack, write } from '../../patients/tickets/ticket-store.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';
 import type { CourseView } from './api.js';
-import { parseEndOfDay } from './dates.js';
 import { qualificationErrors } from './errors.js';
 import { VERIFIERS } from './model/roles.js';
 import { nowOf, readFacts, TOUCH } from './qualification-store.js';
@@ -168,7 +168,7 @@ function addRecordRoutes(routes: RouteRegistry, parts: RouteParts): void {
       if (isOwn) throw refuseSelfApproval(parts, account, 'completionRecorded', agentId);
       const { courseId, completedOn } = body;
       const { title } = await getCourse(parts, courseId);
-      const wallMs = parseEndOfDay(completedOn, settings.zone, 'completedOn') - DAY_MS / 2;
+      const wallMs = endOfDay(completedOn, settings.zone) - DAY_MS / 2;
       if (wallMs - DAY_MS / 2 > nowOf(parts))
         throw badField('completedOn', 'it is in the future', 'Enter today or an earlier date.');
       const attempt = {

@@ -2,14 +2,14 @@
  * The invented licences and courses of the demo hospital. Every agent qualifies for their queues, except that the licence
  * of agent 1010 has expired. None of the samples raises an alarm on the first day.
  */
-import { localTimeIn } from '#cluster/base/business-hours.js';
-import { DAY_MS, NO_QUALIFICATIONS, type QueueRule } from '#cluster/qualifications/eligibility.js';
+import { dayOf, endOfDay } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { NO_QUALIFICATIONS, type QueueRule } from '#cluster/qualifications/eligibility.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { NOTICE_DAYS, type LicenceScope } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { read, write } from '../../patients/tickets/ticket-store.js';
 import { planAttempt, planCourse, type CourseInput } from './course-routes.js';
-import { parseEndOfDay } from './dates.js';
 import { nowOf, planSetting, prepareLicence } from './qualification-store.js';
 
 /** A licence without `verifiedDaysAgo` awaits verification. */
@@ -109,7 +109,7 @@ export function sampleCertificate(lines: readonly string[]): Buffer {
 async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonly Statement[]> {
   const [agentId, scope, daysLeft, verifiedDaysAgo] = sample;
   const { zone } = parts.settings;
-  const expiresOn = localTimeIn(zone)(nowOf(parts) + daysLeft * DAY_MS).date;
+  const expiresOn = dayOf(nowOf(parts) + daysLeft * DAY_MS, zone);
   const [licenceId, number] = [`demo-${agentId}`, `DEMO2021${agentId}`];
   const add = await prepareLicence(parts, {
     licenceId,
@@ -117,7 +117,7 @@ async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonl
     scope,
     number,
     expiresOn,
-    expiresWallMs: parseEndOfDay(expiresOn, zone),
+    expiresWallMs: endOfDay(expiresOn, zone),
     uploadedBy: 'demo-dutyManager',
     fileType: 'application/pdf',
     file: sampleCertificate([

@@ -1,4 +1,5 @@
 /** Routes for licences. Audit entries name the agent and the licence's ID, never its number. */
+import { endOfDay } from '#cluster/base/calendar.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { LicenceState } from '#firmware-config/schema/qualifications.js';
@@ -12,7 +13,6 @@ import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-ty
 import { readBack, write } from '../../patients/tickets/ticket-store.js';
 import { getAgent, listVisibleAgents, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
-import { parseEndOfDay } from './dates.js';
 import { qualificationErrors } from './errors.js';
 import { FILE_FIX } from './model/fixes.js';
 import {
@@ -99,7 +99,7 @@ export function addLicenceRoutes(routes: RouteRegistry, parts: RouteParts): void
     async ({ params, body, session: { account } }) => {
       const { agentId } = getAgent(parts, account, params.agentId);
       const { base64, ...fields } = body;
-      const expiresWallMs = parseEndOfDay(fields.expiresOn, settings.zone, 'expiresOn');
+      const expiresWallMs = endOfDay(fields.expiresOn, settings.zone);
       if (expiresWallMs <= nowOf(parts))
         throw badField(
           'expiresOn',

@@ -1,5 +1,5 @@
 /** Describes licences, training and eligibility for an account. */
-import { localTimeIn } from '#cluster/base/business-hours.js';
+import { dayOf, daysLeftUntil } from '#cluster/base/calendar.js';
 import {
   decideEligibility,
   findCourseValidUntil,
@@ -13,7 +13,6 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { read } from '../../patients/tickets/ticket-store.js';
 import { listVisibleAgents, type VisibleAgent } from './access.js';
 import type { AgentView, LicenceView, Notice, Overview, QueueStanding } from './api.js';
-import { daysLeftUntil } from './dates.js';
 import {
   findRecheck,
   nowOf,
@@ -142,7 +141,7 @@ export async function readOverview(parts: RouteParts, account: AccountRecord): P
   };
   return {
     policy: {
-      transitionEndsOn: endsWallMs === null ? null : localTimeIn(settings.zone)(endsWallMs - 1).date,
+      transitionEndsOn: endsWallMs === null ? null : dayOf(endsWallMs - 1, settings.zone),
       isInTransition: nowWallMs < (endsWallMs ?? Infinity),
       recheckDays,
       isRecheckEnforced,
@@ -162,7 +161,6 @@ export async function readNotices(parts: RouteParts, account: AccountRecord): Pr
   const nowWallMs = nowOf(parts);
   const facts = await readFacts(parts);
   const courses = facts.rules.some(({ courseIds }) => courseIds.length > 0) ? await readCourses(parts) : [];
-  const localTimeOf = localTimeIn(parts.settings.zone);
   const describe = (agent: VisibleAgent): Notice => ({
     agentId: agent.agentId,
     isOwn: agent.isOwn,
@@ -173,7 +171,7 @@ export async function readNotices(parts: RouteParts, account: AccountRecord): Pr
     expiring: (facts.agents[agent.agentId]?.licences ?? []).flatMap(({ state, expiresWallMs }) => {
       const daysLeft = daysLeftUntil(expiresWallMs, nowWallMs);
       const isSoon = state === 'verified' && daysLeft >= 0 && daysLeft <= Math.max(...NOTICE_DAYS);
-      return isSoon ? { expiresOn: localTimeOf(expiresWallMs - 1).date, daysLeft } : [];
+      return isSoon ? { expiresOn: dayOf(expiresWallMs - 1, parts.settings.zone), daysLeft } : [];
     }),
   });
   return listVisibleAgents(parts, account)

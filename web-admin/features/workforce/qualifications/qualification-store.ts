@@ -1,7 +1,7 @@
 /** Reads and writes the tables of licences and training. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import {
-  DAY_MS,
   NO_QUALIFICATIONS,
   type QualificationPolicy,
   type Qualifications,

@@ -1,4 +1,6 @@
 /** Routes for the qualifications overview, the requirements and overrides. */
+import { endOfDay } from '#cluster/base/calendar.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import { decideEligibility, type Queue } from '#cluster/qualifications/eligibility.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -10,14 +12,12 @@ import { supervises } from '#web-admin/auth/model/supervised.js';
 import { write } from '../../patients/tickets/ticket-store.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';
 import { addCourseRoutes, findCourse } from './course-routes.js';
-import { parseEndOfDay } from './dates.js';
 import { addLicenceRoutes } from './licence-routes.js';
 import { readNotices, readOverview } from './overview.js';
 import { nowOf, planSetting, readFacts, TOUCH } from './qualification-store.js';
 import { findRegistry, saveRegistry } from './registry.js';
 import { QualificationUpkeep } from './upkeep.js';
 
-const HOUR_MS = 3_600_000;
 const OVERRIDE = `INSERT INTO qualification_overrides (changed_wall_ms, agent_id, department, until_wall_ms, granted_by, reason)
   VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (agent_id, department) DO UPDATE
   SET until_wall_ms = ?4, granted_by = ?5, reason = ?6, ${TOUCH}`;
@@ -73,7 +73,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { transitionEndsOn, ...recheck } = given;
     const policy = {
       ...recheck,
-      transitionEndsWallMs: parseEndOfDay(transitionEndsOn, settings.zone, 'transitionEndsOn'),
+      transitionEndsWallMs: endOfDay(transitionEndsOn, settings.zone),
     };
     const barredAgents = await checkImpact(parts, () => ({ policy }), isConfirmed);
     await write(parts, [planSetting(parts, 'policy', JSON.stringify(policy))]);

@@ -2,15 +2,15 @@
  * The scheduled work: starting the transition period, expiry notices and registry checks. It runs in the panel because
  * each step is audited. Every panel derives the same alarms from the store, so each is alerted once.
  */
-import { localTimeIn } from '#cluster/base/business-hours.js';
+import { dayOf, daysLeftUntil, endOfDay, localTimeOf } from '#cluster/base/calendar.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { DAY_MS, decideEligibility, type Qualifications } from '#cluster/qualifications/eligibility.js';
+import { decideEligibility, type Qualifications } from '#cluster/qualifications/eligibility.js';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { write } from '../../patients/tickets/ticket-store.js';
 import { listAgents } from './access.js';
-import { daysLeftUntil, parseEndOfDay } from './dates.js';
 import {
   findRecheck,
   nowOf,
@@ -22,7 +22,6 @@ import {
 } from './qualification-store.js';
 import { checkWithRegistry, findRegistry } from './registry.js';
 
-const HOUR_MS = 3_600_000;
 const TRANSITION_DAYS = 60;
 const TRANSITION_ALARM_DAYS = 30;
 /** Notices are sent in these minutes of the day, so that they wake nobody. */
@@ -32,12 +31,10 @@ const BATCH = 10;
 
 export class QualificationUpkeep {
   readonly #parts: RouteParts;
-  readonly #localTimeOf: ReturnType<typeof localTimeIn>;
   alarms: readonly FeatureAlarm[] = [];
 
   constructor(parts: RouteParts) {
     this.#parts = parts;
-    this.#localTimeOf = localTimeIn(parts.settings.zone);
   }
 
   /** @throws The errors of the store and the data key. */
@@ -57,10 +54,10 @@ export class QualificationUpkeep {
 
   /** The row does not depend on the time of day, so that two sites which both add it do not differ at a failback. */
   async #startTransition({ policy }: Qualifications): Promise<void> {
-    const lastDay = this.#localTimeOf(nowOf(this.#parts) + TRANSITION_DAYS * DAY_MS).date;
+    const lastDay = dayOf(nowOf(this.#parts) + TRANSITION_DAYS * DAY_MS, this.#parts.settings.zone);
     const json = JSON.stringify({
       ...policy,
-      transitionEndsWallMs: parseEndOfDay(lastDay, this.#parts.settings.zone),
+      transitionEndsWallMs: endOfDay(lastDay, this.#parts.settings.zone),
     });
     await write(this.#parts, [
       ["INSERT INTO qualification_settings VALUES ('policy', ?, 1) ON CONFLICT DO NOTHING", json],
@@ -70,7 +67,7 @@ export class QualificationUpkeep {
   async #sendNotices(licences: readonly LicenceRow[]): Promise<void> {
     const parts = this.#parts;
     const nowWallMs = nowOf(parts);
-    const { minutes } = this.#localTimeOf(nowWallMs);
+    const { minutes } = localTimeOf(nowWallMs, this.#parts.settings.zone);
     if (minutes < NOTICE_MINUTES.from || minutes >= NOTICE_MINUTES.to) return;
     const due = licences.flatMap((licence) => {
       const daysLeft = daysLeftUntil(licence.expires_wall_ms, nowWallMs);
@@ -175,7 +172,7 @@ export class QualificationUpkeep {
       queues.some((queue) => decideEligibility(facts, agentId, queue, nowWallMs).exemption === 'transition'),
     );
     if (exempt.length === 0) return [];
-    const params = { date: this.#localTimeOf(endsWallMs - 1).date, detail: String(exempt.length) };
+    const params = { date: dayOf(endsWallMs - 1, this.#parts.settings.zone), detail: String(exempt.length) };
     return [{ code: 'licenceTransitionEnds', severity: 'warning', params }];
   }
 }

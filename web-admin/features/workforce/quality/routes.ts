@@ -1,4 +1,5 @@
 /** Routes for quality reviews: the forms, sampling, scoring and the results. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -22,7 +23,6 @@ import {
   type ReviewRow,
 } from './review-store.js';
 
-const DAY_MS = 86_400_000;
 /** Sampling reads every CDR of the period. */
 const SAMPLE_DAYS_MAX = 93;
 /** One grant can list this many calls. */

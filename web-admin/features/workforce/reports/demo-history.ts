@@ -2,10 +2,9 @@
 import { seededRng } from '#cluster/base/rng.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { periodOf } from '#cluster/base/whole-days.js';
 import { ensureDemoSurveys } from '../../channels/surveys/demo-surveys.js';
 import { DemoDay } from './model/demo-day.js';
-import { addDays, dayOf, listDays } from '#cluster/base/local-days.js';
+import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
 import { planDay, planSegments } from './plan-roll-up.js';
 import { readReplica } from './read-history.js';
 import { readQueueRules } from './roll-up.js';

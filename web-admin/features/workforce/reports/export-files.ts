@@ -1,14 +1,15 @@
 /** Produces the files of a report and of its contacts. */
 import { buffer } from 'node:stream/consumers';
+import { openSheet, type Pages } from '#cluster/tabular/sheet.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { en, zh } from '#web-admin/ui/messages.js';
-import type { Drill, Filter, Format, Report } from './api.js';
-import { contactRow, contactsHeader, reportSheets, type Rows } from './model/sheets.js';
+import type { Contact, Drill, Filter, Format, Report } from './api.js';
+import { contactColumns, reportSheets } from './model/sheets.js';
 import { Words } from './model/words.js';
-import { readContacts, type ContactPage } from './read-contacts.js';
-import { writeCsv } from './write-csv.js';
+import { readContacts } from './read-contacts.js';
+import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { writePdf } from './write-pdf.js';
-import { writeXlsx } from './write-xlsx.js';
+import { writeXlsx } from '#cluster/tabular/write-xlsx.js';
 
 type Parts = Pick<RouteParts, 'store' | 'dataKey' | 'settings' | 'live' | 'clock'>;
 
@@ -61,18 +62,16 @@ export async function exportContacts(
   format: keyof typeof WRITERS,
   words: Words,
 ): Promise<AsyncIterable<Uint8Array>> {
-  const read = (cursor?: string): Promise<ContactPage> =>
-    readContacts(parts, drill, account, { cursor, limit: PAGE_ROWS });
-  const rowsOf = ({ contacts }: ContactPage): Rows =>
-    contacts.map((one) => contactRow(one, words, parts.settings.zone));
-  let page = await read();
-  async function* readMore(): AsyncGenerator<Rows> {
-    for (let count = PAGE_ROWS; page.cursor !== null && count < ROWS_MAX; count += PAGE_ROWS) {
-      page = await read(page.cursor);
-      yield rowsOf(page);
+  async function* readPages(): Pages<Contact> {
+    let cursor: string | undefined;
+    for (let count = 0; count < ROWS_MAX; count += PAGE_ROWS) {
+      const page = await readContacts(parts, drill, account, { cursor, limit: PAGE_ROWS });
+      yield page.contacts;
+      if (page.cursor === null) return;
+      cursor = page.cursor;
     }
-    if (page.cursor !== null) yield [[words.t('reports.exportCut')]];
+    yield words.t('reports.exportCut');
   }
-  const title = words.t('reports.contacts');
-  return WRITERS[format]([{ title, header: contactsHeader(words), rows: rowsOf(page), more: readMore() }]);
+  const columns = contactColumns(words, parts.settings.zone);
+  return WRITERS[format]([await openSheet(words.t('reports.contacts'), columns, readPages())]);
 }

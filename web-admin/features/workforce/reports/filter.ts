@@ -3,7 +3,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { isInScope, type CallerScope } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { DAY_FIX, DEPARTMENT_FIX, type Filter } from './api.js';
-import { addDays } from '#cluster/base/local-days.js';
+import { addDays, isDay } from '#cluster/base/calendar.js';
 
 const DAYS_MAX = 366;
 
@@ -26,8 +26,7 @@ export function checkDepartment(
 /** @throws PANEL_BAD_REQUEST */
 export function checkFilter(filter: Filter, scope: CallerScope): void {
   for (const field of ['first', 'last'] as const) {
-    const day = filter[field];
-    if (Number.isNaN(Date.parse(day)) || addDays(day, 0) !== day) throw badField(field, DAY_FIX);
+    if (!isDay(filter[field])) throw badField(field, DAY_FIX);
   }
   if (filter.last < filter.first || filter.last >= addDays(filter.first, DAYS_MAX))
     throw badField(

@@ -1,7 +1,6 @@
 /** The statements that store segments and rebuild a day's roll-ups from them. All are safe to repeat. Pure. */
 import type { Statement } from '#cluster/store/store-port.js';
-import { periodOf } from '#cluster/base/whole-days.js';
-import { QUARTER_HOUR_MS, slotsOf } from '#cluster/base/local-days.js';
+import { periodOf, QUARTER_HOUR_MS, slotsOf } from '#cluster/base/calendar.js';
 import { AGGREGATES, COUNTS, countWhere, MEASURES, sumOf, WAIT_CLASSES } from './model/measures.js';
 import { columnOf, SEGMENT_FIELDS, type Segment } from './model/segment.js';
 

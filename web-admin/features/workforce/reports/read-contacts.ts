@@ -4,10 +4,9 @@ import type { Row, Statement } from '#cluster/store/store-port.js';
 import { callerScopeOf } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { periodOf } from '#cluster/base/whole-days.js';
 import { CURSOR_FIX, type Contact, type Drill } from './api.js';
 import { allOf, badField, conditionsOf, equals } from './filter.js';
-import { listDays, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/local-days.js';
+import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { COUNTS, WAIT_CLASSES } from './model/measures.js';
 import { readReplica } from './read-history.js';
 
@@ -75,7 +74,7 @@ function parseCursor(cursor: string): Key {
   return [Number(wallMs), contactId, kind, Number(part)];
 }
 
-export interface ContactPage {
+interface ContactPage {
   readonly contacts: readonly Contact[];
   /** Null after the last page. */
   readonly cursor: string | null;

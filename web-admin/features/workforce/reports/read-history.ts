@@ -1,6 +1,6 @@
 /** The history from which staffing is planned. It is read from the local replica. Every function throws the store's errors. */
+import type { Days } from '#cluster/base/calendar.js';
 import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
-import type { Days } from '#cluster/base/whole-days.js';
 import type { Channel } from './model/segment.js';
 
 const TIMEOUT_MS = 10_000;

@@ -2,10 +2,9 @@
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isInScope, type CallerScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { periodOf } from '#cluster/base/whole-days.js';
 import type { Filter, Report } from './api.js';
 import { allOf, conditionsOf, equals } from './filter.js';
-import { listDays, slotsOf, weekdayOf } from '#cluster/base/local-days.js';
+import { listDays, periodOf, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { AGGREGATES, MEASURES, sumMeasures, type Measures } from './model/measures.js';
 import type { AgentTime } from './model/metrics.js';
 import { columnOf } from './model/segment.js';

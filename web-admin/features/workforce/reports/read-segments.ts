@@ -1,7 +1,7 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Row, StorePort } from '#cluster/store/store-port.js';
 import { SEGMENT_STEPS, segmentsOfCall, type EndedCall, type QueueRules } from './model/call-segments.js';
-import { DAY_MS } from '#cluster/base/local-days.js';
 import { CHANNELS, type Segment } from './model/segment.js';
 
 const TIMEOUT_MS = 10_000;

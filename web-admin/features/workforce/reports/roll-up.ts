@@ -5,12 +5,13 @@
  * Two nodes may do so at once: each records the count that it had read, so a node that writes outdated segments also makes
  * the period pending again.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
 import { DepartmentSetting } from '../supervision/department-settings.js';
 import type { QueueRules } from './model/call-segments.js';
-import { addDays, DAY_MS, dayOf, QUARTER_HOUR_MS } from '#cluster/base/local-days.js';
+import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
 import { planDay, planSegments } from './plan-roll-up.js';
 import { readSegments } from './read-segments.js';
 

@@ -1,17 +1,11 @@
 /** Lays out a report as a PDF with charts and the definition of each metric. */
 import { buffer } from 'node:stream/consumers';
+import { utcDayOf } from '#cluster/base/calendar.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
+import type { Cell, Sheet } from '#cluster/tabular/sheet.js';
 import type { Report } from './api.js';
 import { METRICS } from './model/metrics.js';
-import {
-  breakdownSheet,
-  DISTRIBUTIONS,
-  metricsSheet,
-  sharesOf,
-  trunksSheet,
-  type Cell,
-  type Sheet,
-} from './model/sheets.js';
+import { breakdownSheet, DISTRIBUTIONS, metricsSheet, sharesOf, trunksSheet } from './model/sheets.js';
 import { WEEKDAYS, type Words } from './model/words.js';
 
 /** In points, on A4. */
@@ -115,11 +109,9 @@ class ReportPdf {
   }
 
   #cellText(cell: Cell): string {
-    if (typeof cell === 'string') return cell;
+    if (cell === null || typeof cell === 'string') return cell ?? '';
     const [value, unit] = cell;
-    return unit === 'day' || unit === 'time'
-      ? new Date(value ?? 0).toISOString().slice(0, 10)
-      : this.#words.value(value, unit);
+    return unit === 'day' || unit === 'time' ? utcDayOf(value ?? 0) : this.#words.value(value, unit);
   }
 
   #table(

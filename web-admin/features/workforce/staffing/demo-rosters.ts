@@ -1,7 +1,6 @@
 /** Gives the demo hospital published rosters for the previous, the current and the next week. */
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { periodOf } from '#cluster/base/whole-days.js';
-import { addDays } from '#cluster/base/local-days.js';
+import { addDays, periodOf } from '#cluster/base/calendar.js';
 import type { Forecasts } from './forecasts.js';
 import { readAgentStates } from './history.js';
 import type { LoggedIn } from './model/adherence.js';

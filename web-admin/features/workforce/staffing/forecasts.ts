@@ -3,7 +3,7 @@ import { isOpen } from '#cluster/base/business-hours.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
-import { addDays, dayOf } from '#cluster/base/local-days.js';
+import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { DepartmentSetting } from '../supervision/department-settings.js';
 import type { Forecast, ForecastQuery } from './api.js';
 import { readCallHistory, type DepartmentHistory } from './history.js';

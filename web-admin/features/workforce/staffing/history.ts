@@ -1,9 +1,8 @@
 /** Reads the history for forecasts, adherence and suggestions from the report roll-ups in the local replica. */
 import type { Row } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { periodOf, type Days } from '#cluster/base/whole-days.js';
 import { ensureDemoHistory } from '../reports/demo-history.js';
-import { addDays, listDays } from '#cluster/base/local-days.js';
+import { addDays, listDays, periodOf, type Days } from '#cluster/base/calendar.js';
 import { readHalfHours, readReplica, type HalfHour } from '../reports/read-history.js';
 import type { LoggedIn, Period } from './model/adherence.js';
 import type { History } from './model/forecast.js';

@@ -1,7 +1,7 @@
 /** Stores one row for each agent and week, so that the supervisors of different teams never conflict. */
 import type { StorePort } from '#cluster/store/store-port.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { addDays } from '#cluster/base/local-days.js';
+import { addDays } from '#cluster/base/calendar.js';
 import { queryLatest, STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
 import type { Shift } from './model/shifts.js';
 

@@ -2,7 +2,7 @@
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { badField } from '../../recording/recordings/access-rules.js';
-import { addDays } from '#cluster/base/local-days.js';
+import { addDays } from '#cluster/base/calendar.js';
 import { maySee } from '#web-admin/auth/model/supervised.js';
 import { addDemoRosters } from './demo-rosters.js';
 import { Forecasts } from './forecasts.js';

@@ -1,5 +1,6 @@
 /** Builds and signs the SendSms requests of Aliyun and Tencent Cloud. Pure. */
 import { createHash, createHmac } from 'node:crypto';
+import { utcDayOf } from '#cluster/base/calendar.js';
 import type { HttpRequest } from '#cluster/outbound/http.js';
 import type { SmsGatewaySettings } from '#firmware-config/schema/sms.js';
 import { gatewayNumber, type SmsContent } from './sms-gateway.js';
@@ -61,7 +62,7 @@ export function planTencent({ settings, signature, content, wallMs }: CloudMessa
   });
   const signedHeaders = { 'content-type': 'application/json', host: url.hostname };
   const seconds = String(Math.floor(wallMs / 1000));
-  const scope = [new Date(wallMs).toISOString().slice(0, 10), 'sms', 'tc3_request'];
+  const scope = [utcDayOf(wallMs), 'sms', 'tc3_request'];
   const key = scope.reduce<string | Buffer>(hmac, `TC3${settings.secret ?? ''}`);
   const toSign = ['TC3-HMAC-SHA256', seconds, scope.join('/'), hashRequest(url, signedHeaders, body)];
   const credential = [settings.account, ...scope].join('/');

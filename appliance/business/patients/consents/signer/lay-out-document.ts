@@ -1,4 +1,5 @@
 /** Lays out a signed consent form, or its withdrawal. The form is in the language that the signer read; labels are in both. */
+import { dateTimeText } from '#cluster/base/calendar.js';
 import type { Consent, ConsentEvent } from '#cluster/contracts/consents.js';
 import { createPdf, MARGIN } from '#cluster/pdf/create-pdf.js';
 import { SIGNATURE_PAD, type ConsentEventKind } from '#firmware-config/schema/consent-types.js';
@@ -28,11 +29,11 @@ This file carries the hospital's digital signature and an RFC 3161 time stamp (P
 
 class Layout {
   readonly #pdf: PDFKit.PDFDocument;
-  readonly #times: Intl.DateTimeFormat;
+  readonly #zone: string;
 
   constructor(pdf: PDFKit.PDFDocument, timeZone: string) {
     this.#pdf = pdf;
-    this.#times = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'medium' });
+    this.#zone = timeZone;
   }
 
   write(text: string, { size = 10.5, color = INK, indent = 0, isCentred = false } = {}): void {
@@ -64,8 +65,7 @@ class Layout {
   }
 
   time(label: string, wallMs: number | undefined): void {
-    const { timeZone } = this.#times.resolvedOptions();
-    this.field(label, wallMs === undefined ? '' : `${this.#times.format(wallMs)} (${timeZone})`);
+    this.field(label, wallMs === undefined ? '' : `${dateTimeText(wallMs, this.#zone)} (${this.#zone})`);
   }
 
   drawing(path: string): void {

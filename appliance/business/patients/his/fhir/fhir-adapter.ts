@@ -2,6 +2,7 @@
  * The FHIR R4 adapter (docs/integrator/fhir.md). A server may ignore a search parameter that it does not know, so every
  * result is checked against the patient who was asked for.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type {
   Appointment,
   CallNote,
@@ -35,7 +36,6 @@ import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change
 import { readAppointment, readMedication, readPatient, readReport, readSlot } from './read-resources.js';
 import { findId, parseResource, type Reference, type Resource, type ResourceType } from './resources.js';
 
-const DAY_MS = 86_400_000;
 /** Slots, reports and prescriptions are sorted, and only the first ones are needed. */
 const ENOUGH = 100;
 

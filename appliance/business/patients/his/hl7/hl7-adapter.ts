@@ -1,5 +1,6 @@
 /** The adapter for HL7 v2 over MLLP. docs/integrator/hl7.md specifies its messages. */
 import { randomBytes } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import { Hl7Error, type Message, type Segment } from '#cluster/hl7/message.js';
 import { listenMllp, type MllpServer, type MllpServerOptions } from '#cluster/hl7/mllp-server.js';
@@ -30,7 +31,6 @@ import { Sender } from './sender.js';
 
 type Hl7Config = InterfaceOfKind<'hl7'>;
 
-const DAY_MS = 86_400_000;
 const APPOINTMENT_DAYS = 730;
 /** No patient has this number. */
 const TEST_NUMBER = '00000000000';

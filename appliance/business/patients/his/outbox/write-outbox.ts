@@ -3,6 +3,7 @@
  * agent instead. A document or the answer to a reminder is retried until it is a day old. No write is repeated after an
  * unknown outcome, unless an operator replays it.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { OutboxEntry } from '#cluster/contracts/business.js';
 import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
@@ -16,7 +17,7 @@ import { HisError, type HisAdapter, type HisEvent, type WriteExchange } from '..
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
 import type { IndexKeys } from '../patients/index-keys.js';
-import { DAY_MS, type IndexWriter } from '../patients/index-writer.js';
+import type { IndexWriter } from '../patients/index-writer.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
 import type { Ending, NewWrite, OutboxStore, StoredWrite, Values, Write } from './outbox-store.js';
 

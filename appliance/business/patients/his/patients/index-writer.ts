@@ -4,6 +4,7 @@
  * fails if the row has changed since.
  */
 import { randomInt } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Identity } from '#cluster/contracts/his-review.js';
 import { planClearCard } from '#cluster/store/his-tables.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
@@ -25,8 +26,6 @@ import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
-
-export const DAY_MS = 86_400_000;
 
 /** How far the HIS's clock may lag before its next event would lose against the answer to a query. */
 export const CLOCK_MARGIN_MS = 60_000;

@@ -1,4 +1,5 @@
 /** The patient index and the outbox as campaigns use them. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import { Deadline } from '../../../base/deadline.js';
@@ -8,7 +9,6 @@ import { isOpen } from '../records.js';
 import type { IndexConflicts } from './index-conflicts.js';
 import type { IndexKeys } from './index-keys.js';
 import type { IndexedPatient, PatientPage } from './index-reader.js';
-import { DAY_MS } from './index-writer.js';
 import type { PatientDirectory } from './patient-directory.js';
 
 /** Identifies the appointment that a reminder announces. */

@@ -1,4 +1,5 @@
 /** Counts the authorities and the unusable values that each interface sends. A crash loses the last few seconds. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { InputCount } from '#cluster/contracts/his-review.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import type { Tally } from '../his-adapter.js';
@@ -6,7 +7,6 @@ import type { Tally } from '../his-adapter.js';
 /** Limits the rows of a sender that puts a different value into the authority of each message. */
 const NAMES_MAX = 200;
 const NAME_LENGTH_MAX = 256;
-const DAY_MS = 86_400_000;
 
 const ADD = `INSERT INTO his_input_counts (interface_id, day, kind, name, count, wall_ms) VALUES (?, ?, ?, ?, ?, ?)
   ON CONFLICT DO UPDATE SET count = count + excluded.count, wall_ms = excluded.wall_ms`;

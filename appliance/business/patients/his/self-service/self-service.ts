@@ -2,6 +2,7 @@
  * The operations that IVR flows call. The identity levels are enforced here, so a wrongly drawn flow cannot obtain or change
  * personal data. Every operation answers within its deadline and reports a failure as an outcome.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type {
   IdentityLevel,
   IdentityResult,
@@ -19,7 +20,6 @@ import type { Write } from '../outbox/outbox-store.js';
 import type { Outcome, WriteOutbox } from '../outbox/write-outbox.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexedPatient } from '../patients/index-reader.js';
-import { DAY_MS } from '../patients/index-writer.js';
 import { referenced } from '../patients/patient-cards.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
 import { isVoid } from '../patients/report-history.js';

@@ -2,6 +2,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { Card, Flex, Segmented, Select, Statistic, Table } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { lastDays, periodOf } from '#cluster/base/calendar.ts';
+import { DAY_MS } from '#cluster/base/durations.ts';
 import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
 import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -11,14 +13,12 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
-import { lastDays, periodOf } from '#cluster/base/whole-days.ts';
 import { DaysPicker } from '../../../workforce/quality/ui/parts.tsx';
 import type { SurveyFilter, SurveyResults, Tally } from '../api.ts';
 import { Responses } from './responses.tsx';
 import { useDepartmentOptions } from './settings-form.tsx';
 
 const DEFAULT_DAYS = 30;
-const DAY_MS = 86_400_000;
 const SCORES = [1, 2, 3, 4, 5] as const;
 const PAGES = { pageSize: 10, hideOnSinglePage: true, showSizeChanger: false };
 

@@ -2,6 +2,7 @@
 import { Alert, App, Button, DatePicker, Empty, Flex, Form, Input, Table, Tag } from 'antd';
 import dayjs from 'dayjs';
 import { useState, type ReactNode } from 'react';
+import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
@@ -10,7 +11,6 @@ import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { en, zh } from '#web-admin/ui/messages.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { periodOf, type Days } from '#cluster/base/whole-days.ts';
 import type { AccessReportView } from '../api.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
 

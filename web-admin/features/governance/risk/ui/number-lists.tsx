@@ -1,6 +1,7 @@
 /** The block, watch and allow lists. */
 import { Alert, Button, Flex, Form, Input, Modal, Popconfirm, Radio, Segmented, Table, Upload } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { decodeText } from '#cluster/base/decode-text.ts';
 import { RISK_LISTS, type RiskList } from '#firmware-config/schema/risk.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
@@ -10,7 +11,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { LoadOlder, useLongList } from '#web-admin/ui/long-list.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { CsvProblems, decodeCsv } from '../../../telephony/phones/ui/csv-import.tsx';
+import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
 import type { ListedNumber } from '../api.ts';
 import { useRisk } from './use-risk.ts';
 
@@ -52,7 +53,7 @@ function ImportDialog({ close }: { readonly close: () => void }): ReactNode {
   const upload = async (file: File): Promise<void> => {
     setResult('busy');
     try {
-      const body = { csv: decodeCsv(await file.arrayBuffer()) };
+      const body = { csv: decodeText(await file.arrayBuffer()) };
       const { count } = await callApi('POST /api/risk/numbers/import', { body }, IMPORT_TIMEOUT_MS);
       setResult(<Alert showIcon type="success" title={t('risk.imported', { count })} />);
     } catch (error) {

@@ -1,5 +1,5 @@
 /** The terms of a data-sharing agreement, and the Cedar policies that they stand for. Pure. */
-import { periodOf } from '#cluster/base/whole-days.js';
+import { periodOf } from '#cluster/base/calendar.js';
 
 export const DATA_KINDS = ['patient', 'appointments', 'reports', 'medication', 'recordings'] as const;
 /** Codes of the HL7 v3 value set PurposeOfUse. */

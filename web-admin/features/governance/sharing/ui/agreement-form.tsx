@@ -2,13 +2,13 @@
 import { Checkbox, DatePicker, Form, Input, Select } from 'antd';
 import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
+import { lastDays } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { Body } from '#web-admin/http/contract.ts';
-import { lastDays } from '#cluster/base/whole-days.ts';
 import type { PartnerView } from '../api.ts';
 import { buildPolicies, CONSENT_METHODS, DATA_KINDS, policyTextOf, PURPOSES } from '../model/terms.ts';
 import { TermsView } from './terms.tsx';

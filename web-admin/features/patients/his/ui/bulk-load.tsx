@@ -1,13 +1,13 @@
 /** Loads a file of patients. This page holds the position in the file, so it must stay open. */
 import { Alert, Button, Form, Input, Progress, Select, Space, Table, Upload } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { instantOf } from '#cluster/base/calendar.ts';
 import type { LoadedSlice, LoadProblem } from '#cluster/contracts/his-bulk.ts';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
 import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
-import { instantOf } from '#cluster/base/whole-days.ts';
 import type { SavedInterface } from '../api.ts';
 
 /** As in the API. */

@@ -1,10 +1,10 @@
 /** The grant by which two people let named members of a department play its voicemail. Pure. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Grant, GrantApproval, VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import { KINDS } from '../../../recording/recordings/model/access-request.js';
 
-const DAY_MS = 24 * 3_600_000;
 const LIFETIME_MS = 365 * DAY_MS;
 const REQUEST_LIFETIME_MS = 7 * DAY_MS;
 const RENEWAL_MS = 14 * DAY_MS;

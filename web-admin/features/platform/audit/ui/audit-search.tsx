@@ -4,13 +4,13 @@ import { Button, DatePicker, Form, Input, Select } from 'antd';
 import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
+import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
 import { zh } from '#web-admin/ui/messages.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { periodOf, type Days } from '#cluster/base/whole-days.ts';
 import type { AuditEntryView } from '../api.ts';
 import { EntryTable, placeOf } from './entry-table.tsx';
 

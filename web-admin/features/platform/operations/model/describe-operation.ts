@@ -10,6 +10,7 @@
  * A finding named `...WallMs` is shown as a time, and any other `...Ms` as seconds. `rtoMs` and `rpoMs` are the
  * measured RTO and RPO in the report.
  */
+import { dateTimeText } from '#cluster/base/calendar.js';
 import type { StepText } from '#ops/runner/contract.js';
 import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
 
@@ -24,15 +25,6 @@ export function secondsText(ms: number, { find }: OperationTexts): string {
   return find('operation.seconds', { value }) ?? value;
 }
 
-export function wallTimeText(wallMs: number, { zone }: OperationTexts): string {
-  const format = new Intl.DateTimeFormat('sv-SE', {
-    timeZone: zone,
-    dateStyle: 'short',
-    timeStyle: 'medium',
-  });
-  return format.format(wallMs);
-}
-
 export function describeKind(
   { kind, params }: Pick<Operation, 'kind' | 'params'>,
   texts: OperationTexts,
@@ -44,7 +36,7 @@ export function describeKind(
 
 function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
-  if (typeof raw === 'number' && name.endsWith('WallMs')) value = wallTimeText(raw, texts);
+  if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = secondsText(raw, texts);
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;

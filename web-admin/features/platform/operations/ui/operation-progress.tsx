@@ -3,13 +3,14 @@ import { LoadingOutlined } from '@ant-design/icons';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { Alert, Button, Flex, Popconfirm, Steps, Tag, Typography } from 'antd';
 import { useEffect, type ReactNode } from 'react';
+import { dateTimeText } from '#cluster/base/calendar.ts';
 import type { Operation, Params, StepRecord } from '#ops/runner/plan.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { describeStep, secondsText, wallTimeText } from '../model/describe-operation.ts';
+import { describeStep, secondsText } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 
@@ -82,7 +83,7 @@ function Summary({ operation }: { readonly operation: Operation }): ReactNode {
     networkMode: 'always',
   });
   const facts = [
-    wallTimeText(startedWallMs, texts),
+    dateTimeText(startedWallMs, texts.zone),
     participants.join(', ') || t('operation.scheduled'),
     t('operation.runBy', { node: nodeId.toUpperCase() }),
     ...(endedWallMs === undefined ? [] : [secondsText(endedWallMs - startedWallMs, texts)]),

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, App, Button, Card, Dropdown, Popconfirm, Table, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { DAY_MS } from '#cluster/base/durations.ts';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
 import { useSubmission } from '#web-admin/ui/form-frame.tsx';
@@ -18,7 +19,6 @@ type Key = VaultView['keys'][number];
 const POLL_INTERVAL_MS = 3000;
 /** Counting scans the whole index. */
 const BACKLOG_INTERVAL_MS = 60_000;
-const DAY_MS = 86_400_000;
 
 function stateOf(key: Key, all: readonly Key[]): 'destroyed' | 'current' | 'retired' {
   if (key.destroyedWallMs !== null) return 'destroyed';

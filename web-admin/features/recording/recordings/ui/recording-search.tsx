@@ -3,6 +3,7 @@ import { Button, DatePicker, Form, Input, Select, Switch, Table, Tag } from 'ant
 import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
+import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
@@ -12,7 +13,6 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
-import { lastDays, periodOf, type Days } from '#cluster/base/whole-days.ts';
 import type { RecordingView } from '../api.ts';
 import { StateTag } from './request-card.tsx';
 import { RangeDialog, RequestDialog } from './request-forms.tsx';

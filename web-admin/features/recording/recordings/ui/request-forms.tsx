@@ -2,13 +2,13 @@
 import { Alert, Checkbox, DatePicker, Form, Input, InputNumber, Select, Slider } from 'antd';
 import dayjs from 'dayjs';
 import { useState, type ReactNode } from 'react';
+import { instantOf } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { instantOf } from '#cluster/base/whole-days.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RecordingView } from '../api.ts';
 import { useSignRequest } from './use-sign-request.ts';

@@ -3,12 +3,12 @@ import { App, Button, DatePicker, Form, Input, Radio, Table, Tag } from 'antd';
 import type { Dayjs } from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
+import { periodOf } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { periodOf } from '#cluster/base/whole-days.ts';
 import type { HoldView } from '../api.ts';
 
 export interface DialogProps {

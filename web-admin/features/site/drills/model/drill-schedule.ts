@@ -1,4 +1,6 @@
 /** When a scheduled drill is due, and when it is overdue. Pure. */
+import { addDays, dayOf, listDays, wallMsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Operation } from '#ops/runner/plan.js';
 
 export const PERIODS = ['never', 'day', 'week', 'month'] as const;
@@ -16,32 +18,20 @@ export interface ActiveSchedule extends DrillSchedule {
   readonly sinceWallMs: number;
 }
 
-const DAY_MS = 86_400_000;
 const DAYS_SEARCHED = 33;
 /** A drill starts at most this late, so that one planned for the night never runs in the day. It is then overdue. */
-const LATE_MS_MAX = 3_600_000;
+const LATE_MS_MAX = HOUR_MS;
 
 /** Returns the times of the schedule within a month of `aroundWallMs`, in order. */
 function listTimes(schedule: ActiveSchedule, aroundWallMs: number, zone: string): readonly number[] {
   const { every, day, time, sinceWallMs } = schedule;
   if (every === 'never') return [];
-  const format = new Intl.DateTimeFormat('sv-SE', {
-    timeZone: zone,
-    dateStyle: 'short',
-    timeStyle: 'medium',
-  });
-  const offsetAt = (wallMs: number): number =>
-    Date.parse(`${format.format(wallMs).replace(' ', 'T')}Z`) - wallMs;
-  // These dates hold the local time in their UTC fields.
-  const todayMs = Date.parse(`${format.format(aroundWallMs).slice(0, 10)}T${time}Z`);
-  return Array.from(
-    { length: 2 * DAYS_SEARCHED },
-    (_, index) => new Date(todayMs + (index - DAYS_SEARCHED) * DAY_MS),
-  )
+  const today = dayOf(aroundWallMs, zone);
+  return listDays([addDays(today, -DAYS_SEARCHED), addDays(today, DAYS_SEARCHED)])
     .filter(
-      (date) => every === 'day' || (every === 'week' ? date.getUTCDay() || 7 : date.getUTCDate()) === day,
+      (date) => every === 'day' || (every === 'week' ? weekdayOf(date) + 1 : Number(date.slice(8))) === day,
     )
-    .map((date) => date.getTime() - offsetAt(date.getTime() - offsetAt(date.getTime())))
+    .map((date) => wallMsOf(Date.parse(`${date}T${time}Z`), zone))
     .filter((wallMs) => wallMs >= sinceWallMs);
 }
 

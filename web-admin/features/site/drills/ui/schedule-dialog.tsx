@@ -2,6 +2,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { Form, Input, Modal, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { localeTimeText } from '#cluster/base/calendar.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { codeText, useI18n, type I18n } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
@@ -13,9 +14,7 @@ const DAYS = { week: 7, month: 28 } as const;
 function dayText({ t, language }: I18n, every: DrillSchedule['every'], day: number): string {
   if (every !== 'week') return t('drills.dayOfMonth', { day });
   // 1 January 2024 was a Monday.
-  return new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' }).format(
-    Date.UTC(2024, 0, day),
-  );
+  return localeTimeText(Date.UTC(2024, 0, day), 'UTC', language, { weekday: 'long' });
 }
 
 export function scheduleText(i18n: I18n, { every, day, time }: DrillSchedule): string {

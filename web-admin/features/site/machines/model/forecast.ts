@@ -1,4 +1,5 @@
 /** Forecasts when a node's resources run out, from a straight line through their daily peaks. Pure. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { UsageSample } from '#cluster/contracts/host.js';
 
 export const RESOURCES = ['dataDisk', 'systemDisk', 'memory', 'liveState', 'cpu', 'calls'] as const;
@@ -10,7 +11,6 @@ export interface Forecast {
   readonly daysLeft: number | null;
 }
 
-const DAY_MS = 86_400_000;
 /** A shorter history would mistake the days after a weekend for growth. */
 const DAYS_MIN = 7;
 /** The share of the variation that the line must explain. A single step explains up to 0.75. */

@@ -4,10 +4,10 @@ import { App, Button, DatePicker, Drawer, Form, Input, Select, Switch, Table, Ta
 import dayjs, { type Dayjs } from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
+import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { findRecordedNumber } from '#web-admin/auth/model/mask-numbers.ts';
-import { lastDays, periodOf, type Days } from '#cluster/base/whole-days.ts';
 import { IvrDetail } from '../../flows/ui/flow-names.tsx';
 import { REQUESTER_ROLES } from '../../../recording/recordings/model/access-request.ts';
 import { callApi, download } from '#web-admin/ui/api.ts';

@@ -2,6 +2,8 @@
  * Simulates a call with the interpreter that call control uses. Pure: the user supplies the answers to all requests, so
  * no HIS is contacted.
  */
+import { utcDayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { exitsOf, variablesSet } from '#firmware-config/flows/model/flow-steps.js';
 import type { Flow } from '#firmware-config/flows/model/flow-types.js';
 import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
@@ -121,7 +123,6 @@ export interface Question {
   readonly variables: Variables;
 }
 
-const DAY_MS = 86_400_000;
 const DEPARTMENTS = { zh: ['心内科', '眼科', '骨科'], en: ['Cardiology', 'Ophthalmology', 'Orthopaedics'] };
 const TIMES = ['09:30', '14:00', '10:15'];
 
@@ -135,7 +136,7 @@ export function findQuestion(flow: Flow, call: SimulatedCall, nowWallMs: number)
     const [item, field = ''] = name.split('.');
     const days = item === 'report' ? -turn : turn;
     const values: Readonly<Record<string, string | undefined>> = {
-      date: new Date(nowWallMs + days * DAY_MS).toISOString().slice(0, 10),
+      date: utcDayOf(nowWallMs + days * DAY_MS),
       time: TIMES[turn % TIMES.length],
       department: DEPARTMENTS[flow.language][turn % TIMES.length],
       status: 'ready',

@@ -1,6 +1,7 @@
 /** Imports phones or trunks from a CSV file, and lists every bad line. */
 import { Alert, Button, Modal, Table, Upload } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { decodeText } from '#cluster/base/decode-text.ts';
 import { callApi, saveFile, toApiError, type ApiError } from '#web-admin/ui/api.ts';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
@@ -21,15 +22,6 @@ const SAMPLES = {
 const saveCsv = (lines: readonly string[], name: string): void => {
   saveFile(new Blob([`${lines.join('\r\n')}\r\n`], { type: 'text/csv' }), name);
 };
-
-/** Excel on a Chinese system saves CSV in GBK. */
-export function decodeCsv(bytes: ArrayBuffer): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('gb18030').decode(bytes);
-  }
-}
 
 export function CsvProblems({ error }: { readonly error: ApiError }): ReactNode {
   const { t, language } = useI18n();
@@ -83,7 +75,7 @@ export function CsvImport({ kind }: { readonly kind: keyof typeof SAMPLES }): Re
   const upload = async (file: File): Promise<void> => {
     show('busy');
     try {
-      const body = { csv: decodeCsv(await file.arrayBuffer()) };
+      const body = { csv: decodeText(await file.arrayBuffer()) };
       if (kind === 'phones') {
         const { phones } = await saving(callApi('POST /api/devices/import/phones', { body }));
         show('open', <Imported phones={phones} />);

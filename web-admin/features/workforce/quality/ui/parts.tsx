@@ -2,11 +2,11 @@
 import { DatePicker, Tag, type TableColumnType } from 'antd';
 import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
+import { lastDays, type Days } from '#cluster/base/calendar.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
-import { lastDays, type Days } from '#cluster/base/whole-days.ts';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import type { ReviewSummary } from '../api.ts';
 

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { App, Button, Form, InputNumber, Popconfirm, Select, Table } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
@@ -11,7 +12,6 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
-import { lastDays, periodOf, type Days } from '#cluster/base/whole-days.ts';
 import { CallsDialog } from '../../../recording/recordings/ui/request-forms.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { column, DaysPicker, useCallColumns, useOwnDepartments } from './parts.tsx';

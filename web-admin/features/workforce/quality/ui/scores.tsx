@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Table } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
+import { lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
@@ -9,7 +10,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
-import { lastDays, periodOf } from '#cluster/base/whole-days.ts';
 import type { AgentScores, ReviewSummary } from '../api.ts';
 import { column, DaysPicker, Score, useCallColumns } from './parts.tsx';
 

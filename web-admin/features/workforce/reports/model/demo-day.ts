@@ -1,7 +1,7 @@
 /** Invents one day of the demo hospital's history by simulating its callers and agents. Pure. */
 import type { Rng } from '#cluster/base/rng.js';
 import type { QueueRules } from './call-segments.js';
-import { weekdayOf } from '#cluster/base/local-days.js';
+import { weekdayOf } from '#cluster/base/calendar.js';
 import type { Channel, Segment } from './segment.js';
 
 const HOUR_MS = 3_600_000;

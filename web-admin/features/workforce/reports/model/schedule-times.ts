@@ -1,6 +1,5 @@
 /** When a scheduled report is due, and which days it covers. Pure. */
-import { instantOf, type Days } from '#cluster/base/whole-days.js';
-import { addDays, dayOf, weekdayOf } from '#cluster/base/local-days.js';
+import { addDays, dayOf, instantOf, weekdayOf, type Days } from '#cluster/base/calendar.js';
 
 export const FREQUENCIES = ['daily', 'weekly', 'monthly'] as const;
 

@@ -1,30 +1,10 @@
 /** Arranges a report and its contacts as tables, independent of the file format. Pure. */
+import { HOUR_MS } from '#cluster/base/durations.js';
+import type { Cell, Column, Rows, Sheet } from '#cluster/tabular/sheet.js';
 import type { Contact, Report } from '../api.js';
-import { localMsOf } from '#cluster/base/local-days.js';
-import {
-  BREAKDOWNS,
-  METRIC_NAMES,
-  METRICS,
-  type Breakdown,
-  type Figures,
-  type Metric,
-  type Unit,
-} from './metrics.js';
+import { localMsOf } from '#cluster/base/calendar.js';
+import { BREAKDOWNS, METRIC_NAMES, METRICS, type Breakdown, type Figures, type Metric } from './metrics.js';
 import { WEEKDAYS, type Words } from './words.js';
-
-/** A `day` or `time` is a local time, written as if it were a UTC timestamp. */
-export type Cell = string | readonly [value: number | undefined, unit: Unit | 'day' | 'time'];
-export type Rows = readonly (readonly Cell[])[];
-
-export interface Sheet {
-  readonly title: string;
-  readonly header: readonly string[];
-  readonly rows: Rows;
-  /** Further rows, for a table that is too long to be held in memory. */
-  readonly more?: AsyncIterable<Rows>;
-}
-
-export const HOUR_MS = 3_600_000;
 
 const cellOf = (metric: Metric, figures: Figures): Cell => [
   METRICS[metric].of(figures),
@@ -145,46 +125,27 @@ export function hourText(hour: number): string {
 
 export const secondsOf = (ms: number | null): number | undefined => (ms === null ? undefined : ms / 1000);
 
-export function contactsHeader({ t }: Words): readonly string[] {
-  const columns = [
-    'time',
-    'id',
-    'kind',
-    'channels',
-    'number',
-    'departments',
-    'agents',
-    'outcome',
-    'wait',
-    'talk',
-    'wrapUp',
-    'enquiry',
-    'disposition',
-    'rating',
-    'mos',
-    'source',
-  ] as const;
-  return columns.map((name) => t(`reportColumn.${name}`));
-}
-
-export function contactRow(contact: Contact, words: Words, zone: string): readonly Cell[] {
-  const { enquiry, disposition } = contact;
+export function contactColumns(words: Words, zone: string): readonly Column<Contact>[] {
+  const { t } = words;
   return [
-    [localMsOf(contact.wallMs, zone), 'time'],
-    contact.contactId,
-    words.t(`reportKind.${contact.kind}`),
-    words.channel(contact.channel),
-    contact.number,
-    words.department(contact.department),
-    words.agent(contact.agent),
-    words.outcome(contact),
-    [secondsOf(contact.waitMs), 'seconds'],
-    [secondsOf(contact.talkMs), 'seconds'],
-    [secondsOf(contact.wrapUpMs), 'seconds'],
-    enquiry === null ? '' : words.enquiry(enquiry),
-    disposition === null ? '' : words.disposition(disposition),
-    [contact.score ?? undefined, 'count'],
-    [contact.mos ?? undefined, 'score'],
-    contact.isDemo ? words.t('reports.demo') : '',
+    [t('reportColumn.time'), ({ wallMs }) => [localMsOf(wallMs, zone), 'time']],
+    [t('reportColumn.id'), ({ contactId }) => contactId],
+    [t('reportColumn.kind'), ({ kind }) => t(`reportKind.${kind}`)],
+    [t('reportColumn.channels'), ({ channel }) => words.channel(channel)],
+    [t('reportColumn.number'), ({ number }) => number],
+    [t('reportColumn.departments'), ({ department }) => words.department(department)],
+    [t('reportColumn.agents'), ({ agent }) => words.agent(agent)],
+    [t('reportColumn.outcome'), (contact) => words.outcome(contact)],
+    [t('reportColumn.wait'), ({ waitMs }) => [secondsOf(waitMs), 'seconds']],
+    [t('reportColumn.talk'), ({ talkMs }) => [secondsOf(talkMs), 'seconds']],
+    [t('reportColumn.wrapUp'), ({ wrapUpMs }) => [secondsOf(wrapUpMs), 'seconds']],
+    [t('reportColumn.enquiry'), ({ enquiry }) => (enquiry === null ? '' : words.enquiry(enquiry))],
+    [
+      t('reportColumn.disposition'),
+      ({ disposition }) => (disposition === null ? '' : words.disposition(disposition)),
+    ],
+    [t('reportColumn.rating'), ({ score }) => [score ?? undefined, 'count']],
+    [t('reportColumn.mos'), ({ mos }) => [mos ?? undefined, 'score']],
+    [t('reportColumn.source'), ({ isDemo }) => (isDemo ? t('reports.demo') : '')],
   ];
 }

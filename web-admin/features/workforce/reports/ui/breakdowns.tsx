@@ -1,11 +1,11 @@
 /** A report's tables: by department, agent, channel and time, and the use of the trunks. */
 import { Card, Progress, Table, Tabs, type TableColumnType } from 'antd';
 import type { ReactNode } from 'react';
+import { HOUR_MS } from '#cluster/base/durations.ts';
 import { column } from '../../quality/ui/parts.tsx';
 import type { Drill, Report } from '../api.ts';
 import { BREAKDOWNS, METRICS, type Breakdown } from '../model/metrics.ts';
 import { CHANNELS } from '../model/segment.ts';
-import { HOUR_MS } from '../model/sheets.ts';
 import { trendConditions } from './charts.tsx';
 import type { SectionProps } from './contact-list.tsx';
 import { Explained, MetricValue } from './metric-tiles.tsx';

@@ -1,11 +1,11 @@
 /** Local dates, and the half hours ("slots") of a week that starts on Monday. Pure. */
 import { minutesOf } from '#cluster/base/business-hours.js';
-import { addDays, weekdayOf } from '#cluster/base/local-days.js';
+import { addDays, isDay, weekdayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 
 export const SLOT_MINUTES = 30;
 export const DAY_SLOTS = 48;
 export const WEEK_SLOTS = 7 * DAY_SLOTS;
-const DAY_MS = 86_400_000;
 
 export const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -16,7 +16,7 @@ export function daysBetween(from: string, to: string): number {
 
 /** Returns true for a date of this century that is in the calendar, unlike 30 February. */
 export function isDate(text: string): boolean {
-  return /^20\d\d-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text)) && addDays(text, 0) === text;
+  return text.startsWith('20') && isDay(text);
 }
 
 export function mondayOf(date: string): string {

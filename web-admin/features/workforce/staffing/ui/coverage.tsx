@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Card, Empty, Progress, Table } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { HOUR_MS } from '#cluster/base/durations.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -13,8 +14,6 @@ import { WeekChart } from './week-chart.tsx';
 
 type DepartmentCoverage = RosterView['coverage'][number];
 type Slots = DepartmentCoverage['slots'];
-
-const HOUR_MS = 3_600_000;
 
 const shortHoursOf = (slots: Slots): number =>
   sum(slots.map(({ required, scheduled }) => Math.max(0, required - scheduled))) / 2;

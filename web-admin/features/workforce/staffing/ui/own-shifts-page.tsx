@@ -7,7 +7,7 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { addDays } from '#cluster/base/local-days.ts';
+import { addDays } from '#cluster/base/calendar.ts';
 import type { OwnShiftsView } from '../api.ts';
 import { hoursOf, isOnLeave } from '../model/shifts.ts';
 import { datesOf } from '../model/week.ts';

@@ -7,7 +7,7 @@ import { dateText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { addDays, weekdayOf } from '#cluster/base/local-days.ts';
+import { addDays, weekdayOf } from '#cluster/base/calendar.ts';
 import type { Hours } from '../model/shifts.ts';
 import { mondayOf } from '../model/week.ts';
 import './staffing.css';

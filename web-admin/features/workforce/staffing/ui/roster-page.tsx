@@ -8,7 +8,7 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useActions } from '../../../platform/config-versions/ui/versions.tsx';
-import { addDays } from '#cluster/base/local-days.ts';
+import { addDays } from '#cluster/base/calendar.ts';
 import type { RosterView } from '../api.ts';
 import { RULE_EDITORS } from '../model/roles.ts';
 import { AdherenceTab, CoverageTab, coverageText, unstaffedHoursOf } from './coverage.tsx';

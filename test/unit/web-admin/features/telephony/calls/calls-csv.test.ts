@@ -1,5 +1,6 @@
+import { Readable } from 'node:stream';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
-import { CallsCsv } from '#web-admin/features/telephony/calls/calls-csv.js';
+import { CSV_ROWS_MAX, exportCalls } from '#web-admin/features/telephony/calls/calls-csv.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const CALL: Cdr = {
@@ -27,51 +28,36 @@ const CALL: Cdr = {
   disposition: null,
 };
 
-function renderCsv(calls: readonly Cdr[], zone: string, isWhole = true): string {
-  const csv = new CallsCsv(zone);
-  csv.add(calls);
-  return csv.end(isWhole);
+async function renderCsv(calls: readonly Cdr[], zone: string): Promise<string> {
+  return (await exportCalls(Readable.from([calls]), zone)).file.toString();
 }
 
-const rowOf = (call: Partial<Cdr>): string =>
-  renderCsv([{ ...CALL, ...call }], 'Asia/Shanghai').split('\r\n')[1] ?? '';
+const rowOf = async (call: Partial<Cdr>): Promise<string> =>
+  (await renderCsv([{ ...CALL, ...call }], 'Asia/Shanghai')).split('\r\n')[1] ?? '';
 
 spec('CDR CSV export', (it) => {
-  it("uses the hospital's time zone and whole seconds", () => {
-    assert.is(rowOf({}), 'c1,a,inbound,2027-01-15 16:00:00,,,139,010,reception,false,,,1,,,,,false');
+  it("uses the hospital's time zone and whole seconds", async () => {
+    assert.is(await rowOf({}), 'c1,a,inbound,2027-01-15 16:00:00,,,139,010,reception,false,,,1,,,,,false');
   });
 
-  it('starts with a byte order mark and the column names, and notes truncation', () => {
-    assert.match(renderCsv([], 'UTC'), /^\ufeffCall ID,Node,Direction,Start time,/);
+  it('starts with a byte order mark and the column names, and notes truncation', async () => {
+    assert.match(await renderCsv([], 'UTC'), /^\ufeffCall ID,Node,Direction,Start time,/);
     assert.match(
-      renderCsv([CALL], 'UTC', false),
+      await renderCsv(
+        Array.from({ length: CSV_ROWS_MAX }, () => CALL),
+        'UTC',
+      ),
       /older calls are not included\. Select a shorter date range\.\r\n$/,
     );
   });
 
-  it('creates the expensive time zone formatter only once per file', (t) => {
-    const { DateTimeFormat } = Intl;
-    let made = 0;
-    Intl.DateTimeFormat = new Proxy(DateTimeFormat, {
-      construct: (target, words: ConstructorParameters<typeof DateTimeFormat>) => {
-        made += 1;
-        return new target(...words);
-      },
-    });
-    t.defer(() => {
-      Intl.DateTimeFormat = DateTimeFormat;
-    });
-    renderCsv([CALL, CALL, CALL], 'Asia/Shanghai');
-    assert.is(made, 1);
-  });
-
-  it('neutralises spreadsheet formulas in the caller ID', () => {
+  it('neutralises spreadsheet formulas in the caller ID', async () => {
     for (const caller of ['=1+1', '+8613900000000', '-1', '@x', '\tx'])
-      assert.ok(rowOf({ caller }).includes(`'${caller}`), caller);
+      assert.ok((await rowOf({ caller })).includes(`'${caller}`), caller);
   });
 
-  it('quotes commas, quotation marks and line breaks', () => {
-    const text = renderCsv([{ ...CALL, disposition: 'a,"b"\nc' }], 'UTC');
+  it('quotes commas, quotation marks and line breaks', async () => {
+    const text = await renderCsv([{ ...CALL, disposition: 'a,"b"\nc' }], 'UTC');
     assert.ok(text.includes('"a,""b""\nc"'));
   });
 });

@@ -7,7 +7,7 @@ import {
   renderPhoneFile,
   type Phone,
 } from '#web-admin/features/telephony/phones/model/phone-files.js';
-import { readCsv } from '#web-admin/features/telephony/phones/read-csv.js';
+import { readCsv } from '#cluster/tabular/read-csv.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

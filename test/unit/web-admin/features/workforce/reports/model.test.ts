@@ -3,7 +3,7 @@ import { findEndedState } from '#appliance/call-control/agents/model/login.js';
 import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
 import { planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
 import { segmentsOfCall, type EndedCall } from '#web-admin/features/workforce/reports/model/call-segments.js';
-import { slotsOf } from '#cluster/base/local-days.js';
+import { slotsOf } from '#cluster/base/calendar.js';
 import { coveredDays, nextDueWallMs } from '#web-admin/features/workforce/reports/model/schedule-times.js';
 import type { Segment } from '#web-admin/features/workforce/reports/model/segment.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -1,4 +1,4 @@
-import { lastDays, periodOf } from '#cluster/base/whole-days.js';
+import { dateTimeText, isDay, lastDays, localTimeOf, periodOf } from '#cluster/base/calendar.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const HOUR_MS = 3_600_000;
@@ -23,5 +23,17 @@ spec('calendar days', (it) => {
     assert.is(hoursOf('2026-03-08', 'America/New_York'), 23);
     assert.is(hoursOf('2026-11-01', 'America/New_York'), 25);
     assert.is(hoursOf('2026-09-27', 'Pacific/Auckland'), 23);
+  });
+
+  it('change their offset at the exact instant, whatever was converted before', () => {
+    const changeMs = Date.parse('2026-10-03T15:30:00Z');
+    assert.is(dateTimeText(changeMs - 1, 'Australia/Lord_Howe'), '2026-10-04 01:59:59');
+    assert.is(dateTimeText(changeMs, 'Australia/Lord_Howe'), '2026-10-04 02:30:00');
+    assert.equal(localTimeOf(changeMs, 'Asia/Kathmandu'), { date: '2026-10-03', weekday: 6, minutes: 1275 });
+  });
+
+  it('exist only if the calendar has them', () => {
+    const texts = ['2028-02-29', '2027-02-29', '2027-13-01', '2027-01', '+010000-01', ''];
+    assert.equal(texts.filter(isDay), ['2028-02-29']);
   });
 });

@@ -5,8 +5,8 @@
  * Text is always written as an inline string, so no cell can become a formula.
  */
 import { Zip, ZipDeflate } from 'fflate';
-import { DAY_MS } from '#cluster/base/local-days.js';
-import type { Cell, Rows, Sheet } from './model/sheets.js';
+import { DAY_MS } from '../base/durations.js';
+import type { Cell, Rows, Sheet } from './sheet.js';
 
 const XML = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 const SCHEMAS = 'http://schemas.openxmlformats.org';
@@ -38,10 +38,9 @@ function escape(text: string): string {
 }
 
 function cellXml(cell: Cell, textStyle: number): string {
+  if (cell === null || cell === '') return '<c/>';
   if (typeof cell === 'string')
-    return cell === ''
-      ? '<c/>'
-      : `<c s="${String(textStyle)}" t="inlineStr"><is><t>${escape(cell)}</t></is></c>`;
+    return `<c s="${String(textStyle)}" t="inlineStr"><is><t>${escape(cell)}</t></is></c>`;
   const [value, unit] = cell;
   if (value === undefined) return '<c/>';
   const number =
@@ -59,7 +58,7 @@ function rowsXml(rows: Rows, textStyle = 0): string {
 
 /** A Chinese character is twice as wide as a digit. */
 function widthOf(cell: Cell = ''): number {
-  if (typeof cell !== 'string') return cell[1] === 'time' ? WIDTH.time : 0;
+  if (typeof cell !== 'string') return cell?.[1] === 'time' ? WIDTH.time : 0;
   return Math.min(WIDTH.max, 2 + (cell.length + Buffer.byteLength(cell)) / 2);
 }
 

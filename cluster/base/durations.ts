@@ -1,0 +1,5 @@
+/** Fixed lengths of time. A calendar day may be an hour longer or shorter; see calendar.ts. */
+
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
