@@ -51,6 +51,9 @@ const CALL_CONTROL_FOLDERS = [
   'api',
   'wiring',
 ];
+const BUSINESS = '^appliance/business/';
+/** The folders of the business process, lowest first. A folder reaches a later one only through a port. */
+const BUSINESS_FOLDERS = ['base', 'patients', 'channels', 'workforce', 'governance'];
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
@@ -70,6 +73,7 @@ const PANEL_IMPORTS = [
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|identity/account-trust|retry-during-election)[.]ts$',
   '^cluster/store/seals/',
+  '^cluster/(jobs/|store/changes[.]ts$)',
   '^cluster/(conversations|outbound|pdf|qualifications|risk|tabular|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
@@ -108,7 +112,7 @@ const PACKAGE_ROOMS = [
     room: '^appliance/(key-vault/token/token|business/patients/consents/signer/token-key)[.]ts$',
   },
   { package: 'pkijs', names: 'pkijs|asn1js', room: '^appliance/business/patients/consents/signer/' },
-  { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
+  { package: 'node-cron', names: 'node-cron', room: '^cluster/jobs/scheduler[.]ts$' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
   {
     package: 'prom-client',
@@ -233,6 +237,16 @@ module.exports = {
       from: { path: '^appliance/[^/]+$' },
       to: {},
     },
+    ...BUSINESS_FOLDERS.map((folder, index) => ({
+      name: `business-order-${folder}`,
+      comment: `${folder}/ imports only errors.ts and the business folders listed before it.`,
+      severity: 'error',
+      from: { path: `${BUSINESS}${folder}/` },
+      to: {
+        path: BUSINESS,
+        pathNot: `${BUSINESS}((${BUSINESS_FOLDERS.slice(0, index + 1).join('|')})/|errors[.]ts$)`,
+      },
+    })),
     ...CALL_CONTROL_FOLDERS.map(folderOrderRule),
     {
       name: 'call-control-unlisted-folder',

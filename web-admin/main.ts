@@ -20,6 +20,8 @@ import { systemRng, type Rng } from '#cluster/base/rng.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { DEMO_LOGIN_FLAG } from '#cluster/contracts/demo-login.js';
 import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import type { Job } from '#cluster/jobs/job.js';
+import { Scheduler } from '#cluster/jobs/scheduler.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
 import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
@@ -39,6 +41,7 @@ import { openStore, openStoreNode, readStoreEndpoint } from '#cluster/store/open
 import { downloadDatabase } from '#cluster/store/database-file.js';
 import { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { dataKeyFile, sealKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
@@ -48,7 +51,6 @@ import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
 import { callRecordsTask } from '#ops/schedule/cdr-task.js';
-import { startSchedule, type Task } from '#ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '#ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '#ops/schedule/choose-runner.js';
 import { serveGateway } from '#ops/shadow/gateway.js';
@@ -421,6 +423,7 @@ async function main(): Promise<void> {
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
+  const changes = new ChangeFeed(store).start(clock, stop.signal);
   dataKey.follow(store, clock);
   const connector = openConnector({ site, nodeId: own.id, store, clock, log });
   const parts: Parts = { ...configs, clock, rng, log, dataKey, connector, hasDemoLogin };
@@ -469,7 +472,7 @@ async function main(): Promise<void> {
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const fields = new FieldUpkeep({ store, dataKey, isOurs, clock, log });
   live.addAlarms(() => decideDataKeyAlarms(own.id, dataKey.problem, fields.unknownKeyIds));
-  const scheduled: Task[] = [
+  const scheduled: Job[] = [
     testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
   ];
@@ -528,7 +531,8 @@ async function main(): Promise<void> {
   await serveShadow(parts, vaults);
   await operations.open();
   await serveRpc(files.socket, operations.commands);
-  const tasks = startSchedule(scheduled, clock, log.child({ part: 'schedule' }));
+  const scheduler = new Scheduler(scheduled, { changes, isResponsible: isOurs, clock, log });
+  void scheduler.start();
   if (identity.isFirst)
     // The code is for the installer. It becomes invalid once the first account exists.
     process.stdout.write(
@@ -549,7 +553,7 @@ async function main(): Promise<void> {
 
   process.once('SIGTERM', () => {
     notify.stop();
-    tasks.stop();
+    void scheduler.stop();
     operations.stop();
     stop.abort();
     live.stop();

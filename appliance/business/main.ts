@@ -12,6 +12,7 @@ import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
 import { findSiteRole, isDrSending } from '#cluster/site-role/site-role-monitor.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { openStore } from '#cluster/store/open-store.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
@@ -21,9 +22,9 @@ import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { BusinessStore } from './base/business-store.js';
 import { composeBusiness } from './compose.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
+import { createFeatures } from './features.js';
 import { createAdapter } from './patients/his/adapters.js';
 
-const TICK_MS = 5000;
 const BREAKER_OPEN_MS = 8000;
 /** Less than the unit's stop timeout. */
 const STOP_MS = 4000;
@@ -45,32 +46,30 @@ async function main(): Promise<void> {
   const signal = openChangeSignal(endpointOf(own), peers.map(endpointOf), log);
   const store = openStore(own, { site, login: storeLogin(node, 'business'), isClosed, clock });
   const dataKey = await DataKey.read(dataKeyFile(node, 'business'));
+  const changes = new ChangeFeed(store).start(clock);
   dataKey.follow(store, clock);
-  const business = composeBusiness(
-    {
-      nodeId: own.id,
-      timeZone: site.timeZone,
-      store: new BusinessStore(store, clock),
-      dataKey,
-      isServing,
-      connector: openConnector({ site, nodeId: own.id, store, clock, log }),
-      clock,
-      log,
+  const context = {
+    nodeId: own.id,
+    timeZone: site.timeZone,
+    store: new BusinessStore(store, clock),
+    dataKey,
+    isServing,
+    connector: openConnector({ site, nodeId: own.id, store, clock, log }),
+    clock,
+    log,
+  };
+  const features = createFeatures(context, {
+    his: {
+      createAdapter: (config, context) =>
+        createAdapter(config, { ...context, listenAddress: node.loopbackAddress }),
+      breakerOpenMs: BREAKER_OPEN_MS,
     },
-    {
-      his: {
-        createAdapter: (config, context) =>
-          createAdapter(config, { ...context, listenAddress: node.loopbackAddress }),
-        breakerOpenMs: BREAKER_OPEN_MS,
-      },
-      signal,
-    },
-  );
+    signal,
+  });
+  const business = composeBusiness(context, features, changes);
 
-  const tick = (): Promise<void> =>
-    business.tick().then(() => void clock.schedule(TICK_MS, () => void tick()));
   // After a restart, the first requests should find the interfaces running.
-  await Promise.race([tick(), clock.sleep(1000)]);
+  await Promise.race([business.start(), clock.sleep(1000)]);
   const servers = await Promise.all([
     serveRpc(files.callsSocket, business.callMethods, 0o660),
     serveRpc(files.adminSocket, business.panelMethods, 0o660),

@@ -1,10 +1,11 @@
 /** A node's part in the audit log: it proves, replicates, co-signs, searches and verifies (ADR 52). */
 import { join } from 'node:path';
 import { baseErrors } from '../base/base-errors.js';
-import type { Clock, Timer } from '../base/clock.js';
+import { waitAtMost, type Clock } from '../base/clock.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
 import { implement } from '../base/contract.js';
+import { every } from '../base/every.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { StorePort } from '../store/store-port.js';
@@ -28,7 +29,6 @@ import { hashLeaf, proveConsistency, proveInclusion } from './merkle.js';
 import { OwnHeads, type AuditPeer } from './own-heads.js';
 import { AUDIT_PEER_CONTRACT, type KnownHeads } from './peer-contract.js';
 import { Replicator } from './replicator.js';
-import { waitAtMost } from './retry-loop.js';
 import { SealChecker } from './seal.js';
 import { ACCESS_ACTIONS, toFoundEntry } from './verify-log.js';
 import { findHeadSigners, nodeOfLog } from './verify-proof.js';
@@ -94,7 +94,7 @@ export class AuditLog implements AuditPort {
   readonly #sources: AuditorOptions;
   readonly #auditor: Auditor;
   readonly #methods: RpcMethods;
-  readonly #timers = new Map<number, Timer>();
+  readonly #stopping = new AbortController();
 
   constructor(options: AuditLogOptions) {
     this.#options = options;
@@ -134,21 +134,22 @@ export class AuditLog implements AuditPort {
   }
 
   start(): void {
-    const { local } = this.#options;
+    const { local, clock } = this.#options;
+    const loop = { clock, signal: this.#stopping.signal };
     local.onAppended = () => {
       void this.#heads.collect();
       void this.#replicator.loop.run();
     };
     void this.#heads.collect();
     void this.#replicator.importInbox();
-    this.#repeat(INBOX_INTERVAL_MS, () => this.#replicator.importInbox());
+    every(INBOX_INTERVAL_MS, loop, () => this.#replicator.importInbox());
     // A failure is kept in `verification`, and raises an alarm.
-    this.#repeat(CHECK_INTERVAL_MS, () => this.#auditor.verify('new').catch(() => undefined));
+    every(CHECK_INTERVAL_MS, loop, () => this.#auditor.verify('new').catch(() => undefined));
   }
 
   /** Writes the waiting entries to the disk first, since a request to another node may delay the rest. */
   async stop(): Promise<void> {
-    for (const timer of this.#timers.values()) timer.cancel();
+    this.#stopping.abort();
     await this.#options.local.flush();
     await Promise.all([this.#heads.stop(), this.#replicator.loop.stop()]);
     await this.#options.local.close();
@@ -254,7 +255,7 @@ export class AuditLog implements AuditPort {
   }
 
   alarms(): readonly AuditAlarm[] {
-    const { node, local, clock } = this.#options;
+    const { node, local } = this.#options;
     const alarms: AuditAlarm[] = [];
     const add = (
       code: AuditAlarm['code'],
@@ -263,25 +264,16 @@ export class AuditLog implements AuditPort {
     ): void => {
       alarms.push({ code, severity, params });
     };
-    const diskProblem = local.failure?.problem ?? this.#cosigner.diskProblem;
-    const { failure } = this.#replicator.loop;
+    const diskProblem = local.failure ?? this.#cosigner.diskProblem;
+    const failure = this.#replicator.loop.findFailure(FAILURE_GRACE_MS);
     if (diskProblem !== undefined) add('auditUnwritable', 'critical', { node, detail: diskProblem });
-    else if (failure !== undefined && clock.wallMs() - failure.sinceWallMs > FAILURE_GRACE_MS)
-      add('auditNotReplicated', 'warning', { node, detail: failure.problem });
+    else if (failure !== undefined) add('auditNotReplicated', 'warning', { node, detail: failure });
     for (const logId of [
       ...this.#cosigner.conflictingLogIds,
       ...(this.#heads.isRefused ? [this.getLogId()] : []),
     ])
       add('auditForked', 'critical', { node: nodeOfLog(logId), logId });
     return [...alarms, ...verificationAlarms(node, this.#auditor.state)];
-  }
-
-  #repeat(intervalMs: number, action: () => Promise<unknown>): void {
-    const timer = this.#options.clock.schedule(intervalMs, () => {
-      void action();
-      this.#repeat(intervalMs, action);
-    });
-    this.#timers.set(intervalMs, timer);
   }
 
   async #readKnownHeads(): Promise<KnownHeads> {

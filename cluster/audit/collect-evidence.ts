@@ -1,10 +1,9 @@
 /** Collects the signed heads of all logs from the panels, the vaults and the store. */
-import type { Clock } from '../base/clock.js';
+import { waitAtMost, type Clock } from '../base/clock.js';
 import type { VaultStatus } from '../contracts/key-vault.js';
 import type { AuditStore } from './audit-store.js';
 import type { Evidence, LogEvidence, SignedHead } from './audit-types.js';
 import type { KnownHeads } from './peer-contract.js';
-import { waitAtMost } from './retry-loop.js';
 
 export interface HeadSource<Answer> {
   readonly id: string;

@@ -3,10 +3,10 @@ import { canonicalize } from 'json-canonicalize';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { Rng } from '../base/rng.js';
+import { JobRunner } from '../jobs/job.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import { auditErrors } from './errors.js';
 import { BATCH_MAX, LogFile } from './log-file.js';
-import { RetryLoop } from './retry-loop.js';
 
 export interface LocalLogOptions {
   readonly folder: string;
@@ -31,7 +31,7 @@ export class LocalLog {
   /** Called after entries have become durable, and when the log has been opened. */
   onAppended: () => void = () => undefined;
   readonly #options: LocalLogOptions;
-  readonly #loop: RetryLoop;
+  readonly #loop: JobRunner;
   readonly #waiting: { readonly text: string; index?: number }[] = [];
   #file: LogFile | undefined;
   #lostCount = 0;
@@ -39,7 +39,10 @@ export class LocalLog {
   private constructor(options: LocalLogOptions) {
     this.#options = options;
     const { clock, log } = options;
-    this.#loop = new RetryLoop({ purpose: 'write the audit log', work: () => this.#write(), clock, log });
+    this.#loop = new JobRunner(
+      { clock, log },
+      { name: 'write-audit-log', pauseMs: 2000, run: () => this.#write() },
+    );
   }
 
   /** Never rejects. A log that cannot be opened has a `failure`, and is retried. */
@@ -49,8 +52,8 @@ export class LocalLog {
     return local;
   }
 
-  get failure(): RetryLoop['failure'] {
-    return this.#loop.failure;
+  get failure(): string | undefined {
+    return this.#loop.findFailure();
   }
 
   /** @throws AUDIT_UNWRITABLE */
@@ -93,7 +96,7 @@ export class LocalLog {
   }
 
   #unwritable(): Error {
-    return auditErrors.AUDIT_UNWRITABLE({ problem: this.failure?.problem ?? 'it is closed' });
+    return auditErrors.AUDIT_UNWRITABLE({ problem: this.failure ?? 'it is closed' });
   }
 
   async #write(): Promise<void> {

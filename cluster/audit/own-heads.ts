@@ -2,13 +2,13 @@
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { Client } from '../base/contract.js';
+import { JobRunner } from '../jobs/job.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { Signature } from '../pki/signature.js';
 import type { SignedHead } from './audit-types.js';
 import type { LocalLog } from './local-log.js';
 import { proveConsistency } from './merkle.js';
 import type { AuditPeerContract } from './peer-contract.js';
-import { RetryLoop } from './retry-loop.js';
 import { signHeadWithSm2 } from './sm2-signature.js';
 import { signHead } from './verify-proof.js';
 
@@ -31,7 +31,7 @@ type OwnHead = SignedHead & { readonly cosignatures: Signature[] };
 
 export class OwnHeads {
   readonly #options: OwnHeadsOptions;
-  readonly #loops: readonly RetryLoop[];
+  readonly #loops: readonly JobRunner[];
   /** The last head that each peer has co-signed. */
   readonly #accepted = new Map<string, OwnHead>();
   readonly #refusingPeers = new Set<string>();
@@ -42,8 +42,8 @@ export class OwnHeads {
     this.#options = options;
     const { peers, clock, log } = options;
     this.#loops = peers.map((peer) => {
-      const purpose = `have the audit log co-signed by node ${peer.id}`;
-      return new RetryLoop({ purpose, work: () => this.#offer(peer), clock, log });
+      const name = `cosign-audit-log-at-${peer.id}`;
+      return new JobRunner({ clock, log }, { name, pauseMs: 2000, run: () => this.#offer(peer) });
     });
   }
 

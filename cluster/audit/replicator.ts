@@ -11,10 +11,10 @@ import type { Credentials } from '../pki/credentials.js';
 import type { AuditStore } from './audit-store.js';
 import type { SignedHead } from './audit-types.js';
 import { findFileText } from '../base/durable-file.js';
+import { JobRunner } from '../jobs/job.js';
 import type { LocalLog } from './local-log.js';
 import { BATCH_MAX, type LogFile } from './log-file.js';
 import type { OwnHeads } from './own-heads.js';
-import { RetryLoop } from './retry-loop.js';
 import { createSealer } from './seal.js';
 
 export interface ReplicatorOptions {
@@ -34,7 +34,7 @@ const versionOf = ({ head, cosignatures }: SignedHead): string =>
   `${String(head.size)} ${String(cosignatures.length)}`;
 
 export class Replicator {
-  readonly loop: RetryLoop;
+  readonly loop: JobRunner;
   readonly #options: ReplicatorOptions;
   #storedSize: number | undefined;
   #storedCosigned = '';
@@ -45,7 +45,10 @@ export class Replicator {
   constructor(options: ReplicatorOptions) {
     this.#options = options;
     const { clock, log } = options;
-    this.loop = new RetryLoop({ purpose: 'replicate the audit log', work: () => this.#work(), clock, log });
+    this.loop = new JobRunner(
+      { clock, log },
+      { name: 'replicate-audit-log', pauseMs: 2000, run: () => this.#work() },
+    );
   }
 
   get storedSize(): number {

@@ -61,6 +61,25 @@ function sleepOn(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<v
   });
 }
 
+/** Resolves with the promise's value, or with undefined if it takes longer than the timeout. */
+export async function waitAtMost<T>(
+  clock: Clock,
+  timeoutMs: number,
+  promise: Promise<T>,
+): Promise<T | undefined> {
+  let timer: Timer | undefined;
+  const timeout = new Promise<undefined>((resolve) => {
+    timer = clock.schedule(timeoutMs, () => {
+      resolve(undefined);
+    });
+  });
+  try {
+    return await Promise.race([promise, timeout]);
+  } finally {
+    timer?.cancel();
+  }
+}
+
 export class RealClock implements Clock {
   /** CLOCK_MONOTONIC, which NTP may slew but never steps. */
   monotonicMs(): number {

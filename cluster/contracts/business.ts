@@ -6,19 +6,14 @@
  * A `ref` is opaque and reveals nothing about the patient, so it may be kept in live state, CDRs and audit entries.
  */
 import type { InterfaceConfig, InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
-import { CHAT_CONTRACT, type ChatStatus } from './chat.js';
-import { CAMPAIGNS_CONTRACT } from './campaigns.js';
-import { CONSENTS_CONTRACT } from './consents.js';
+import type { ChatStatus } from './chat.js';
 import { method } from '../base/contract.js';
-import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { HIS_BULK_CONTRACT } from './his-bulk.js';
 import { HIS_REVIEW_CONTRACT } from './his-review.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
-import { SMS_CONTRACT, type SmsStatus } from './sms.js';
-import { SURGE_CONTRACT } from './surge.js';
-import { SURVEY_CONTRACT } from './surveys.js';
+import type { SmsStatus } from './sms.js';
 
 /** A record without the HIS's ID. */
 export type Referenced<Item> = Omit<Item, 'id'> & { readonly ref: string };
@@ -165,32 +160,6 @@ export interface PatientCard extends Freshness {
   readonly medication: readonly Referenced<Medication>[];
 }
 
-/**
- * The alarms of the business process. Each code is reported at most once.
- * - `hisInterfaceDown`: an interface's circuit breaker is open, or its listener could not be started.
- * - `hisBacklog`: a write has been waiting for 15 minutes.
- * - `hisDeadLetters`: writes have failed or have an unknown outcome, and need a decision.
- * - `hisMessagesRefused`: inbound messages were refused within the last hour.
- * - `hisReview`: messages whose patient is in doubt are waiting in the review list.
- * - `consentsPending`: a consent form has been waiting for its signature or time stamp for 10 minutes.
- * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
- * - `surgeRunning`: the surge plan is running.
- * - `surveyLinksStalled`: for 10 minutes, survey links could not be sent or their answers not fetched.
- * - `businessNoStore`: the store or the site data key cannot be used, so self-service is unavailable.
- */
-export type BusinessAlarmCode =
-  | 'hisInterfaceDown'
-  | 'hisBacklog'
-  | 'hisDeadLetters'
-  | 'hisMessagesRefused'
-  | 'hisReview'
-  | 'smsGatewayDown'
-  | 'consentsPending'
-  | 'publicListenerDown'
-  | 'surgeRunning'
-  | 'surveyLinksStalled'
-  | 'businessNoStore';
-
 /** The backlog is that of the site. Everything else is as seen by this node since its process started. */
 export interface InterfaceStatus {
   readonly id: string;
@@ -213,7 +182,8 @@ export interface BusinessStatus {
   readonly patientCount: number;
   readonly sms?: SmsStatus;
   readonly chat?: ChatStatus;
-  readonly alarms: readonly ServiceAlarm<BusinessAlarmCode>[];
+  /** Each code is reported at most once. The panel's text for it is `alarm.business.<code>`. */
+  readonly alarms: readonly ServiceAlarm<string>[];
 }
 
 export interface InterfaceList {
@@ -284,20 +254,9 @@ interface Done {
   readonly done: true;
 }
 
-/** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
-export const BUSINESS_CONTRACT = {
+export const HIS_CONTRACT = {
   ...HIS_BULK_CONTRACT,
   ...HIS_REVIEW_CONTRACT,
-  ...SMS_CONTRACT,
-  ...CHAT_CONTRACT,
-  ...SURGE_CONTRACT,
-  ...SURVEY_CONTRACT,
-  ...CAMPAIGNS_CONTRACT,
-  ...CONSENTS_CONTRACT,
-  ...CONVERSATIONS_CONTRACT,
-  /** Answers from memory. */
-  status: method({}).returns<BusinessStatus>(),
-
   interfaces: method({}).returns<InterfaceList>(),
   /**
    * Adds or replaces the interface with the ID in `config`. A secret that is absent is kept, unless the address of the
@@ -387,4 +346,17 @@ export const BUSINESS_CONTRACT = {
   }).returns<OutboxEntry>(),
 };
 
-export type BusinessContract = typeof BUSINESS_CONTRACT;
+export type HisContract = typeof HIS_CONTRACT;
+
+export const STATUS_CONTRACT = {
+  /** Answers from memory. */
+  status: method({}).returns<BusinessStatus>(),
+};
+
+/** A feature's contract file adds its methods with `declare module`, as a fastify plugin adds its decorators. */
+export interface PanelMethods extends HisContract {
+  readonly status: (typeof STATUS_CONTRACT)['status'];
+}
+
+/** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
+export type BusinessContract = Readonly<PanelMethods>;

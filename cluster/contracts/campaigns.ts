@@ -200,3 +200,7 @@ export const CAMPAIGNS_CONTRACT = {
 };
 
 export type CampaignsContract = typeof CAMPAIGNS_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends CampaignsContract {}
+}

@@ -1,6 +1,6 @@
 /** The web chat's methods of the business process (docs/developer/chat.md). */
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
-import { CONSENT_PAGE_CONTRACT } from './consents.js';
+import type { ConsentPageContract } from './consents.js';
 import { method } from '../base/contract.js';
 import type {
   Conversation,
@@ -8,7 +8,8 @@ import type {
   ConversationMessage,
   MessageBody,
 } from './conversations.js';
-import { anyValue, boolean, integer, oneOf, optional, string, text, type Schema } from '../base/params.js';
+import { anyValue, boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
+import type { SURVEY_PAGE_CONTRACT } from './surveys.js';
 
 export interface WidgetConfig extends Pick<ChatSettings, 'isEnabled' | 'title' | 'colour'> {
   readonly greeting: Readonly<Record<ConversationLanguage, MessageBody>>;
@@ -58,8 +59,7 @@ const token: Schema<string> = {
  * Everything that the public listener can do. It is not trusted, so no method lists conversations or names one other than
  * by its token. Every method is safe to repeat, on any node.
  */
-export const PUBLIC_CONTRACT = {
-  ...CONSENT_PAGE_CONTRACT,
+export const CHAT_WIDGET_CONTRACT = {
   /** @param refused The number of refusals since the last call. */
   publicSettings: method({ refused: integer(0) }).returns<PublicSettings>(),
   /**
@@ -84,16 +84,9 @@ export const PUBLIC_CONTRACT = {
   chatEnd: method({ token }).returns<Done>(),
   /** Accepts the offer of an emergency callback. */
   chatCallback: method({ token, number: text(40) }).returns<{ readonly isValid: boolean }>(),
-  /** Serves a path below `/s/`. `body` is a URL-encoded form. */
-  surveyPage: method({
-    method: oneOf('GET', 'POST'),
-    path: text(200),
-    body: string,
-    acceptLanguage: string,
-  }).returns<{ readonly status: number; readonly html: string }>(),
 };
 
-export type PublicContract = typeof PUBLIC_CONTRACT;
+export type PublicContract = typeof CHAT_WIDGET_CONTRACT & ConsentPageContract & typeof SURVEY_PAGE_CONTRACT;
 
 /** The panel's methods. */
 export const CHAT_CONTRACT = {
@@ -108,3 +101,7 @@ export const CHAT_CONTRACT = {
 };
 
 export type ChatContract = typeof CHAT_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends ChatContract {}
+}

@@ -221,3 +221,7 @@ export const CONSENT_PAGE_CONTRACT = {
 };
 
 export type ConsentPageContract = typeof CONSENT_PAGE_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends ConsentsContract {}
+}

@@ -79,3 +79,7 @@ export const CONVERSATIONS_CONTRACT = {
 };
 
 export type ConversationsContract = typeof CONVERSATIONS_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends ConversationsContract {}
+}

@@ -125,3 +125,7 @@ export const SMS_CONTRACT = {
 };
 
 export type SmsContract = typeof SMS_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends SmsContract {}
+}

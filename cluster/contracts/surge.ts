@@ -67,7 +67,7 @@ interface Done {
 
 const by = text(200);
 
-/** For the panel, as part of `BUSINESS_CONTRACT`. */
+/** For the panel, as part of `BusinessContract`. */
 export const SURGE_CONTRACT = {
   /** `version` is 0 until the plan is saved for the first time. */
   surgePlan: method({}).returns<{ readonly version: number; readonly plan: SurgePlan }>(),
@@ -90,3 +90,7 @@ export const SURGE_CONTRACT = {
 };
 
 export type SurgeContract = typeof SURGE_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends SurgeContract {}
+}

@@ -1,7 +1,7 @@
 /** The survey methods of the business process (docs/developer/surveys.md). */
 import type { SurveySettings } from '#firmware-config/schema/surveys.js';
 import { method } from '../base/contract.js';
-import { anyValue, integer, string, text } from '../base/params.js';
+import { anyValue, integer, oneOf, string, text } from '../base/params.js';
 
 export interface KeypadSurvey {
   readonly questionnaireId: string;
@@ -60,3 +60,18 @@ export const SURVEY_CONTRACT = {
 };
 
 export type SurveyContract = typeof SURVEY_CONTRACT;
+
+/** For the public listener. */
+export const SURVEY_PAGE_CONTRACT = {
+  /** Serves a path below `/s/`. `body` is a URL-encoded form. */
+  surveyPage: method({
+    method: oneOf('GET', 'POST'),
+    path: text(200),
+    body: string,
+    acceptLanguage: string,
+  }).returns<{ readonly status: number; readonly html: string }>(),
+};
+
+declare module './business.js' {
+  interface PanelMethods extends SurveyContract {}
+}

@@ -178,6 +178,7 @@ const IGNORED = [
   'schema_version',
   'site_lease',
   'site_merges',
+  'change_revisions',
   'panel_nodes',
   'seat_logins',
   'replica_samples',

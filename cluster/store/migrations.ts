@@ -9,6 +9,7 @@
 import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { CAMPAIGN_TABLES } from './campaign-tables.js';
+import { CHANGE_TABLES } from './change-tables.js';
 import { CONSENT_TABLES } from './consent-tables.js';
 import {
   HIS_MERGE_TABLES,
@@ -551,6 +552,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 40, statements: [...HIS_MERGE_TABLES, ...HIS_REVIEW_PARTS, RELEASED_REMINDERS] },
   { version: 41, statements: IDENTITY_LEVELS },
   { version: 42, statements: SEALS },
+  { version: 43, statements: CHANGE_TABLES },
 ];
 
 const SCHEMA_VERSION =

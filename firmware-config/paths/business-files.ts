@@ -4,7 +4,7 @@ import type { NodeConfig } from '../schema/node.js';
 export interface BusinessFiles {
   /** Serves `SELF_SERVICE_CONTRACT` to call control. */
   readonly callsSocket: string;
-  /** Serves `BUSINESS_CONTRACT` to the panel. */
+  /** Serves `BusinessContract` to the panel. */
   readonly adminSocket: string;
   /** Serves `PUBLIC_CONTRACT` to the public listener. */
   readonly publicSocket: string;

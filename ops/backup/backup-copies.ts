@@ -1,8 +1,7 @@
 /** Keeps every backup on every full node. Each node lists the others' backups, copies what it lacks and prunes its own. */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { waitAtMost } from '#cluster/audit/retry-loop.js';
-import type { Clock } from '#cluster/base/clock.js';
+import { waitAtMost, type Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Client } from '#cluster/base/contract.js';

@@ -38,6 +38,7 @@ export const NOT_COPIED: readonly string[] = [
   'sip_login_failures',
   'site_lease',
   'site_merges',
+  'change_revisions',
   'sms_parts',
   'sms_receipts',
   'sms_submissions',

@@ -4,8 +4,8 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import type { Job } from '#cluster/jobs/job.js';
 import type { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
-import type { Task } from './schedule.js';
 
 export interface CdrTaskOptions {
   readonly records: Pick<RqliteRecordUpkeep, 'closeAbandoned' | 'deleteOld' | 'deleteRevocations'>;
@@ -25,11 +25,11 @@ const BATCHES_MAX = 100;
 /** Pause between batches, which leaves the store available to other clients. */
 const PAUSE_MS = 1000;
 
-export function callRecordsTask({ records, keepYears, isOurs, clock }: CdrTaskOptions): Task {
+export function callRecordsTask({ records, keepYears, isOurs, clock }: CdrTaskOptions): Job {
   return {
     name: 'call-records',
-    expression: '20 3 * * *',
-    isOurs,
+    scope: 'site',
+    cron: '20 3 * * *',
     run: async () => {
       const nowWallMs = clock.wallMs();
       await records.closeAbandoned(nowWallMs - CALL_MS_MAX, nowWallMs);

@@ -2,7 +2,7 @@
 import type { Log } from '#cluster/base/log.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { Client } from '#cluster/base/contract.js';
-import type { Task } from './schedule.js';
+import type { Job } from '#cluster/jobs/job.js';
 
 export interface TestCallsTaskOptions {
   readonly ask: Client<CallControlContract>;
@@ -14,12 +14,13 @@ export interface TestCallsTaskOptions {
 /** Triggers are never exact, so a test that is due within this time runs now. */
 const EARLY_MS = 30_000;
 
-export function testCallsTask({ ask, isOurs, wallMs, log }: TestCallsTaskOptions): Task {
+export function testCallsTask({ ask, isOurs, wallMs, log }: TestCallsTaskOptions): Job {
   return {
     name: 'test-calls',
-    expression: '* * * * *',
-    isOurs,
+    scope: 'site',
+    cron: '* * * * *',
     run: async () => {
+      if (!isOurs()) return;
       const { isOn, tests } = await ask('testCalls');
       if (!isOn) return;
       for (const { number, trunkId, dueWallMs } of tests) {

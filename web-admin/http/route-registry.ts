@@ -6,12 +6,12 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '#cluster/base/log.js';
+import type { Job } from '#cluster/jobs/job.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
-import type { Task } from '#ops/schedule/schedule.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
 import {
@@ -72,7 +72,7 @@ export interface PanelDependencies {
    */
   readonly credentials: () => Promise<Credentials>;
   /** Adds a scheduled task. Call it while the routes are being added. */
-  readonly schedule: (task: Task) => void;
+  readonly schedule: (job: Job) => void;
   /** True on the one node that currently runs the site's singleton tasks. */
   readonly isTaskRunner: () => boolean;
   readonly connector: Connector;

@@ -1,8 +1,13 @@
 /** What the business process gives each of its features, and what it expects of them. */
 import type { Clock } from '#cluster/base/clock.js';
+import { implement, type Contract, type Handlers } from '#cluster/base/contract.js';
+import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
+import type { Job } from '#cluster/jobs/job.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { businessErrors } from '../errors.js';
 import type { BusinessStore } from './business-store.js';
 
 export interface FeatureContext {
@@ -21,9 +26,26 @@ export interface FeatureContext {
   readonly log: Log;
 }
 
+/** A feature's methods on the sockets for the panel, call control and the public listener. See `serve`. */
+export type FeatureRpc = Readonly<Partial<Record<'panel' | 'calls' | 'public', RpcMethods>>>;
+
+/** A feature's manifest. Its `feature.ts` implements it, and features.ts lists it. */
 export interface Feature {
-  /** Applies configuration changes and starts background work. Called every 5 s, never concurrently. May reject. */
-  tick(): Promise<void>;
-  /** Finishes what must not be interrupted. */
-  stop(): Promise<void>;
+  readonly rpc?: FeatureRpc;
+  /** Every serving node runs a `site` job, so its writes must be conditional or claimed. */
+  readonly jobs?: readonly Job[];
+  readonly alarms?: BusinessStatus['alarms'];
+  /** Its fields of the process's status. */
+  readonly statusFields?: Partial<BusinessStatus>;
+  /** Starts to probe, reopen or close its connections to other systems. Every node calls it every five seconds. */
+  checkConnections?(): void;
+  /** Applies its retention rules. Every serving node calls it every five minutes. */
+  deleteExpired?(): Promise<void>;
+  /** Finishes what must not be interrupted, and stops the job runners that the feature has created. */
+  stop?(): Promise<void>;
+}
+
+/** Returns RPC methods that validate their parameters against the contract. */
+export function serve<C extends Contract>(contract: C, handlers: Handlers<NoInfer<C>>): RpcMethods {
+  return implement(contract, handlers, (invalid) => businessErrors.BUSINESS_BAD_PARAM({ ...invalid }));
 }

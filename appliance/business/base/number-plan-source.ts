@@ -3,7 +3,7 @@ import { openSealed } from '#firmware-config/load/sealed-config.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { BusinessStore } from './business-store.js';
 
-/** Follows the active routing config and its number plan. */
+/** The active routing config and its number plan, as of the last `load`. */
 export class NumberPlanSource {
   readonly #store: BusinessStore;
   #sha256 = '';
@@ -18,7 +18,7 @@ export class NumberPlanSource {
     return this.routing?.numberPlan;
   }
 
-  async poll(): Promise<void> {
+  async load(): Promise<void> {
     const active = await this.#store.configVersions.findActive('routing');
     if (active === undefined || active.sha256 === this.#sha256) return;
     this.routing = openSealed('routing', JSON.parse(active.json)).config as Routing;

@@ -33,7 +33,8 @@ const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
   (SELECT 1 FROM config_versions WHERE kind = ? AND is_active = 1)`;
 const PRUNE = 'DELETE FROM config_versions WHERE kind = ? AND version < ? AND is_active = 0';
 const ACTIVE = 'SELECT * FROM config_versions WHERE kind = ? AND is_active = 1';
-const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM config_versions WHERE is_active = 1`;
+const ACTIVATION =
+  'SELECT version, sha256, activated_wall_ms FROM config_versions WHERE kind = ? AND is_active = 1';
 const PREVIOUS = `SELECT version FROM config_versions
   WHERE kind = ? AND is_active = 0 AND activated_wall_ms IS NOT NULL AND rolled_back_wall_ms IS NULL
   ORDER BY activated_wall_ms DESC, version DESC LIMIT 1`;
@@ -74,7 +75,6 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   readonly #options: RqliteConfigVersionsOptions;
   /** The last result of `findActive`, by kind. */
   readonly #lastRead = new Map<string, StoredConfig | undefined>();
-  #allActive: Promise<readonly Row[]> | undefined;
 
   constructor(options: RqliteConfigVersionsOptions) {
     this.#options = options;
@@ -155,15 +155,9 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     return versionOf(await this.#getRow(kind, version));
   }
 
-  /**
-   * Polled every second for each kind. Concurrent requests share one small query, and the text is read only when the
-   * active version has changed.
-   */
+  /** Reads the text only when the active version has changed. */
   async findActive(kind: string): Promise<StoredConfig | undefined> {
-    this.#allActive ??= this.#query([ALL_ACTIVE], 'none').finally(() => {
-      this.#allActive = undefined;
-    });
-    const row = (await this.#allActive).find((one) => one['kind'] === kind);
+    const [row] = await this.#query([ACTIVATION, kind], 'none');
     if (row === undefined) return undefined;
     const known = this.#lastRead.get(kind);
     if (known !== undefined && isSameActivation(known, row)) return known;

@@ -54,7 +54,7 @@ async function openSite(t: TestContext, smsChanges: object = {}) {
     { kind: 'http', id: 'web', name: 'Web', url: 'https://web.example', requests: [{ id: 'bill' }] },
   ])
     await a.panel('putInterface', { config, by: 'test' });
-  await b.business.tick();
+  await b.tick();
   his.slots = [{ id: 'S1', startWallMs: Date.now() + 2 * DAY_MS }];
   const { ref } = await scene.reachAppointment('set-up');
   const offer = await a.call('freeSlots', { callId: 'set-up' });
@@ -83,7 +83,7 @@ async function openSite(t: TestContext, smsChanges: object = {}) {
     centre.smsReceived().flatMap(({ text }) => pattern.exec(text)?.[0] ?? []);
   const untilSms = (pattern: RegExp, index = 0): Promise<string> =>
     waitFor(`SMS ${index} with ${String(pattern)} arrives`, async () => {
-      await b.business.tick();
+      await b.tick();
       return texts(pattern)[index];
     });
   let codes = 0;

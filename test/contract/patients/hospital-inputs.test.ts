@@ -65,7 +65,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
       [[], [], ['ambiguous']],
     );
     assert.equal(await site.counts(), { 'HIS^MR': 4, 'LIS^PI': 2 });
-    await site.b.business.tick();
+    await site.b.tick();
     assert.equal((await site.b.panel('status')).alarms, [{ code: 'hisReview', detail: '1' }]);
     await assertRejects(site.resolve('replay'), /PID-3: IDs of several authorities/);
     await site.configure({ assigningAuthority: 'HIS' });
@@ -255,7 +255,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     await assertRejects(site.b.panel('reviewContent', { id }), /not found/);
     assert.equal(await site.reasons(), ['unsupported']);
     site.b.clock.skipMs(91 * 86_400_000);
-    await site.b.business.tick();
+    await site.b.tick();
     await waitFor('the entry has expired', async () => (await site.reasons()).length === 0);
   });
 

@@ -128,7 +128,7 @@ export async function openSite(
   node.clock.shiftMs = NOW_WALL_MS - Date.now();
   // A node that is not serving loads its settings, but neither connects to a gateway nor changes a row.
   node.isServing = false;
-  await node.business.tick();
+  await node.tick();
   const config = await openStoredConfig(t, store, dataKey, clock);
   const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
   if (rotatedKeys === undefined) {

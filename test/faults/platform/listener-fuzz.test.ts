@@ -171,7 +171,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const port = 2584;
     const config = { kind: 'hl7', id: 'his', name: 'HIS', uses: [], inbound: inboundOn(port) };
     await node.panel('putInterface', { config, by: 'test' });
-    await node.business.tick();
+    await node.tick();
     const open = async () =>
       new MllpConnection(await connector.connect({ host: HOST, port }, AbortSignal.timeout(100_000)));
     const exchange = async (connection: MllpConnection, bytes: Buffer): Promise<string> => {
@@ -327,7 +327,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     ];
     assert.not.match((await fuzzHttp(target, samples, t.rng)).join(), /HTTP\/1.1 503/);
     await clock.advance(60_000);
-    await a.node.business.tick();
+    await a.node.tick();
     assert.is(await new ChatClient(a.url).send('你好'), 'opened');
   });
 

@@ -166,7 +166,7 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
     await assertUntouched(site, expired);
 
     site.intercept = PASS;
-    await site.runTask('expiry-retry');
+    await site.runTask('expiry');
     assert.equal(await site.alarms(), []);
     await assertDestroyed(site, expired);
     await site.assertPlays(held);

@@ -178,7 +178,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     const client = new ChatClient(a.url);
     const skip = (minutes: number): Promise<void> => {
       a.node.clock.shiftMs += minutes * MINUTE_MS;
-      return a.node.business.tick();
+      return a.node.tick();
     };
     const count = async (): Promise<number> =>
       (await store.query(['SELECT 1 FROM conversation_messages'], 'weak', 5000)).length;

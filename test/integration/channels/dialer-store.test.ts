@@ -1,7 +1,7 @@
 /** Automated calls, the surge plan and the report link, with two nodes' business processes on one real store. */
 import { jwtDecrypt } from 'jose';
 import { BusinessStore } from '#appliance/business/base/business-store.js';
-import { DialerFeature } from '#appliance/business/channels/dialer/dialer-feature.js';
+import { DialerFeature } from '#appliance/business/channels/dialer/feature.js';
 import { openLog } from '#cluster/base/log.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
@@ -52,7 +52,7 @@ function requestOf(keys: readonly string[], purpose: 'broadcast' | 'surge' = 'br
 
 async function tick({ a, b }: HisScene, skipMs = 0): Promise<void> {
   for (const { clock } of [a, b]) clock.shiftMs += skipMs;
-  await Promise.all([a.business.tick(), b.business.tick()]);
+  await Promise.all([a.tick(), b.tick()]);
 }
 
 async function enableSms(t: TestContext, scene: HisScene, more: object = {}): Promise<DemoSmsCentre> {

@@ -152,8 +152,7 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await waitFor('sending has begun', () => centre.smsReceived().length > 60, { intervalMs: 1 });
     scene.a.storeState = 'lost';
     await scene.a.business.stop();
-    const readCounts = () =>
-      scene.b.business.tick().then(() => scene.b.panel('smsCounts', { sinceWallMs: 0 }));
+    const readCounts = () => scene.b.tick().then(() => scene.b.panel('smsCounts', { sinceWallMs: 0 }));
     const slow = { deadlineMs: 30_000, intervalMs: 200 };
     await waitFor('node B has sent the rest', async () => ((await readCounts()).delivered ?? 0) >= 450, slow);
     scene.skip(3 * MINUTE_MS);

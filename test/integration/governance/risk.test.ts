@@ -85,7 +85,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     ];
     const lists = new RiskLists(store, dataKey);
     const tick = async (): Promise<void> => {
-      await Promise.all(nodes.map(({ business }) => business.tick()));
+      await Promise.all(nodes.map((node) => node.tick()));
       assert.equal((await nodes[0]!.panel('status')).alarms, []);
     };
     return {

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { IDLE } from '#cluster/jobs/job.js';
 import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import { encryptCallNumbers, endingIn } from '#cluster/store/cdr/call-numbers.js';
 import { CIPHERTEXT } from '#cluster/store/data-key-port.js';
@@ -136,7 +137,7 @@ const algorithmsIn = (text: string): readonly string[] =>
 spec('the cryptography profile', { deadlineMs: 120_000 }, (it) => {
   it('is switched only by a security administrator, and only when every node can read SM objects', async (t) => {
     const { put, view, services, panel, task } = await openSite(t);
-    assert.is(task.isOurs(), false);
+    assert.is(await task.run(), IDLE);
     assert.is((await put('sm', 'systemAdministrator')).statusCode, 403);
     assert.match((await put('des')).body, '"path":"profile"');
     for (const [id, fault, obstacle] of [

@@ -239,10 +239,10 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     scene.b.node.isServing = false;
     peers.tsaMode = 'up';
     scene.skip(HOUR_MS / 4);
-    await scene.b.node.business.tick();
+    await scene.b.node.tick();
     assert.equal([(await receipt.send()).status, scene.his.count('consent')], [503, 0]);
     scene.b.node.isServing = true;
-    await scene.b.node.business.tick();
+    await scene.b.node.tick();
     assert.ok((await scene.b.node.panel('status')).alarms.some(({ code }) => code === 'consentsPending'));
     await scene.until('the EMR has the form', () => scene.his.count('consent') === 1);
     const pdf = Buffer.from(await (await receipt.send({ download: 'consent' })).arrayBuffer());

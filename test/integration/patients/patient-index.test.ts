@@ -173,7 +173,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     const scene = await HisScene.open(t, store, true);
     await scene.feed(1, patient(PATIENT));
     scene.b.isServing = false;
-    await scene.b.business.tick();
+    await scene.b.tick();
     assert.is(scene.his.sinks.size, 1);
     const [requests, transactions] = [scene.his.received.length, scene.b.transactions];
     assert.is((await scene.verify('call', '19800517', scene.b)).outcome, 'unavailable');
@@ -185,7 +185,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     assert.is((await scene.b.panel('status')).interfaces[0]?.health, 'standby');
     assert.equal([scene.his.received.length, scene.b.transactions], [requests, transactions]);
     scene.b.isServing = true;
-    await scene.b.business.tick();
+    await scene.b.tick();
     assert.is(scene.his.sinks.size, 2);
     assert.is((await scene.verify('call', '19800517', scene.b)).outcome, 'matched');
   });
@@ -199,7 +199,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await scene.feed(1, patient(PATIENT), ...events);
     await scene.verify('call');
     scene.a.clock.shiftMs = 401 * DAY_MS;
-    await scene.a.business.tick();
+    await scene.a.tick();
     await waitFor('the old appointment is deleted', async () => (await count('his_items')) === 1);
     assert.equal(
       await Promise.all(['his_messages', 'his_identity_checks', 'his_patients'].map(count)),
@@ -235,7 +235,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await restorer.restoreConfiguration(false, 'test');
     await restorer.restoreRecords();
     const node = new BusinessNode(t, client, () => Promise.resolve(scene.his.createAdapter(true)), newKey);
-    await node.business.tick();
+    await node.tick();
     assert.equal((await node.panel('patientCards', { number: NUMBER, refresh: false })).cards, [card]);
     const { id } = (await node.panel('reviews')).entries[0]!;
     assert.equal(await node.panel('reviewContent', { id }), { text: 'MSH|held' });
@@ -263,7 +263,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await salvage();
     assert.is(await countOpen(), 0);
     await copyTables(store, current, /^config_versions$/);
-    await new BusinessNode(t, current, () => Promise.resolve(scene.his.createAdapter(true))).business.tick();
+    await new BusinessNode(t, current, () => Promise.resolve(scene.his.createAdapter(true))).tick();
     await waitFor(
       'the versions are joined',
       async () => (await current.query(['SELECT ref FROM his_conflicts'], 'weak', 5000)).length === 0,
@@ -287,7 +287,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
       /another user/,
     );
     await b.panel('removeInterface', { id: 'his', by: 'test' });
-    await a.business.tick();
+    await a.tick();
     assert.equal(
       (await a.panel('status')).interfaces.map(({ id }) => id),
       ['emr'],

@@ -23,7 +23,7 @@ async function waitForStates(
   ...states: OutboxEntry['state'][]
 ): Promise<readonly OutboxEntry[]> {
   await waitFor(`the writes are ${states.join(', ')}`, async () => {
-    await Promise.all([scene.a.business.tick(), scene.b.business.tick()]);
+    await Promise.all([scene.a.tick(), scene.b.tick()]);
     return (
       (await scene.b.panel('outbox', { callId })).entries.map(({ state }) => state).join() === states.join()
     );
@@ -32,7 +32,7 @@ async function waitForStates(
 }
 
 async function alarmsOf({ b }: HisScene): Promise<readonly string[]> {
-  await b.business.tick();
+  await b.tick();
   return (await b.panel('status')).alarms.map(({ code }) => code);
 }
 
@@ -220,7 +220,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
       assert.is((await scene.verify('stranger', '19800517', scene.a, '13900000000')).outcome, 'unavailable');
       scene.his.mode = 'up';
       await waitFor('a probe closes the breaker', async () => {
-        await scene.a.business.tick();
+        await scene.a.tick();
         return (await scene.a.panel('status')).interfaces[0]?.health === 'up';
       });
       assert.equal(await scene.a.call('confirmAppointment', { ...request, requestKey: 'new' }), {

@@ -271,8 +271,7 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
       const workers = [new BusinessNode(t, dying, noAdapter), new BusinessNode(t, store, noAdapter)];
       const stages = async (hours: number): Promise<readonly string[]> => {
         for (const { clock } of workers) clock.shiftMs = hours * 60 * MINUTE_MS;
-        for (let tick = 0; tick < 2; tick += 1)
-          await Promise.all(workers.map(({ business }) => business.tick()));
+        for (let tick = 0; tick < 2; tick += 1) await Promise.all(workers.map((node) => node.tick()));
         const views = await Promise.all([late, taken, done].map((path) => manager<TicketView>('GET', path)));
         return views.map(({ events }) =>
           events.flatMap(({ kind, detail }) => (kind === 'escalated' ? detail[0]!.value : [])).join(),

@@ -161,7 +161,7 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
   it('opens one ticket per message, lights the lamp until it is resolved, and handles both together', async (t) => {
     await addMessage('first', 5, '+8613800130901');
     const workers = [0, 1].map(() => new BusinessNode(t, site.store, () => ({}) as never));
-    await Promise.all(workers.map(({ business }) => business.tick()));
+    await Promise.all(workers.map((node) => node.tick()));
     const lit = async (): Promise<readonly string[]> => {
       await site.panel.tasks.find(({ name }) => name === 'message-lamps')!.run();
       const { voicemails } = site.panel.commands.findLast(({ method }) => method === 'setVoicemails')!.params;

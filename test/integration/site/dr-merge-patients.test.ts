@@ -42,7 +42,7 @@ async function open(t: TestContext) {
       at('current');
       for (const isRepeat of [false, true]) {
         const { mergedRows, unmerged } = await salvageRecords(stores, Date.now());
-        await Promise.all([site.a.business.tick(), site.b.business.tick()]);
+        await Promise.all([site.a.tick(), site.b.tick()]);
         await waitFor(
           'the versions are joined',
           async () => (await current.query(['SELECT ref FROM his_conflicts'], 'weak', 5000)).length === 0,
@@ -190,7 +190,7 @@ spec('merging two patient indexes', { deadlineMs: 60_000 }, (it, before) => {
         [['final current: 1'], ['final current: 1'], []],
       );
       assert.is((await site.reports('3')).length, 2, 'the same person has both reports');
-      await site.a.business.tick();
+      await site.a.tick();
       const reasons = await waitFor('both are in the review list', async () => {
         const { entries } = await site.a.panel('reviews');
         return entries.length === 2 && entries.map(({ reason }) => reason).toSorted();

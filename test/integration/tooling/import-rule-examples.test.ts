@@ -126,7 +126,9 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   ],
   'web-admin/ui/api.ts': [],
   'ops/drill/plan-drill.ts': ['firmware-config/render/keepalived.ts', 'cluster/audit/append-entry.ts'],
-  'ops/schedule/drill-schedule.ts': ['node-cron', 'ops/drill/plan-drill.ts'],
+  'cluster/jobs/scheduler.ts': ['node-cron'],
+  'appliance/business/features.ts': [],
+  'ops/schedule/drill-schedule.ts': ['ops/drill/plan-drill.ts'],
   'ops/lab/shuttle-main.ts': ['cluster/base/clock.ts'],
   'ops/setup/runner.mjs': ['node:child_process'],
   'ops/setup/bootstrap.mjs': ['ops/setup/runner.mjs', 'node:fs'],
@@ -166,6 +168,11 @@ interface Violation {
 const ORDER_RULE = 'call-control-order-';
 
 const VIOLATIONS: readonly Violation[] = [
+  ...['base', 'patients', 'channels', 'workforce', 'governance'].map((folder) => ({
+    rule: `business-order-${folder}`,
+    from: `appliance/business/${folder}/service.ts`,
+    to: 'appliance/business/features.ts',
+  })),
   ...ruleNames()
     .filter((rule) => rule.startsWith(ORDER_RULE))
     .map((rule) => ({

@@ -1,14 +1,18 @@
 /** Runs the features of the business process in the test's own process, on a real store. */
 import { BusinessStore } from '#appliance/business/base/business-store.js';
+import type { Feature } from '#appliance/business/base/feature.js';
 import { composeBusiness, type Business } from '#appliance/business/compose.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
-import type { HisOptions } from '#appliance/business/patients/his/his-feature.js';
+import { createFeatures } from '#appliance/business/features.js';
+import type { HisOptions } from '#appliance/business/patients/his/feature.js';
 import { RealClock } from '#cluster/base/clock.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import type { BusinessContract, SelfServiceContract } from '#cluster/contracts/business.js';
 import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { clusterErrors } from '#cluster/errors.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
@@ -21,6 +25,11 @@ import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
 
 const DEADLINE_MS = 10_000;
+const RETENTION_INTERVAL_MS = 300_000;
+
+function ignoreOutage(error: unknown): void {
+  if (!isOperatingError(error) || error.code === 'STORE_REFUSED') throw error;
+}
 
 class ShiftedClock extends RealClock {
   shiftMs = 0;
@@ -100,6 +109,9 @@ export class BusinessNode {
   readonly call: Client<SelfServiceContract>;
   readonly panel: Client<BusinessContract>;
   readonly business: Business;
+  readonly features: readonly Feature[];
+  readonly changes: ChangeFeed;
+  readonly #ranWallMs = new Map<string | Feature, number>();
   isServing = true;
   /** `replicaOnly` is a store without a leader. `lost` also stands for a node that has died. */
   storeState: 'up' | 'replicaOnly' | 'lost' = 'up';
@@ -124,21 +136,43 @@ export class BusinessNode {
           ? store.query(statement, level, deadlineMs)
           : fail(),
     };
-    this.business = composeBusiness(
-      {
-        nodeId: 'a',
-        timeZone: 'Asia/Shanghai',
-        store: new BusinessStore(faulty, this.clock),
-        dataKey: key,
-        isServing: () => this.isServing,
-        connector,
-        clock: this.clock,
-        log: openLog({ name: 'business', level: 'silent' }),
-      },
-      { his: { createAdapter, breakerOpenMs: 300 }, ...(signal && { signal }) },
-    );
+    const context = {
+      nodeId: 'a',
+      timeZone: 'Asia/Shanghai',
+      store: new BusinessStore(faulty, this.clock),
+      dataKey: key,
+      isServing: () => this.isServing,
+      connector,
+      clock: this.clock,
+      log: openLog({ name: 'business', level: 'silent' }),
+    };
+    this.features = createFeatures(context, {
+      his: { createAdapter, breakerOpenMs: 300 },
+      ...(signal && { signal }),
+    });
+    this.changes = new ChangeFeed(faulty);
+    this.business = composeBusiness(context, this.features, this.changes);
     this.call = clientOf(this.business.callMethods);
     this.panel = clientOf(this.business.panelMethods);
     t.defer(() => this.business.stop());
+  }
+
+  /** Runs every job once, in place of the scheduler. Infrequent work runs only if the clock has moved on far enough. */
+  async tick(): Promise<void> {
+    const runJobs = async (feature: Feature): Promise<void> => {
+      for (const { name, scope, pauseMs = 0, run } of feature.jobs ?? [])
+        if ((scope !== 'site' || this.isServing) && this.#isDue(name, pauseMs))
+          await run().catch(ignoreOutage);
+      feature.checkConnections?.();
+      if (this.isServing && this.#isDue(feature, RETENTION_INTERVAL_MS))
+        await feature.deleteExpired?.().catch(ignoreOutage);
+    };
+    await Promise.all(this.features.map(runJobs));
+  }
+
+  #isDue(work: string | Feature, pauseMs: number): boolean {
+    const isDue = Math.abs(this.clock.wallMs() - (this.#ranWallMs.get(work) ?? 0)) >= pauseMs;
+    if (isDue) this.#ranWallMs.set(work, this.clock.wallMs());
+    return isDue;
   }
 }

@@ -54,7 +54,7 @@ export class CampaignScene {
   }
 
   async tick(): Promise<void> {
-    await Promise.all([this.site.a.business.tick(), this.site.b.business.tick()]);
+    await Promise.all([this.site.a.tick(), this.site.b.tick()]);
   }
 
   skip(ms: number): void {

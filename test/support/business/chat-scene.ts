@@ -112,7 +112,7 @@ export async function openChatScene(
   const configure = async (change: Partial<ChatSettings>): Promise<void> => {
     const { settings, version } = await a.node.panel('chatSettings');
     await a.node.panel('putChatSettings', { settings: { ...settings, ...change }, version, by: 'test' });
-    for (const { node, listener } of [a, b]) await node.business.tick().then(() => listener.refresh());
+    for (const { node, listener } of [a, b]) await node.tick().then(() => listener.refresh());
   };
   await configure({ isEnabled: true, publicUrl: 'https://chat.hospital.example', trustedProxies: [HOST] });
   return {

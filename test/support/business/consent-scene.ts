@@ -46,7 +46,7 @@ export async function openConsentScene(t: TestContext, store: StorePort): Promis
         answers.set(name, (params: RpcParams) => business.panelMethods[name]!(params));
     },
     until: async (what, probe) => {
-      const tick = () => Promise.all(nodes.map((node) => node.business.tick()));
+      const tick = () => Promise.all(nodes.map((node) => node.tick()));
       const check = async () => (await tick().then(probe)) || notYet('not yet');
       await waitFor(what, check, { deadlineMs: 60_000, intervalMs: 400 });
     },

@@ -43,7 +43,7 @@ export class HisScene {
     const scene = new HisScene(t, store, hasFeed);
     const inbound = hasFeed ? { inbound: { isTls: false, sources: ['127.0.0.1'] } } : {};
     await scene.a.panel('putInterface', { config: { ...INTERFACE, ...inbound }, by: 'test' });
-    await scene.b.business.tick();
+    await scene.b.tick();
     return scene;
   }
 

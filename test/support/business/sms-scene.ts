@@ -40,7 +40,7 @@ export class SmsScene {
   }
 
   async tick(): Promise<void> {
-    await Promise.all([this.a.business.tick(), this.b.business.tick()]);
+    await Promise.all([this.a.tick(), this.b.tick()]);
   }
 
   async queue(

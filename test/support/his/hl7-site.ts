@@ -21,7 +21,7 @@ export class Hl7Site {
     await resetStore(store);
     const site = new Hl7Site(t, store);
     await site.configure({});
-    await site.b.business.tick();
+    await site.b.tick();
     return site;
   }
 

@@ -5,10 +5,10 @@
 import type { Seat, SeatState } from '#appliance/call-control/acd/model/seat.js';
 import type { AdminControl } from '#appliance/call-control/api/admin-control.js';
 import { conversationMethods } from '#appliance/call-control/api/conversation-methods.js';
-import { InboxFeature } from '#appliance/business/channels/inbox/inbox-feature.js';
+import { InboxFeature } from '#appliance/business/channels/inbox/feature.js';
 import { BusinessStore } from '#appliance/business/base/business-store.js';
-import { Conversations } from '#appliance/business/channels/conversations/conversations.js';
-import { SmsFeature } from '#appliance/business/channels/sms/sms-feature.js';
+import { Conversations } from '#appliance/business/channels/conversations/feature.js';
+import { SmsFeature } from '#appliance/business/channels/sms/feature.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';

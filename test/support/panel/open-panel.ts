@@ -31,10 +31,10 @@ import { buildServer, type PanelOptions } from '#web-admin/server.js';
 import type { NodeStatus, StatusSourcePort } from '#web-admin/site-state/status-source.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import type { ArchiveContract } from '#cluster/contracts/recorder.js';
+import type { Job } from '#cluster/jobs/job.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import type { Task } from '#ops/schedule/schedule.js';
 import { watchedServices } from '#web-admin/site-state/service-alarms.js';
 import {
   watchArchives,
@@ -105,7 +105,7 @@ export interface OpenedPanel {
   readonly vaults: Vaults;
   readonly archives: Archives;
   /** The tasks that the features have scheduled. Tests run them by hand. */
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly Job[];
   readonly logged: string[];
   readonly commands: RecordedCommand[];
   /**
@@ -370,7 +370,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const vaults = watchVaults(setup.vaults ?? [], clock);
   const archives = watchArchives(setup.archives ?? [], clock);
   await Promise.all([vaults.refresh(), archives.refresh()]);
-  const tasks: Task[] = [];
+  const tasks: Job[] = [];
   let { credentials } = setup;
   const live = new LiveMonitor({
     site,

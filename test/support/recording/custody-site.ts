@@ -106,7 +106,7 @@ export class CustodySite {
     await this.panel.vaults.refresh();
   }
 
-  runTask(name: string): Promise<void> {
+  runTask(name: string): Promise<unknown> {
     return this.panel.tasks.find((task) => task.name === name)!.run();
   }
 

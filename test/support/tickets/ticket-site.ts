@@ -13,7 +13,7 @@ export interface TicketPanel extends OpenedPanel {
   readonly folder: string;
   /** Logs in a new user. */
   readonly user: (roles: readonly string[], departments?: readonly string[]) => Promise<User>;
-  readonly runTask: (name: string) => Promise<void>;
+  readonly runTask: (name: string) => Promise<unknown>;
 }
 
 export async function openTicketPanel(

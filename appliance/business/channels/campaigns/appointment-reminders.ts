@@ -12,7 +12,7 @@ import { planWithdrawal, type Contact, type Recipient } from './recipient-store.
 const ENROL_INTERVAL_MS = MINUTE_MS;
 /** A change is stamped before it is committed, and by the clock of either node. */
 const CHANGE_MARGIN_MS = 30_000;
-/** Shorter than a tick. */
+/** Shorter than the job's pause. */
 const CHECK_INTERVAL_MS = 4000;
 const PATIENTS_AT_ONCE = 100;
 const OF_CHANGED_PATIENTS = `+state IN ('waiting', 'queued') AND patient_ref IN (

@@ -9,7 +9,7 @@ import type { StoredCampaign } from './campaign-store.js';
 import type { ContactCheck } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
 
-/** The most entries that a campaign has in an outbox. They last from one tick to the next at the highest usual rate. */
+/** The most entries that a campaign has in an outbox. They last from one run to the next at the highest usual rate. */
 const WINDOWS = { sms: 1000, call: 100 };
 const BATCH = 250;
 const NEWS_AT_ONCE = 1000;

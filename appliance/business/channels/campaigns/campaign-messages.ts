@@ -4,8 +4,8 @@ import type { CampaignVariable } from '#firmware-config/schema/campaign-states.j
 import { fillVariables, listVariables } from '#firmware-config/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
-import type { SmsDraft } from '../sms/sms-feature.js';
-import { SPEECH_CHARACTERS_MAX } from '../dialer/dialer-feature.js';
+import type { SmsDraft } from '../sms/feature.js';
+import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';
 import { variablesOf } from './campaign-rules.js';
 
 /** `date` is `YYYY-MM-DD`, and `time` is `HH:MM`. */

@@ -1,9 +1,9 @@
 import type { Timestamps } from '#cluster/hl7/timestamp.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { DialerFeature } from '../dialer/dialer-feature.js';
+import type { DialerFeature } from '../dialer/feature.js';
 import type { OutreachIndex } from '../../patients/his/patients/outreach-index.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import type { SmsFeature } from '../sms/feature.js';
 import type { CampaignStore } from './campaign-store.js';
 import type { RecipientStore } from './recipient-store.js';
 

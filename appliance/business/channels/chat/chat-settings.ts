@@ -3,7 +3,13 @@ import { isIPv4 } from 'node:net';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
+
+interface ActiveSettings {
+  readonly version: number;
+  readonly settings: ChatSettings;
+}
 
 const KIND = 'chat';
 
@@ -49,22 +55,9 @@ function normalise(settings: ChatSettings): ChatSettings {
   };
 }
 
-export class ChatSettingsStore {
-  readonly #versions: ConfigVersionsPort;
-  version = 0;
-  settings = INITIAL;
-
+export class ChatSettingsStore extends StoredSettings<ActiveSettings> {
   constructor(versions: ConfigVersionsPort) {
-    this.#versions = versions;
-  }
-
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if ((local?.version ?? 0) !== this.version) await this.readAtLeader();
-  }
-
-  async readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
+    super(versions, KIND, { version: 0, settings: INITIAL });
   }
 
   /** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
@@ -73,16 +66,13 @@ export class ChatSettingsStore {
     if (problems.length > 0) throw invalidConfig('chat', problems);
     const rewrite = async (): Promise<string> => {
       await this.readAtLeader();
-      if (this.version !== editedVersion) throw businessErrors.CHAT_SETTINGS_CHANGED();
+      if (this.active.version !== editedVersion) throw businessErrors.CHAT_SETTINGS_CHANGED();
       return JSON.stringify(normalise(settings));
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.readAtLeader();
+    await this.save(rewrite, by);
   }
 
-  #take(stored: StoredConfig | undefined): void {
-    if (stored === undefined) return;
-    this.version = stored.version;
-    this.settings = JSON.parse(stored.json) as ChatSettings;
+  protected parse({ version, json }: StoredConfig): ActiveSettings {
+    return { version, settings: JSON.parse(json) as ChatSettings };
   }
 }

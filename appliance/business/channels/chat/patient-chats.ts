@@ -12,7 +12,7 @@ import {
 } from '#cluster/conversations/conversation-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { Conversations } from '../conversations/conversations.js';
+import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { IDLE, maskProof, type Bot, type BotState } from './bot.js';
@@ -162,7 +162,7 @@ export class PatientChats {
   }
 
   async #findRefusal(progress: Progress | undefined, { mayOpen }: Send): Promise<SendOutcome | undefined> {
-    const { isEnabled, openChatsMax } = this.#parts.settings.settings;
+    const { isEnabled, openChatsMax } = this.#parts.settings.active.settings;
     if (progress?.conversation.state === 'ended') return 'ended';
     if (progress !== undefined) return progress.messageCount >= MESSAGES_MAX ? 'tooLong' : undefined;
     if (!isEnabled) return 'disabled';
@@ -173,7 +173,12 @@ export class PatientChats {
     const { conversations, bot, codes, queue, settings } = this.#parts;
     const { dataKey, clock } = this.#context;
     const { id } = conversation;
-    const turn = await bot.answer({ ...request, conversation, state: botState, settings: settings.settings });
+    const turn = await bot.answer({
+      ...request,
+      conversation,
+      state: botState,
+      settings: settings.active.settings,
+    });
     if (turn === 'handOver') return queue.handOver(id);
     // If both nodes answer from the same state, only the first answer counts.
     const isUnchanged = "state = 'bot' AND bot IS ?";

@@ -1,6 +1,6 @@
 /**
  * Tells the other nodes' business processes to read the store. The datagram carries no data, so a forged one only
- * causes a query, and a lost one delays a message until the next tick.
+ * causes a query, and a lost one delays a message until the change feed reports it.
  */
 import { createSocket } from 'node:dgram';
 import type { Log } from '#cluster/base/log.js';

@@ -8,11 +8,12 @@ import {
   readConversation,
 } from '#cluster/conversations/conversation-rows.js';
 import { CALLBACK_MESSAGE_ID, noticeOf, UNANSWERED_WALL_MS } from '#cluster/conversations/queue-rows.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
 import { loadSla } from '#cluster/tickets/sla.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { Conversations } from '../conversations/conversations.js';
+import type { Conversations } from '../conversations/feature.js';
 
 /** The silence after which a conversation ends, by who wrote last. */
 const SILENCE_MS = {
@@ -23,17 +24,19 @@ const SILENCE_MS = {
 const AWAY_MS = 10 * MINUTE_MS;
 const BUSY_NOTICE_MS = 3 * MINUTE_MS;
 const DESCRIPTION_MAX = 4000;
-/** Kept small because a write blocks all others. The rest follows in the next tick. */
+/** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 50;
 
 const OLD = `SELECT *, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS is_owed,
     EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS is_told
   FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms < ?`;
+const NEXT_OLD = `SELECT MIN(queued_wall_ms) + ${String(BUSY_NOTICE_MS)} AS due
+  FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms >= ?`;
 
-function hasTimedOut(conversation: Conversation, isOwed: boolean, nowWallMs: number): boolean {
+function timeoutWallMsOf(conversation: Conversation, isOwed: boolean): number {
   const { channel, changedWallMs, seenWallMs, emergencyWallMs } = conversation;
-  const isAway = channel === 'chat' && emergencyWallMs === null && nowWallMs - seenWallMs > AWAY_MS;
-  return isAway || nowWallMs - changedWallMs > SILENCE_MS[channel][isOwed ? 'patient' : 'agent'];
+  const awayWallMs = channel === 'chat' && emergencyWallMs === null ? seenWallMs + AWAY_MS : Infinity;
+  return Math.min(awayWallMs, changedWallMs + SILENCE_MS[channel][isOwed ? 'patient' : 'agent']);
 }
 
 async function planTicket(
@@ -68,20 +71,28 @@ async function planTicket(
   return [ticket];
 }
 
-/** Also tells the patient of a chat, once, that no agent is free yet. Safe to run on every node at once. */
+/**
+ * Also tells the patient of a chat, once, that no agent is free yet. Safe to run on every node at once.
+ * @returns The time of the next timeout or notice.
+ */
 export async function endSilentConversations(
   context: FeatureContext,
   conversations: Conversations,
-): Promise<void> {
+): Promise<number> {
   const { store, dataKey, clock } = context;
+  if (!dataKey.isLoaded) return AGAIN;
   const nowWallMs = Math.floor(clock.wallMs());
   const statements: Statement[] = [];
+  const [next] = await store.readReplica([NEXT_OLD, nowWallMs - BUSY_NOTICE_MS]);
+  let dueWallMs = Number(next?.['due'] ?? IDLE);
   for (const row of await store.readReplica([OLD, nowWallMs - BUSY_NOTICE_MS])) {
     if (statements.length >= BATCH) break;
     const conversation = readConversation(dataKey, row);
     const { id, channel, revision, answeredWallMs } = conversation;
     const isOwed = row['is_owed'] === 1;
-    if (hasTimedOut(conversation, isOwed, nowWallMs))
+    const timeoutWallMs = timeoutWallMsOf(conversation, isOwed);
+    dueWallMs = Math.min(dueWallMs, timeoutWallMs);
+    if (timeoutWallMs < nowWallMs)
       statements.push(
         ...planEndConversation(dataKey, id, 'timeout', nowWallMs, ['revision = ?', revision]),
         ...(isOwed ? await planTicket(context, conversations, conversation) : []),
@@ -90,4 +101,5 @@ export async function endSilentConversations(
       statements.push(planAddMessage(dataKey, id, noticeOf('busy', 'closed', nowWallMs), inState('queued')));
   }
   if (statements.length > 0) await conversations.write(statements);
+  return dueWallMs;
 }

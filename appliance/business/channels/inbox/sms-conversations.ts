@@ -10,16 +10,16 @@ import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { Conversations } from '../conversations/conversations.js';
+import type { SmsPort } from '../../base/sms-port.js';
+import type { Conversations } from '../conversations/feature.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { SEALED } from '../sms/sms-outbox.js';
 import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 
 export interface SmsConversationParts {
   readonly conversations: Pick<Conversations, 'write'>;
-  readonly sms: Pick<SmsFeature, 'queue'>;
+  readonly sms: SmsPort;
   readonly getRouting: () => Promise<Routing>;
 }
 

@@ -5,22 +5,12 @@ import type { BusinessContract } from '#cluster/contracts/business.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
-import type { SmsFeature } from './sms-feature.js';
+import { CODE_VALID_MS, type CodeRequest, type CodesPort } from '../../base/sms-port.js';
+import type { SmsFeature } from './feature.js';
 import { idOf } from './sms-inbox.js';
-
-export interface CodeRequest {
-  /** Unique for each code. */
-  readonly key: string;
-  readonly phone: string;
-  readonly code: string;
-  /** The text, with the variable `{code}`. It is used if there is no template. */
-  readonly text: string;
-  readonly templateId: string | undefined;
-}
 
 type FindPatients = Handlers<BusinessContract>['patientCards'];
 
-export const CODE_VALID_MS = 300_000;
 /** The daily limits leave room for reminders within the SMS settings' default limit per number. */
 export const ANONYMOUS_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
 /** Anyone can request chat or IVR codes for a number, which must not keep its owner from signing or withdrawing a consent. */
@@ -34,7 +24,7 @@ const SENT = `SELECT
   FROM sms_messages WHERE number_hash = ? AND purpose = 'code' AND created_wall_ms > ?`;
 const SENT_STATES = ['sending', 'sent', 'delivered', 'unknown'];
 
-export class OneTimeCodes {
+export class OneTimeCodes implements CodesPort {
   readonly #context: FeatureContext;
   readonly #sms: SmsFeature;
   readonly #findPatients: FindPatients;
@@ -55,7 +45,7 @@ export class OneTimeCodes {
 
   /** Returns the number in international form, if it can be a mobile number. */
   async findMobileNumber(written: string): Promise<string | undefined> {
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     const plan = this.#numberPlan.current;
     const number = plan && normaliseTypedNumber(written, plan);
     return number !== undefined && /^\+(?:861[3-9]\d{9}|(?!86)\d{8,15})$/.test(number) ? number : undefined;

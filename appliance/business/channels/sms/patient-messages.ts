@@ -2,15 +2,16 @@
 import { localeTimeText } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { FeatureContext } from '../../base/feature.js';
+import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { ANONYMOUS_LIMITS, type OneTimeCodes } from './one-time-codes.js';
-import type { SmsFeature } from './sms-feature.js';
+import type { SmsFeature } from './feature.js';
 import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './sms-settings.js';
 
 const CODE_TEXT = '您的电话自助服务验证码是{code}，5分钟内有效，请勿告诉任何人。';
 const CHANGES = { book: '预约成功', confirm: '已确认', cancel: '已取消' };
 const NOTICE_VALID_MS = 86_400_000;
 
-export class PatientMessages {
+export class PatientMessages implements PatientMessagesPort {
   readonly #context: FeatureContext;
   readonly #sms: SmsFeature;
   readonly #codes: OneTimeCodes;

@@ -1,5 +1,6 @@
 /** Stores replies, receipts and opt-outs. */
 import { createHash, randomUUID } from 'node:crypto';
+import { IDLE } from '#cluster/jobs/job.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -77,7 +78,7 @@ export class SmsInbox implements InboundSink {
   }
 
   /** Stores the long replies whose missing parts have not arrived, with a mark in their place. */
-  async joinOverdue(): Promise<void> {
+  async joinOverdue(): Promise<number> {
     const { store } = this.#context;
     const sql = 'SELECT DISTINCT reference FROM sms_parts WHERE wall_ms < ? LIMIT 100';
     for (const row of await store.readReplica([sql, this.#nowWallMs() - PARTS_WAIT_MS])) {
@@ -85,6 +86,8 @@ export class SmsInbox implements InboundSink {
       const rows = await store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
       if (rows.length > 0) await this.#join(reference, rows);
     }
+    const [oldest] = await store.readReplica(['SELECT MIN(wall_ms) AS wall_ms FROM sms_parts']);
+    return Number(oldest?.['wall_ms'] ?? IDLE) + PARTS_WAIT_MS;
   }
 
   /** @param by Null for the patient's own reply. */

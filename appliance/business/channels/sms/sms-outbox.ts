@@ -2,8 +2,9 @@
  * The table of outgoing messages. A message is sent only by the process that has read its own claim back from the leader.
  * A claim that expires makes the outcome unknown; it never makes the message due again.
  */
-import { randomUUID } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { IDLE } from '#cluster/jobs/job.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
@@ -30,6 +31,8 @@ export interface Backlog {
   readonly hasDue: boolean;
   /** Whether a message or a claim has expired. */
   readonly hasExpired: boolean;
+  /** When the first of the two becomes true. */
+  readonly dueWallMs: number;
 }
 
 export const SEALED = 'sms_messages.sealed';
@@ -50,10 +53,13 @@ const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, creat
     ELSE ? END)
   ON CONFLICT (id) DO NOTHING`;
 /** The limit counts the claims of all nodes in the last second. */
-const CLAIM = `UPDATE sms_messages SET state = 'sending', claim = ?, claimed_wall_ms = ?, attempts = attempts + 1
-  WHERE id IN (SELECT id FROM sms_messages WHERE state = 'waiting' AND due_wall_ms <= ? AND expires_wall_ms > ?
-    ORDER BY priority, created_wall_ms
-    LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))))`;
+const RATE_LIMIT = 'MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))';
+const WORK: AtMostOnce = {
+  table: 'sms_messages',
+  onExpiry: 'markUnknown',
+  claimedState: 'sending',
+  expiry: `claimed_wall_ms + ${String(CLAIM_MS)}`,
+};
 // The next two statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
 // one statement for a batch costs much less than one for each message.
 /** The sender knows the outcome better than the expiry of its claim. */
@@ -68,8 +74,8 @@ const LINK = `INSERT OR IGNORE INTO sms_submissions (message_id, gateway_id, wal
   SELECT m.id, given.value ->> 'gatewayId', m.claimed_wall_ms
   FROM json_each(?) given CROSS JOIN sms_messages m ON m.id = given.value ->> 'id'`;
 const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
-    MAX(state = 'waiting' AND due_wall_ms <= ?) AS has_due,
-    MAX(iif(state = 'waiting', expires_wall_ms, claimed_wall_ms + ${String(CLAIM_MS)}) <= ?) AS has_expired
+    MIN(iif(state = 'waiting', due_wall_ms, NULL)) AS due,
+    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
   FROM sms_messages WHERE state IN ('waiting', 'sending')`;
 const STATE_AFTER = {
   sent: 'sent',
@@ -120,12 +126,19 @@ export class SmsOutbox {
   /** Claims the most urgent messages that are due, within the site's rate. */
   async claim(countMax: number, perSecond: number): Promise<Claim> {
     const { store, dataKey } = this.#context;
-    const [token, now] = [randomUUID(), this.#nowWallMs()];
-    // The upper bound keeps a clock that was set back from stopping the queue.
-    await store.write([[CLAIM, token, now, now, now, countMax, perSecond, now - 999, now + 1000]]);
-    const sql =
-      "SELECT id, priority, sealed FROM sms_messages WHERE state = 'sending' AND claim = ? ORDER BY priority, created_wall_ms";
-    const messages = (await store.read([sql, token])).map(({ id, priority, sealed }) => ({
+    const now = this.#nowWallMs();
+    const { claim: token, rows } = await claimDue(store, WORK, now, {
+      selections: [
+        {
+          where: ['due_wall_ms <= ? AND expires_wall_ms > ?', now, now],
+          // The upper bound keeps a clock that was set back from stopping the queue.
+          limit: [RATE_LIMIT, countMax, perSecond, now - 999, now + 1000],
+        },
+      ],
+      orderBy: 'priority, created_wall_ms',
+      set: ['claimed_wall_ms = ?, attempts = attempts + 1', now],
+    });
+    const messages = rows.map(({ id, priority, sealed }) => ({
       id: String(id),
       isOptional: Number(priority) >= OPTIONAL_PRIORITY,
       content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent,
@@ -146,22 +159,20 @@ export class SmsOutbox {
     const now = this.#nowWallMs();
     return this.#context.store.write([
       ["UPDATE sms_messages SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
-      [
-        `UPDATE sms_messages SET state = 'unknown', problem = 'the sending node stopped before it recorded the outcome'
-          WHERE state = 'sending' AND claimed_wall_ms <= ?`,
-        now - CLAIM_MS,
-      ],
+      planExpiry(WORK, now),
     ]);
   }
 
   async readBacklog(): Promise<Backlog> {
     const now = this.#nowWallMs();
-    const [row = {}] = await this.#context.store.readReplica([BACKLOG, now, now]);
+    const [row = {}] = await this.#context.store.readReplica([BACKLOG]);
+    const [due, expiry] = [Number(row['due'] ?? IDLE), Number(row['expiry'] ?? IDLE)];
     return {
       waiting: Number(row['waiting']),
       oldestWallMs: row['oldest'] as number | null,
-      hasDue: row['has_due'] === 1,
-      hasExpired: row['has_expired'] === 1,
+      hasDue: due <= now,
+      hasExpired: expiry <= now,
+      dueWallMs: Math.min(due, expiry),
     };
   }
 

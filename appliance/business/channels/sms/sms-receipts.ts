@@ -3,6 +3,7 @@
  * response that gives its message an ID, and at another node.
  */
 import { randomUUID } from 'node:crypto';
+import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { DELIVERED } from './gateways/sms-gateway.js';
@@ -56,6 +57,11 @@ export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): r
 
 export async function hasDueReceipts({ store, clock }: FeatureContext): Promise<boolean> {
   return (await store.readReplica([DUE, Math.floor(clock.wallMs()), 1])).length > 0;
+}
+
+export async function readNextReceiptWallMs({ store }: FeatureContext): Promise<number> {
+  const [row] = await store.readReplica(['SELECT MIN(due_wall_ms) AS due FROM sms_unmatched_receipts']);
+  return Number(row?.['due'] ?? IDLE);
 }
 
 export async function applyReceipts({ store, clock, isServing }: FeatureContext): Promise<void> {

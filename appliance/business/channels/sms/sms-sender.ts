@@ -1,6 +1,6 @@
 /** Sends the waiting messages through the gateway, and tracks the gateway's health. */
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { SmsSettings } from '#firmware-config/schema/sms.js';
-import { BackgroundTask } from '../../base/background-task.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { HttpGateway } from './gateways/http-gateway.js';
@@ -29,7 +29,7 @@ export class SmsSender {
   readonly #outbox: SmsOutbox;
   readonly #sink: InboundSink;
   readonly #check: SendCheck;
-  readonly #task: BackgroundTask;
+  readonly #task: JobRunner;
   #active: (Link & { readonly gateway: SmsGateway }) | undefined;
   /** Null if the last exchange worked, and undefined before the first one. */
   problem: string | null | undefined;
@@ -39,7 +39,7 @@ export class SmsSender {
     this.#outbox = outbox;
     this.#sink = sink;
     this.#check = check;
-    this.#task = new BackgroundTask('send SMS', context.log, () => this.#sendDue());
+    this.#task = new JobRunner(context, { name: 'send-sms', run: () => this.#sendDue() });
   }
 
   /** Connects to a gateway, or to none. A replaced gateway first finishes its batch. Calls must not overlap. */
@@ -59,7 +59,11 @@ export class SmsSender {
   }
 
   wake(): void {
-    this.#task.wake();
+    void this.#task.run();
+  }
+
+  stop(): Promise<void> {
+    return this.#task.stop();
   }
 
   /** Uses a temporary connection if this node has none. Never rejects. */

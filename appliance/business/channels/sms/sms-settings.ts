@@ -2,12 +2,13 @@
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { listVariables } from '#firmware-config/sms/model/sms-text.js';
 import type { SmsSettingsView } from '#cluster/contracts/sms.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { SmsGatewaySettings, SmsSettings } from '#firmware-config/schema/sms.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
+import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 
 const KIND = 'sms';
@@ -125,13 +126,11 @@ function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): read
   return [{ path: 'reportPortal.templateId', problem: 'cannot be used', fix }];
 }
 
-export class SmsSettingsStore {
-  readonly #versions: ConfigVersionsPort;
+export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   readonly #dataKey: FeatureContext['dataKey'];
-  active = INITIAL;
 
   constructor({ store, dataKey }: FeatureContext) {
-    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, INITIAL);
     this.#dataKey = dataKey;
   }
 
@@ -147,20 +146,6 @@ export class SmsSettingsStore {
     };
   }
 
-  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if ((local?.version ?? 0) === this.active.version) return;
-    await this.readAtLeader().catch((error: unknown) => {
-      if (this.active !== INITIAL) throw error;
-      this.#take(local);
-    });
-  }
-
-  async readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
-  }
-
   /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
   async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
     const rewrite = async (): Promise<string> => {
@@ -171,8 +156,7 @@ export class SmsSettingsStore {
         callbackToken: callbackToken === '' ? randomBytes(24).toString('hex') : callbackToken,
       });
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.readAtLeader();
+    await this.save(rewrite, by);
   }
 
   /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
@@ -207,8 +191,7 @@ export class SmsSettingsStore {
     return settings;
   }
 
-  #take(stored: StoredConfig | undefined): void {
-    if (stored !== undefined && stored.version !== this.active.version)
-      this.active = { ...(JSON.parse(stored.json) as ActiveSettings), version: stored.version };
+  protected parse({ version, json }: StoredConfig): ActiveSettings {
+    return { ...(JSON.parse(json) as ActiveSettings), version };
   }
 }

@@ -4,8 +4,8 @@ import type { ReserveAgentStatus } from '#cluster/contracts/surge.js';
 import type { SmsState } from '#firmware-config/schema/sms-states.js';
 import type { ReserveAgent, SurgePlan } from '#firmware-config/schema/surge.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { outboundIdOf, type DialerFeature } from '../dialer/dialer-feature.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import { outboundIdOf, type DialerFeature } from '../dialer/feature.js';
+import type { SmsFeature } from '../sms/feature.js';
 import { idOf } from '../sms/sms-inbox.js';
 
 export interface Channels {

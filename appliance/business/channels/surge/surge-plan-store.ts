@@ -1,13 +1,19 @@
 /** Keeps the surge plan, which is versioned and encrypted in the store, and follows changes to it. */
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { SurgePlan } from '#firmware-config/schema/surge.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
+import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
+
+interface ActivePlan {
+  readonly version: number;
+  readonly plan: SurgePlan;
+}
 
 const KIND = 'surge';
 
@@ -25,32 +31,17 @@ const INITIAL: SurgePlan = {
   announcement: 'surge',
 };
 
-export class SurgePlanStore {
-  readonly #versions: ConfigVersionsPort;
+export class SurgePlanStore extends StoredSettings<ActivePlan> {
   readonly #numberPlan: NumberPlanSource;
-  active = { version: 0, plan: INITIAL };
 
   constructor({ store, dataKey }: FeatureContext) {
-    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, { version: 0, plan: INITIAL });
     this.#numberPlan = new NumberPlanSource(store);
-  }
-
-  /** Reads the replica. A change is confirmed at the leader, because the replica may be behind. */
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if ((local?.version ?? 0) === this.active.version) return;
-    await this.readAtLeader().catch(() => {
-      if (this.active.version === 0) this.#take(local);
-    });
-  }
-
-  async readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
   }
 
   /** @throws CONFIG_INVALID, SURGE_PLAN_CHANGED */
   async put(plan: SurgePlan, editedVersion: number, by: string): Promise<void> {
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     const problems = this.#findProblems(plan);
     if (problems.length > 0) throw invalidConfig('surge', problems);
     const rewrite = async (): Promise<string> => {
@@ -58,8 +49,7 @@ export class SurgePlanStore {
       if (this.active.version !== editedVersion) throw businessErrors.SURGE_PLAN_CHANGED();
       return JSON.stringify(plan);
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.readAtLeader();
+    await this.save(rewrite, by);
   }
 
   #findProblems({ agents }: SurgePlan): readonly Problem[] {
@@ -85,8 +75,7 @@ export class SurgePlanStore {
     });
   }
 
-  #take(stored: StoredConfig | undefined): void {
-    if (stored !== undefined)
-      this.active = { version: stored.version, plan: JSON.parse(stored.json) as SurgePlan };
+  protected parse({ version, json }: StoredConfig): ActivePlan {
+    return { version, plan: JSON.parse(json) as SurgePlan };
   }
 }

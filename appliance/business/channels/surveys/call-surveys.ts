@@ -67,11 +67,11 @@ export class CallSurveys {
       return !this.#skipped.has(contactId) && findSampled(settings, contact) !== undefined;
     });
     if (sampled.length === 0) return;
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     const offers = new Map<string, readonly Statement[]>();
     for (const row of sampled.slice(0, BATCH)) {
       const contact = this.#contactOf(row, 'sms');
-      // The next tick decides about a second call from the same number, when the first one's survey is stored.
+      // The next run decides about a second call from the same number, when the first one's survey is stored.
       if (offers.has(contact.phone)) continue;
       const isMobile = this.#isMobile(contact.phone);
       const questionnaire = isMobile ? await this.#responses.findQuestionnaire(contact) : undefined;

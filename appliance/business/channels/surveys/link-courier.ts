@@ -7,7 +7,7 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import type { SmsPort } from '../../base/sms-port.js';
 import { exchange, withoutTrailingSlash } from './outside-service.js';
 import type { SurveyLinks } from './survey-links.js';
 import type { ActiveSurveySettings } from './survey-settings.js';
@@ -20,14 +20,14 @@ const STALLED_MS = 10 * MINUTE_MS;
 export class LinkCourier {
   readonly #context: FeatureContext;
   readonly #links: SurveyLinks;
-  readonly #sms: Pick<SmsFeature, 'queue'>;
+  readonly #sms: SmsPort;
   #fetchedWallMs = -Infinity;
   #fetchProblem: string | null = null;
   #workedMs: number;
   contactedWallMs: number | null = null;
   problem: string | null = null;
 
-  constructor(context: FeatureContext, links: SurveyLinks, sms: Pick<SmsFeature, 'queue'>) {
+  constructor(context: FeatureContext, links: SurveyLinks, sms: SmsPort) {
     this.#context = context;
     this.#links = links;
     this.#sms = sms;

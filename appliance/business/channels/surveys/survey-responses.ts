@@ -34,7 +34,7 @@ interface Personal {
   readonly comment?: string;
 }
 
-/** Kept small because a write blocks all others. The rest follows in the next tick. */
+/** Kept small because a write blocks all others. The rest follows in the next run. */
 export const BATCH = 50;
 /** After this time only the scores remain. It is also the longest `repeatAfterDays`. */
 const PERSONAL_DATA_MS = 180 * DAY_MS;

@@ -2,13 +2,14 @@
 import { X509Certificate } from 'node:crypto';
 import type { SurveySettingsView } from '#cluster/contracts/surveys.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { createAnswerKeys, type AnswerKeys } from '#cluster/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#firmware-config/defaults/default-surveys.js';
 import type { SurveySettings } from '#firmware-config/schema/surveys.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 
 const KIND = 'surveys';
@@ -111,32 +112,18 @@ function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem>
     yield { path: 'links.toHour', problem: 'is too early', fix: 'Enter an hour after the start of sending.' };
 }
 
-export class SurveySettingsStore {
-  readonly #versions: ConfigVersionsPort;
-  active: ActiveSurveySettings = { version: 0, settings: DEFAULT_SURVEY_SETTINGS };
-
+export class SurveySettingsStore extends StoredSettings<ActiveSurveySettings> {
   constructor({ store, dataKey }: FeatureContext) {
-    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, {
+      version: 0,
+      settings: DEFAULT_SURVEY_SETTINGS,
+    });
   }
 
   get view(): SurveySettingsView {
     const { version, settings } = this.active;
     const { key, ...links } = settings.links;
     return { version, settings: { ...settings, links }, hasKey: key !== undefined };
-  }
-
-  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if ((local?.version ?? 0) === this.active.version) return;
-    await this.readAtLeader().catch((error: unknown) => {
-      if (this.active.version !== 0) throw error;
-      this.#take(local);
-    });
-  }
-
-  async readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
   }
 
   /** @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED */
@@ -155,12 +142,10 @@ export class SurveySettingsStore {
       if (problems.length > 0) throw invalidConfig('survey', problems);
       return JSON.stringify({ settings, answerKeys });
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.readAtLeader();
+    await this.save(rewrite, by);
   }
 
-  #take(stored: StoredConfig | undefined): void {
-    if (stored !== undefined && stored.version !== this.active.version)
-      this.active = { ...(JSON.parse(stored.json) as ActiveSurveySettings), version: stored.version };
+  protected parse({ version, json }: StoredConfig): ActiveSurveySettings {
+    return { ...(JSON.parse(json) as ActiveSurveySettings), version };
   }
 }

@@ -2,15 +2,16 @@
  * Signs the pending documents and hands them to the HIS outbox. Any serving node claims a document for a while, and one
  * that fails is due again later. A PDF is stored only when it has a valid time stamp.
  */
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { ConsentDocument, SignedPdf } from '#cluster/contracts/consents.js';
+import { claimDue } from '#cluster/jobs/claim.js';
+import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
-import { BackgroundTask } from '../../base/background-task.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { HisFeature } from '../his/his-feature.js';
+import type { HisFeature } from '../his/feature.js';
 import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';
 import { planComplete, type ConsentStore } from './consent-store.js';
 import { consentErrors } from './errors.js';
@@ -48,7 +49,7 @@ export const sha256Of = (base64: string): string =>
 export class ConsentDocuments {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
-  readonly #worker: BackgroundTask;
+  readonly #worker: JobRunner;
   /** The version of the settings whose PIN or password was refused. This process does not try it again. */
   #denied: { readonly version: number; readonly failure: Failure } | undefined;
   #isStopped = false;
@@ -57,35 +58,41 @@ export class ConsentDocuments {
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
     this.#parts = parts;
-    this.#worker = new BackgroundTask('sign consent forms', context.log, async () => {
-      await this.#signDue();
-      await this.#writeToHis();
+    this.#worker = new JobRunner(context, {
+      name: 'sign-consent-forms',
+      run: async () => {
+        await this.#signDue();
+        await this.#writeToHis();
+      },
     });
   }
 
-  /** Without work this is one query of the local replica. */
-  async tick(): Promise<void> {
+  /** Updates the alarm and starts the work that is due. Returns when either is due next. */
+  async findWork(): Promise<number> {
     const { store, isServing } = this.#context;
     const sql = `SELECT MIN(created_wall_ms) AS oldest, MIN(due_wall_ms) AS due, MAX(problem) AS problem,
       EXISTS (SELECT 1 ${OPEN} AND signed_wall_ms IS NOT NULL) AS is_unwritten ${PENDING}`;
     const [row] = isServing() ? await store.readReplica([sql]) : [];
     const nowWallMs = this.#nowWallMs;
-    const isLate = nowWallMs - Number(row?.['oldest'] ?? nowWallMs) >= ALARM_AFTER_MS;
+    const lateWallMs = Number(row?.['oldest'] ?? IDLE) + ALARM_AFTER_MS;
+    const isLate = lateWallMs <= nowWallMs;
     this.alarms = isLate
       ? [{ code: 'consentsPending', detail: (row?.['problem'] as string | null) ?? '' }]
       : [];
-    const isDue = Number(row?.['due'] ?? Infinity) <= nowWallMs;
-    if (isDue || (row?.['is_unwritten'] === 1 && this.#parts.his.takesConsents)) this.wake();
+    const isUnwritten = row?.['is_unwritten'] === 1 && this.#parts.his.takesConsents;
+    const dueWallMs = isUnwritten ? AGAIN : Number(row?.['due'] ?? IDLE);
+    if (dueWallMs <= nowWallMs) this.wake();
+    return Math.min(dueWallMs, isLate ? IDLE : lateWallMs);
   }
 
   wake(): void {
-    this.#worker.wake();
+    void this.#worker.run();
   }
 
   /** A document that is interrupted is signed again when its claim has expired. */
   stop(): Promise<void> {
     this.#isStopped = true;
-    return this.#worker.settle();
+    return this.#worker.stop();
   }
 
   async list(id: string): Promise<readonly ConsentDocument[]> {
@@ -152,21 +159,19 @@ export class ConsentDocuments {
   async #attempt({ id, kind }: DocumentKey, readClaim: string, attempts: number): Promise<void> {
     const { store, dataKey, log } = this.#context;
     const { consents, settings } = this.#parts;
-    const claim = randomUUID();
     const update = (columns: string): string =>
       `UPDATE consent_documents SET ${columns} WHERE ${THIS_ONE} AND claim = ? AND signed_wall_ms IS NULL`;
-    await store.write([
-      [
-        update('claim = ?, due_wall_ms = ?, attempts = attempts + 1'),
-        claim,
-        this.#nowWallMs + LEASE_MS,
-        id,
-        kind,
-        readClaim,
-      ],
-    ]);
-    const [row] = await store.read([`SELECT claim FROM consent_documents WHERE ${THIS_ONE}`, id, kind]);
-    if (row?.['claim'] !== claim) return;
+    const work = {
+      table: 'consent_documents',
+      isPending: 'write_id IS NULL AND signed_wall_ms IS NULL',
+      onExpiry: 'retry',
+      untilWallMs: this.#nowWallMs + LEASE_MS,
+    } as const;
+    const { claim, rows } = await claimDue(store, work, this.#nowWallMs, {
+      selections: [{ where: [`${THIS_ONE} AND claim = ?`, id, kind, readClaim] }],
+      set: ['attempts = attempts + 1'],
+    });
+    if (rows.length === 0) return;
     const document = { kind, consent: await consents.get(id) };
     const result = await this.sign(await settings.get(), { document, isRetry: attempts > 0 }, SIGN_MS);
     if ('problem' in result) {

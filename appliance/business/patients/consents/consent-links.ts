@@ -8,8 +8,7 @@ import type { Consent } from '#cluster/contracts/consents.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { CODE_VALID_MS, type OneTimeCodes } from '../../channels/sms/one-time-codes.js';
-import type { SmsFeature } from '../../channels/sms/sms-feature.js';
+import { CODE_VALID_MS, type CodesPort, type SmsPort } from '../../base/sms-port.js';
 
 export interface Link {
   readonly token: string;
@@ -39,10 +38,10 @@ const createSecret = (): string => randomBytes(16).toString('base64url');
 
 export class ConsentLinks {
   readonly #context: FeatureContext;
-  readonly #sms: Pick<SmsFeature, 'queue'>;
-  readonly #codes: OneTimeCodes;
+  readonly #sms: SmsPort;
+  readonly #codes: CodesPort;
 
-  constructor(context: FeatureContext, sms: Pick<SmsFeature, 'queue'>, codes: OneTimeCodes) {
+  constructor(context: FeatureContext, sms: SmsPort, codes: CodesPort) {
     this.#context = context;
     this.#sms = sms;
     this.#codes = codes;

@@ -1,13 +1,14 @@
 /** Keeps the signing settings, which are versioned and encrypted in the store, and follows changes to them. */
 import type { ConsentSettingsView } from '#cluster/contracts/consents.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { SIGNING_SECRETS } from '#firmware-config/schema/consent-types.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { StoredSettings } from '../../base/stored-settings.js';
 import { consentErrors } from './errors.js';
 import type { SigningConfig } from './signer/jobs.js';
 import { parseCertificates } from './signer/signing-key.js';
@@ -63,13 +64,9 @@ function* findProblems(settings: ConsentSettings): Generator<Problem> {
     };
 }
 
-export class ConsentSettingsStore {
-  readonly #versions: ConfigVersionsPort;
-  /** Undefined until the settings are saved for the first time. */
-  active: ActiveConfig | undefined;
-
+export class ConsentSettingsStore extends StoredSettings<ActiveConfig | undefined> {
   constructor({ store, dataKey }: FeatureContext) {
-    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, undefined);
   }
 
   get view(): ConsentSettingsView {
@@ -80,23 +77,9 @@ export class ConsentSettingsStore {
     return { version, settings: Object.fromEntries(shown) as ConsentSettings, secretNames };
   }
 
-  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if (local?.version === this.active?.version) return;
-    await this.#readAtLeader().catch((error: unknown) => {
-      if (this.active !== undefined) throw error;
-      this.#take(local);
-    });
-  }
-
-  refresh(): Promise<void> {
-    return this.#readAtLeader().catch(() => this.poll());
-  }
-
   /** @throws CONSENT_NOT_SET_UP */
   async get(): Promise<ActiveConfig> {
-    await this.poll();
+    await this.load();
     if (this.active === undefined) throw consentErrors.CONSENT_NOT_SET_UP();
     return this.active;
   }
@@ -104,7 +87,7 @@ export class ConsentSettingsStore {
   /** @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED */
   async put(input: ConsentSettings, editedVersion: number, by: string): Promise<void> {
     const rewrite = async (): Promise<string> => {
-      await this.#readAtLeader();
+      await this.readAtLeader();
       const { version = 0, settings: saved = input, demoCa = createDemoSigningCa() } = this.active ?? {};
       if (version !== editedVersion) throw consentErrors.CONSENT_SETTINGS_CHANGED();
       const kept = SIGNING_SECRETS.filter((name) =>
@@ -118,16 +101,10 @@ export class ConsentSettingsStore {
       if (problems.length > 0) throw invalidConfig('signing', problems);
       return JSON.stringify({ settings, demoCa } satisfies SigningConfig);
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.#readAtLeader();
+    await this.save(rewrite, by);
   }
 
-  async #readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
-  }
-
-  #take(stored: StoredConfig | undefined): void {
-    if (stored !== undefined && stored.version !== this.active?.version)
-      this.active = { ...(JSON.parse(stored.json) as SigningConfig), version: stored.version };
+  protected parse({ version, json }: StoredConfig): ActiveConfig {
+    return { ...(JSON.parse(json) as SigningConfig), version };
   }
 }

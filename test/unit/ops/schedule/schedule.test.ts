@@ -2,12 +2,11 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { CallControlContract, ScheduledTest } from '#cluster/contracts/call-control.js';
 import { createClient } from '#cluster/base/contract.js';
+import type { Job } from '#cluster/jobs/job.js';
 import { callRecordsTask } from '#ops/schedule/cdr-task.js';
-import { startSchedule, type Task } from '#ops/schedule/schedule.js';
 import { testCallsTask } from '#ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '#ops/schedule/choose-runner.js';
 import { assert, spec } from '#test/support/spec.js';
-import { waitFor } from '#test/support/wait.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 
@@ -26,77 +25,6 @@ spec('node that runs singleton tasks', (it) => {
       const addresses = Object.entries(held).map(([homeNodeId, holder]) => ({ homeNodeId, holder }));
       assert.is(findTaskRunner(addresses), runs, JSON.stringify(held));
     }
-  });
-});
-
-spec('schedule', { deadlineMs: 20_000 }, (it) => {
-  it("runs only this node's tasks and continues after a failure", async (t) => {
-    const done: string[] = [];
-    const task = (name: string, isOurs: boolean, fails = false): Task => ({
-      name,
-      expression: '* * * * * *',
-      isOurs: () => isOurs,
-      run: () => {
-        done.push(name);
-        return fails ? Promise.reject(new Error('ill')) : Promise.resolve();
-      },
-    });
-    const running = startSchedule(
-      [task('ours', true), task('theirs', false), task('ill', true, true)],
-      new FakeClock(),
-      log,
-    );
-    t.defer(() => {
-      running.stop();
-    });
-    const count = (name: string): number => done.filter((one) => one === name).length;
-    await waitFor('both tasks have run twice', () => count('ours') >= 2 && count('ill') >= 2, {
-      deadlineMs: 10_000,
-    });
-    assert.is(count('theirs'), 0);
-  });
-
-  it('continues when the wall clock is set back', async (t) => {
-    const [RealDate, clock] = [Date, new FakeClock()];
-    t.defer(() => {
-      globalThis.Date = RealDate;
-    });
-    let runs = 0;
-    const task: Task = {
-      name: 'each second',
-      expression: '* * * * * *',
-      isOurs: () => true,
-      run: async () => void (runs += 1),
-    };
-    const running = startSchedule([task], clock, log);
-    t.defer(() => {
-      running.stop();
-    });
-    await waitFor('the task has run', () => runs > 0, { deadlineMs: 10_000 });
-    const byMs = -8 * 3_600_000;
-    globalThis.Date = class extends RealDate {
-      constructor(...words: [] | [number]) {
-        super(...(words.length === 0 ? ([RealDate.now() + byMs] as const) : words));
-      }
-
-      static override now(): number {
-        return RealDate.now() + byMs;
-      }
-    } as DateConstructor;
-    clock.jumpWall(byMs);
-    const before = runs;
-    await clock.advance(10_000);
-    await waitFor('the task runs again', () => runs > before, { deadlineMs: 10_000 });
-  });
-
-  it('rejects an invalid cron expression', () => {
-    const wrong = {
-      name: 'wrong',
-      expression: 'now and then',
-      isOurs: () => true,
-      run: () => Promise.resolve(),
-    };
-    assert.throws(() => startSchedule([wrong], new FakeClock(), log));
   });
 });
 
@@ -138,7 +66,7 @@ spec('CDR maintenance task', (it) => {
 
 spec('test call task', (it) => {
   const asked: string[] = [];
-  const task = (tests: readonly ScheduledTest[], isOn = true, isOurs = true): Task => {
+  const task = (tests: readonly ScheduledTest[], isOn = true, isOurs = true): Job => {
     asked.length = 0;
     return testCallsTask({
       isOurs: () => isOurs,

@@ -1,4 +1,5 @@
 /** Routes of the agent's inbox and the supervisor's list, and the task that dispatches conversations. */
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -120,18 +121,13 @@ export function addInboxRoutes(routes: RouteRegistry, panel: RouteParts): void {
   const follow = (): void => void monitor.follow(() => void dispatcher.run());
   schedule({
     name: 'conversations',
-    expression: '*/5 * * * * *',
-    isOurs: () => true,
+    topics: ['conversations'],
     run: async () => {
-      try {
-        await monitor.reload();
-      } catch (error) {
-        // The store has its own alarms.
-        panel.log.debug({ err: error }, 'cannot read the conversations');
-        return;
-      }
+      await monitor.reload();
       await dispatcher.run();
       follow();
+      // Conversations leave the inbox as time passes.
+      return monitor.isInUse ? AGAIN : IDLE;
     },
   });
   live.addAlarms(() => dispatcher.alarms);

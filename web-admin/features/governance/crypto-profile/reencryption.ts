@@ -1,6 +1,7 @@
 /** Re-encrypts stored data after a switch. The progress is in the store, so any node can continue. */
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { PROFILE_POLL_MS, RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
+import { IDLE } from '#cluster/jobs/job.js';
+import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import { planReencryption, startReencryption } from '#cluster/store/reencrypt-fields.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
@@ -10,8 +11,7 @@ import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
 import { findSetting, STORE_TIMEOUT_MS, type Setting } from './setting.js';
 
 /** By then every process writes in the new profile. */
-const START_DELAY_MS = 2 * PROFILE_POLL_MS;
-/** Shorter than the interval of the task. */
+const START_DELAY_MS = 30_000;
 const TURN_MS = 12_000;
 /** Leaves the store to other writers. */
 const WRITE_PAUSE_MS = 200;
@@ -41,11 +41,15 @@ export class Reencryption {
   }
 
   /** Works for one turn. Every node converts its own attachments, and one node converts the fields. */
-  async run(): Promise<void> {
-    const { clock, isTaskRunner } = this.#parts;
+  async run(): Promise<number> {
+    const { clock, dataKey, isTaskRunner } = this.#parts;
     try {
       const setting = await findSetting(this.#parts, 'none');
-      if (setting !== undefined && clock.wallMs() - setting.changedWallMs >= START_DELAY_MS) {
+      if (
+        setting !== undefined &&
+        dataKey.profile !== undefined &&
+        clock.wallMs() - setting.changedWallMs >= START_DELAY_MS
+      ) {
         const results = await Promise.allSettled([
           this.#convertAttachments(setting),
           isTaskRunner() ? this.#convertFields(setting) : undefined,
@@ -53,11 +57,19 @@ export class Reencryption {
         for (const result of results) if (result.status === 'rejected') throw result.reason as Error;
       }
       this.#failure = undefined;
+      return setting === undefined ? IDLE : this.#dueWallMsOf(setting);
     } catch (error) {
       const sinceMs = this.#failure?.sinceMs ?? clock.monotonicMs();
       this.#failure = { sinceMs, detail: describeErrorChain(error) };
       throw error;
     }
+  }
+
+  #dueWallMsOf({ profile, changedWallMs, attachmentsLeft, fields }: Setting): number {
+    const finishedWallMs = fields?.finishedWallMs ?? null;
+    if (finishedWallMs === null || attachmentsLeft[this.#parts.settings.node] !== 0)
+      return changedWallMs + START_DELAY_MS;
+    return profile === 'sm' ? finishedWallMs + REPEAT_MS : IDLE;
   }
 
   async #convertAttachments({ profile, changedWallMs, attachmentsLeft }: Setting): Promise<void> {

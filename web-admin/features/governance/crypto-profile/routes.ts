@@ -31,12 +31,11 @@ async function findObstacles(parts: RouteParts): Promise<readonly Obstacle[]> {
 }
 
 export function addCryptoProfileRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { dataKey, identity, archives, vaults, live, schedule } = parts;
+  const { identity, archives, vaults, live, schedule } = parts;
   const reencryption = new Reencryption(parts);
   schedule({
     name: 'reencryption',
-    expression: '*/15 * * * * *',
-    isOurs: () => dataKey.profile !== undefined,
+    topics: ['crypto_profile'],
     run: () => reencryption.run(),
   });
   live.addAlarms(() => reencryption.alarms());

@@ -92,7 +92,7 @@ function watchForStoppedRotation(parts: RouteParts): void {
       if (!isOperatingError(error)) throw error;
     }
   };
-  schedule({ name: 'key-rotation', expression: '* * * * *', isOurs: () => true, run });
+  schedule({ name: 'key-rotation', cron: '* * * * *', run });
   live.addAlarms(() => (isStopped ? [{ code: 'rotationStopped', severity: 'warning' }] : []));
 }
 

@@ -1,4 +1,6 @@
 /** Routes and scheduled tasks of the fraud and risk rules. */
+import { DAY_MS } from '#cluster/base/durations.js';
+import { AGAIN } from '#cluster/jobs/job.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
@@ -19,17 +21,18 @@ function addTasks(parts: RouteParts): void {
   parts.live.addAlarms(() => alarms);
   parts.schedule({
     name: 'risk alarms',
-    expression: '20 * * * * *',
-    isOurs: () => true,
-    // Another alarm reports a store that is unavailable.
+    topics: ['risk_events', 'risk_packs', 'risk_settings'],
+    pauseMs: 30_000,
     run: async () => {
-      alarms = await readAlarms(parts).catch(() => alarms);
+      alarms = await readAlarms(parts);
+      // Events age, and a pack expires at midnight UTC.
+      return alarms.length > 0 ? AGAIN : Math.ceil(parts.clock.wallMs() / DAY_MS) * DAY_MS;
     },
   });
   parts.schedule({
     name: 'risk feed',
-    expression: '23 * * * *',
-    isOurs: parts.isTaskRunner,
+    scope: 'site',
+    cron: '23 * * * *',
     run: async () => {
       if ((await readSettings(parts)).source.feedUrl !== '') await checkFeed(parts);
     },

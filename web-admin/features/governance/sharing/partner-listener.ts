@@ -10,6 +10,7 @@ import { pipeline } from 'node:stream/promises';
 import { createServer, TLSSocket, type Server } from 'node:tls';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { RateLimit } from '#cluster/base/rate-limit.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { sharingErrors } from './errors.js';
@@ -98,10 +99,10 @@ export class PartnerListener {
     return [{ code: 'partnerApiDown', severity: 'warning', params }];
   }
 
-  /** Reads the partners from this node's replica. While that fails, the known ones stay. */
-  async refresh(): Promise<void> {
-    const partners = await readPartners(this.#parts, 'none').catch(() => undefined);
-    if (partners !== undefined) await this.apply(partners);
+  /** Reads the partners from this node's replica. An agreement checks its partner again for each request. */
+  async refresh(): Promise<number> {
+    await this.apply(await readPartners(this.#parts, 'none'));
+    return this.#problem === undefined ? IDLE : AGAIN;
   }
 
   async apply(partners: readonly Partner[]): Promise<void> {

@@ -152,8 +152,7 @@ export function addSharingRoutes(
   const listener = new PartnerListener(parts, tls);
   parts.schedule({
     name: 'partners',
-    expression: '*/10 * * * * *',
-    isOurs: () => true,
+    topics: ['sharing_partners'],
     run: () => listener.refresh(),
   });
   parts.live.addAlarms(() => listener.alarms);

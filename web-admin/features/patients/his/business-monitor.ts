@@ -1,11 +1,11 @@
 /** Polls this node's business process, for alarms and metrics. */
-import type { BusinessAlarmCode, BusinessStatus } from '#cluster/contracts/business.js';
+import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 
 /** Alarms outlast a restart of the process. The node service reports one that stays down. */
 const MISSED_POLLS_MAX = 3;
 /** Every node reports these alike, so they are listed once. */
-const SITE_WIDE: readonly BusinessAlarmCode[] = ['hisBacklog', 'hisDeadLetters', 'hisReview', 'surgeRunning'];
+const SITE_WIDE: readonly string[] = ['hisBacklog', 'hisDeadLetters', 'hisReview', 'surgeRunning'];
 
 export class BusinessMonitor {
   readonly #node: string;

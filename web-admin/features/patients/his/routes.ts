@@ -142,8 +142,7 @@ export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): Business
   live.addAlarms(() => monitor.alarms());
   schedule({
     name: 'business-status',
-    expression: '*/10 * * * * *',
-    isOurs: () => true,
+    cron: '*/10 * * * * *',
     run: () => monitor.poll(),
   });
   return monitor;

@@ -36,15 +36,12 @@ function openArticles({ store, clock, settings, identity }: RouteParts): () => P
 }
 
 /** The demo's chat bot needs the samples even if no user has opened the knowledge base. */
-function addSamplesForChat(
-  { schedule, isTaskRunner, store }: RouteParts,
-  open: () => Promise<ArticleStore>,
-): void {
+function addSamplesForChat({ schedule, store }: RouteParts, open: () => Promise<ArticleStore>): void {
   const sql = "SELECT 1 FROM config_versions WHERE kind = 'chat' LIMIT 1";
   schedule({
     name: 'sample articles',
-    expression: '*/5 * * * * *',
-    isOurs: isTaskRunner,
+    scope: 'site',
+    topics: ['config_versions'],
     run: async () => {
       if ((await store.query([sql], 'none', 5000).catch(() => [])).length > 0) await open();
     },

@@ -48,8 +48,7 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
   live.addAlarms(() => monitor.alarms);
   schedule({
     name: 'speech load',
-    expression: '* * * * *',
-    isOurs: () => true,
+    cron: '* * * * *',
     run: () => {
       monitor.sample();
       return Promise.resolve();

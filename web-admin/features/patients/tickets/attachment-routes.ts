@@ -86,7 +86,7 @@ async function getAttachment(parts: RouteParts, ticketId: string, sha256: string
 export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live, schedule, clock } = parts;
   const files = new AttachmentFiles(parts);
-  schedule({ name: 'attachments', expression: '* * * * *', isOurs: () => true, run: () => files.sync() });
+  schedule({ name: 'attachments', cron: '* * * * *', run: () => files.sync() });
   live.addAlarms(() => files.alarms());
 
   routes.add('POST /api/tickets/:ticketId/attachments', async ({ params: { ticketId }, body, session }) => {

@@ -194,8 +194,7 @@ export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void 
   const alarms = new TicketAlarms(parts);
   schedule({
     name: 'ticket-alarms',
-    expression: '*/15 * * * * *',
-    isOurs: () => true,
+    topics: ['tickets'],
     run: () => alarms.refresh(),
   });
   live.addAlarms(() => alarms.alarms);

@@ -36,28 +36,30 @@ export class TicketAlarms {
     this.#parts = parts;
   }
 
-  /** Never rejects: the store has its own alarms. */
-  async refresh(): Promise<void> {
-    const { store, clock, log } = this.#parts;
+  /** @returns The time at which the oldest cause of an alarm stops counting. */
+  async refresh(): Promise<number> {
+    const { store, clock } = this.#parts;
     const nowWallMs = Math.floor(clock.wallMs());
     const query = (statement: Statement): Promise<readonly Row[]> =>
       store.query(statement, 'none', TIMEOUT_MS);
-    try {
-      const complaints = await query([COMPLAINTS, nowWallMs - 2 * COMPLAINT_WINDOW_MS]);
-      const escalated = (await query([ESCALATED, nowWallMs - ESCALATION_ALARM_MS])).map(
-        (row): FeatureAlarm => ({
-          code: 'ticketsEscalated',
-          severity: 'warning',
-          params: {
-            department: String(row['department']),
-            detail: (JSON.parse(String(row['numbers'])) as number[]).slice(-NUMBERS_LISTED).join(', '),
-          },
-          sinceWallMs: Number(row['wall_ms']),
-        }),
-      );
-      this.alarms = [...complaintAlarms(complaints, nowWallMs), ...escalated];
-    } catch (error) {
-      log.debug({ err: error }, 'cannot read the tickets for alarms');
-    }
+    const complaints = await query([COMPLAINTS, nowWallMs - 2 * COMPLAINT_WINDOW_MS]);
+    const escalated = (await query([ESCALATED, nowWallMs - ESCALATION_ALARM_MS])).map(
+      (row): FeatureAlarm => ({
+        code: 'ticketsEscalated',
+        severity: 'warning',
+        params: {
+          department: String(row['department']),
+          detail: (JSON.parse(String(row['numbers'])) as number[]).slice(-NUMBERS_LISTED).join(', '),
+        },
+        sinceWallMs: Number(row['wall_ms']),
+      }),
+    );
+    this.alarms = [...complaintAlarms(complaints, nowWallMs), ...escalated];
+    return Math.min(
+      ...this.alarms.map(
+        ({ code, sinceWallMs = 0 }) =>
+          sinceWallMs + (code === 'ticketsEscalated' ? ESCALATION_ALARM_MS : COMPLAINT_WINDOW_MS),
+      ),
+    );
   }
 }

@@ -58,11 +58,10 @@ function addRenewalAlarm(parts: RouteParts): void {
   let grants: readonly StandingGrant[] = [];
   schedule({
     name: 'voicemail-grants',
-    expression: '* * * * *',
-    isOurs: () => true,
+    topics: ['voicemail_grants'],
     run: async () => {
-      // The store has its own alarm.
-      grants = await readStandingGrants(parts).catch(() => grants);
+      grants = await readStandingGrants(parts);
+      return Math.min(...grants.map(({ grant }) => grant.expiresWallMs));
     },
   });
   live.addAlarms(() => {

@@ -1,4 +1,5 @@
 /** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
@@ -33,24 +34,21 @@ function viewVoicemail(
 }
 
 /** Call control keeps the list only in memory, so it is sent again for as long as it is not empty. */
-function scheduleLamps({ store, commands, schedule, log }: RouteParts): void {
+function scheduleLamps({ store, commands, schedule }: RouteParts): void {
   let isCleared = false;
-  const update = async (): Promise<void> => {
+  const update = async (): Promise<number> => {
     const voicemails = await listWaiting(store);
-    if (isCleared && voicemails.length === 0) return;
+    if (isCleared && voicemails.length === 0) return IDLE;
     isCleared = false;
     await commands.ask('calls', 'setVoicemails', { voicemails });
     isCleared = voicemails.length === 0;
+    // Call control forgets the lamps when it restarts.
+    return isCleared ? IDLE : AGAIN;
   };
   schedule({
     name: 'message-lamps',
-    expression: '*/10 * * * * *',
-    isOurs: () => true,
-    // The store and call control have their own alarms.
-    run: () =>
-      update().catch((error: unknown) => {
-        log.debug({ err: error }, 'cannot update the message lamps');
-      }),
+    topics: ['tickets'],
+    run: update,
   });
 }
 

@@ -79,8 +79,7 @@ export function addAuditRoutes(routes: RouteRegistry, parts: RouteParts): void {
   // Every node runs it, because each has its own replica of the store.
   schedule({
     name: 'audit-verification',
-    expression: '40 2 * * *',
-    isOurs: () => true,
+    cron: '40 2 * * *',
     run: () => audit.verify(),
   });
 }

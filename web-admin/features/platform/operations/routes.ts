@@ -52,8 +52,7 @@ export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): vo
 
   schedule({
     name: 'audit-operations',
-    expression: '*/10 * * * *',
-    isOurs: () => true,
+    cron: '*/10 * * * *',
     run: () => operations.auditResults(),
   });
 }

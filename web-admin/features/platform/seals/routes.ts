@@ -5,7 +5,7 @@ import { SealMonitor } from './seal-monitor.js';
 export function addSealRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live, schedule } = parts;
   const monitor = new SealMonitor(parts);
-  schedule({ name: 'seals', expression: '*/10 * * * * *', isOurs: () => true, run: () => monitor.tick() });
+  schedule({ name: 'seals', cron: '*/10 * * * * *', run: () => monitor.tick() });
   live.addAlarms(() => monitor.alarms());
   routes.add('GET /api/seals', () => monitor.broadcast());
   routes.add('POST /api/seals/clear', async ({ session: { account } }) => {

@@ -20,8 +20,7 @@ function addApprovalKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
   // Every panel does this, so that it also works while only the DR site is up.
   parts.schedule({
     name: 'approval-keys',
-    expression: '*/5 * * * * *',
-    isOurs: () => true,
+    cron: '*/5 * * * * *',
     run: () => keys.sync(),
   });
   routes.add('GET /api/approval-keys', () => keys.list());
@@ -43,13 +42,13 @@ function addApprovalKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 export function addKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { vaults, identity, live, schedule, isTaskRunner } = parts;
+  const { vaults, identity, live, schedule } = parts;
   addApprovalKeyRoutes(routes, parts);
   const keyPackets = new KeyPacketJob(parts);
   schedule({
     name: 'key-packets',
-    expression: '*/10 * * * *',
-    isOurs: isTaskRunner,
+    scope: 'site',
+    cron: '*/10 * * * *',
     run: () => keyPackets.run(),
   });
   live.addAlarms(() => keyPackets.alarms());

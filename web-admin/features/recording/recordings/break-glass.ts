@@ -15,7 +15,6 @@ import type { Identity } from '#web-admin/auth/identity.js';
 
 const PURPOSE = 'break-glass review';
 const QUERY_TIMEOUT_MS = 5000;
-const FIRST_READ_MS = 2000;
 const RECORDS = "SELECT * FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
 
 type Access = Omit<BreakGlassView, 'requesterName' | 'mayReview'>;
@@ -141,13 +140,11 @@ function hasReviewerRole({ options }: Identity, { roles }: AccountRecord, { requ
 }
 
 export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, live, schedule, clock } = parts;
+  const { identity, live, schedule } = parts;
   const monitor = new BreakGlassMonitor(parts);
-  clock.schedule(FIRST_READ_MS, () => void monitor.refresh());
   schedule({
     name: 'break-glass',
-    expression: '* * * * *',
-    isOurs: () => true,
+    topics: ['approvals'],
     run: () => monitor.refresh(),
   });
   live.addAlarms(() => {

@@ -1,4 +1,5 @@
 /** Routes and scheduled tasks for retention periods, legal holds and expiry. */
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
@@ -7,14 +8,15 @@ import { Holds } from './holds.js';
 import { Periods } from './periods.js';
 
 const UPCOMING_MAX = 12;
+const EXPIRY_RETRY_MS = 3_600_000;
 
 function addPeriodRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { schedule, isTaskRunner, live } = parts;
   const periods = new Periods(parts);
   schedule({
     name: 'retention-periods',
-    expression: '*/5 * * * *',
-    isOurs: isTaskRunner,
+    scope: 'site',
+    cron: '*/5 * * * *',
     run: () => periods.sync(),
   });
   live.addAlarms(() => (isTaskRunner() ? periods.alarms() : []));
@@ -47,15 +49,14 @@ function addHoldRoutes(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 function addExpiryRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { schedule, isTaskRunner, live, vaults, store } = parts;
+  const { schedule, live, vaults, store } = parts;
   const job = new ExpiryJob(parts);
-  const run = (): Promise<void> => job.run();
-  schedule({ name: 'expiry', expression: '40 3 * * *', isOurs: isTaskRunner, run });
   schedule({
-    name: 'expiry-retry',
-    expression: '10 * * * *',
-    isOurs: () => job.hasFailed && isTaskRunner(),
-    run,
+    name: 'expiry',
+    scope: 'site',
+    cron: '40 3 * * *',
+    pauseMs: EXPIRY_RETRY_MS,
+    run: () => job.run().then(() => (job.hasFailed ? AGAIN : IDLE)),
   });
   live.addAlarms(() => job.alarms());
   const ledger = new ExpiryLedger(store);

@@ -11,11 +11,11 @@ import type { Params } from '#ops/runner/plan.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
-import { BackupScheduler } from './scheduler.js';
+import { BackupJob } from './backup-job.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 
-function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
+function openServices(parts: RouteParts): [BackupServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
   const folder = new BackupFolder(host.folder, host.nodeId);
   const keyring = new Keyring({ host, store, dataKey, clock });
@@ -26,11 +26,11 @@ function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
       createClient<BackupContract>((method, params) =>
         peers.command(nodeId, 'admin', method as 'nodeBackups', params),
       ),
-    findRetention: () => scheduler.findRetention(),
+    findRetention: () => job.findRetention(),
     clock,
     log,
   });
-  const scheduler = new BackupScheduler(parts, keyring, copies);
+  const job = new BackupJob(parts, keyring, copies);
   const services: BackupServices = {
     host,
     folder,
@@ -49,7 +49,7 @@ function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
     // The audit page reports a failure.
     verifyAudit: () => void audit.verify().catch(() => undefined),
   };
-  return [services, scheduler];
+  return [services, job];
 }
 
 /** Returns whether a responding node has the backup. */
@@ -146,23 +146,23 @@ function addKitRoutes(routes: RouteRegistry, { identity, settings }: RouteParts,
 
 export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { operations, identity, live, schedule } = parts;
-  const [services, scheduler] = openServices(parts);
+  const [services, job] = openServices(parts);
   const { folder, copies, keyring } = services;
   operations.register('backup', backupPlan(services));
   operations.register('backupCheck', backupCheckPlan(services));
   operations.register('restore', restorePlan(services));
   addCommands(parts, services);
   addKitRoutes(routes, parts, keyring);
-  live.addAlarms(() => scheduler.alarms());
-  schedule({ name: 'backup', expression: '*/10 * * * * *', isOurs: () => true, run: () => scheduler.tick() });
-  schedule({ name: 'backup-copies', expression: '* * * * *', isOurs: () => true, run: () => copies.sync() });
+  live.addAlarms(() => job.alarms());
+  schedule(job);
+  schedule({ name: 'backup-copies', cron: '* * * * *', run: () => copies.sync() });
 
   const start = (kind: string, params: Params, { account }: Session) => {
     const participants = [`${account.displayName} (${account.name})`];
     return operations.start({ kind, params, participants, actor: account.accountId });
   };
   routes.add('GET /api/backups', async () => {
-    const [backups, state] = await Promise.all([copies.list(), scheduler.find()]);
+    const [backups, state] = await Promise.all([copies.list(), job.find()]);
     return {
       backups,
       schedule: state?.schedule ?? null,
@@ -173,7 +173,7 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add('POST /api/backups', ({ session }) => start('backup', {}, session));
   routes.add('PUT /api/backups/schedule', async ({ body, session }) => {
     const { every, time, keepDays, keepMonths } = body;
-    await scheduler.save(body);
+    await job.save(body);
     identity.audit(session.account.accountId, 'backupScheduled', '', 'done', {
       backupSchedule: [every, time, keepDays, keepMonths].join(' '),
     });

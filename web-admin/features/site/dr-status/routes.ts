@@ -9,20 +9,19 @@ import { ReplicaChecker } from './replica-checker.js';
 const SAMPLES_MAX = 1080;
 
 export function addDrStatusRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, identity, replicaOf, settings, schedule, isTaskRunner, clock } = parts;
+  const { live, identity, replicaOf, settings, schedule, clock } = parts;
   const checker = new ReplicaChecker(parts);
   let trend: DrStatus['trend'] = [];
   live.addAlarms(() => checker.alarms());
   schedule({
     name: 'replica-check',
-    expression: '10 4 * * *',
-    isOurs: isTaskRunner,
+    scope: 'site',
+    cron: '10 4 * * *',
     run: () => checker.run(),
   });
   schedule({
     name: 'replication-trend',
-    expression: '*/10 * * * * *',
-    isOurs: () => true,
+    cron: '*/10 * * * * *',
     run: async () => {
       const { rpo } = await readReplication(parts);
       trend = [...trend, { wallMs: Math.floor(clock.wallMs()), ...rpo }].slice(-SAMPLES_MAX);

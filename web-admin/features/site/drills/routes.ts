@@ -10,7 +10,7 @@ import { textsOf } from '../../platform/operations/texts.js';
 import type { DrillSite } from './drill-site.js';
 import { DRILLS, planOf, type Drill } from './drills.js';
 import { drillErrors } from './errors.js';
-import { DrillScheduler } from './scheduler.js';
+import { DrillJob } from './drill-job.js';
 
 /** Two of the polls that the panel makes while it has a listener. */
 const POLL_MS = 700;
@@ -132,18 +132,18 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
 export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { operations, identity, live, schedule } = parts;
   const site = openDrillSite(parts);
-  const scheduler = new DrillScheduler(parts);
+  const job = new DrillJob(parts);
   for (const [kind, drill] of Object.entries(DRILLS))
     if (drill.steps !== undefined) operations.register(kind, planOf(drill, site));
   addCommands(parts, site);
-  live.addAlarms(() => scheduler.alarms());
-  schedule({ name: 'drills', expression: '*/10 * * * * *', isOurs: () => true, run: () => scheduler.tick() });
+  live.addAlarms(() => job.alarms());
+  schedule(job);
 
   routes.add('GET /api/drills', () =>
     Promise.all(
       Object.entries(DRILLS).map(async ([kind, drill]) => {
         // A health check is most useful when something is down, so it can be started without the store.
-        const state = await scheduler.read(kind, drill).catch(() => undefined);
+        const state = await job.read(kind, drill).catch(() => undefined);
         return {
           kind,
           choices: drill.choices(site.snapshot()),
@@ -163,7 +163,7 @@ export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
     getDrill(kind);
     const { every, day, time } = body;
     if (every === 'week' && day > DAYS_OF_WEEK) throw drillErrors.DRILL_BAD_DAY();
-    await scheduler.save(kind, body);
+    await job.save(kind, body);
     identity.audit(session.account.accountId, 'drillScheduled', kind, 'done', {
       drillSchedule: `${every} ${String(day)} ${time}`,
     });

@@ -45,7 +45,7 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
       identity.audit('', 'addressFailedBack', node, 'failed', { from: partner });
     }
   };
-  schedule({ name: 'failback', expression: '*/5 * * * * *', isOurs: () => true, run: check });
+  schedule({ name: 'failback', cron: '*/5 * * * * *', run: check });
 
   routes.add('GET /api/failback', async () => ({ afterMinutes: await readMinutes() }));
   routes.add('PUT /api/failback', async ({ body: { afterMinutes }, session }) => {

@@ -66,8 +66,7 @@ function addForecastAlarms({ live, settings: { node }, schedule }: RouteParts, s
   // A host service that does not answer has its own alarm.
   schedule({
     name: 'forecast',
-    expression: '*/10 * * * *',
-    isOurs: () => true,
+    cron: '*/10 * * * *',
     run: () => run().catch(() => undefined),
   });
 }

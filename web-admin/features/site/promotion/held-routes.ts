@@ -43,8 +43,9 @@ export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
   };
   schedule({
     name: 'held-work',
-    expression: '* * * * *',
-    isOurs: isTaskRunner,
+    scope: 'site',
+    topics: ['sms_messages', 'outbound_calls', 'his_outbox', 'campaign_recipients', 'survey_links'],
+    pauseMs: 60_000,
     run: () => countHeld().then(() => undefined),
   });
   live.addAlarms(() => (hasHeld && isTaskRunner() ? [{ code: 'workHeld', severity: 'warning' }] : []));

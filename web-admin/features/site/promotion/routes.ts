@@ -224,8 +224,7 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
   if (services.isAutomatic === true)
     schedule({
       name: 'automatic-promotion',
-      expression: '*/2 * * * * *',
-      isOurs: () => true,
+      cron: '*/2 * * * * *',
       run: () => reportAutomaticPromotion(parts),
     });
   operations.addCommands(DR_CONTRACT, {

@@ -70,8 +70,7 @@ export function followMediaNetworks({ commands, live, schedule, settings }: Rout
   );
   schedule({
     name: 'media-networks',
-    expression: '*/5 * * * * *',
-    isOurs: () => true,
+    cron: '*/5 * * * * *',
     run: async () => {
       // Another alarm reports that call control is down.
       const networks = await commands.ask('calls', 'mediaNetworks').catch(() => null);

@@ -138,8 +138,7 @@ export function addQualificationRoutes(routes: RouteRegistry, parts: RouteParts)
   const upkeep = new QualificationUpkeep(parts);
   schedule({
     name: 'qualifications',
-    expression: '40 * * * * *',
-    isOurs: () => true,
+    cron: '40 * * * * *',
     run: () => upkeep.run(),
   });
   live.addAlarms(() => upkeep.alarms);

@@ -12,6 +12,7 @@ import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metri
 import { DepartmentSetting } from '../supervision/department-settings.js';
 import type { QueueRules } from './model/call-segments.js';
 import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { planDay, planSegments } from './plan-roll-up.js';
 import { readSegments } from './read-segments.js';
 
@@ -56,12 +57,16 @@ export class RollUp {
    * Rolls up the pending periods, newest first, for up to 25 s.
    * @throws The store's errors.
    */
-  async run(): Promise<void> {
+  async run(): Promise<number> {
     const { clock, live } = this.#parts;
     // The default service level target depends on the department, which is unknown until call control has answered.
-    if (live.directory.departments.length === 0) return;
+    if (live.directory.departments.length === 0) return AGAIN;
     const untilMs = clock.monotonicMs() + RUN_MS_MAX;
-    while ((await this.step()) && clock.monotonicMs() < untilMs) await clock.sleep(PAUSE_MS);
+    while (await this.step()) {
+      if (clock.monotonicMs() >= untilMs) return AGAIN;
+      await clock.sleep(PAUSE_MS);
+    }
+    return IDLE;
   }
 
   /**

@@ -119,12 +119,24 @@ function addScheduleRoutes(routes: RouteRegistry, parts: RouteParts, schedules: 
   }));
 }
 
+const ROLL_UP_PAUSE_MS = 20_000;
+
 export function addReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { schedule, isTaskRunner: isOurs } = parts;
+  const { schedule } = parts;
   const [rollUp, schedules] = [new RollUp(parts), new Schedules(parts)];
   addReadRoutes(routes, parts);
   addScheduleRoutes(routes, parts, schedules);
-  schedule({ name: 'report-roll-up', expression: '*/30 * * * * *', isOurs, run: () => rollUp.run() });
-  // This runs after the roll-up of the full minute has finished.
-  schedule({ name: 'report-mail', expression: '50 * * * * *', isOurs, run: () => schedules.sendDue() });
+  schedule({
+    name: 'report-roll-up',
+    scope: 'site',
+    topics: ['report_periods'],
+    pauseMs: ROLL_UP_PAUSE_MS,
+    run: () => rollUp.run(),
+  });
+  schedule({
+    name: 'report-mail',
+    scope: 'site',
+    topics: ['report_schedules'],
+    run: () => schedules.sendDue(() => rollUp.run()),
+  });
 }

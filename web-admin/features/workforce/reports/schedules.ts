@@ -4,6 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { claimDue } from '#cluster/jobs/claim.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -41,34 +43,42 @@ export class Schedules {
     return this.#write(['DELETE FROM report_schedules WHERE schedule_id = ?', scheduleId]);
   }
 
-  /** Sends the reports that are due. After a long outage only the latest edition of each is sent. */
-  async sendDue(): Promise<void> {
-    const { store, clock } = this.#parts;
+  /**
+   * Sends the reports that are due. After a long outage only the latest edition of each is sent.
+   * @param rollUp Brings the figures up to date before a report is sent.
+   * @returns The time at which the next one is due.
+   */
+  async sendDue(rollUp?: () => Promise<unknown>): Promise<number> {
+    const { store, clock, live } = this.#parts;
+    // A report names the departments, which are unknown until call control has answered.
+    if (live.directory.departments.length === 0) return AGAIN;
+    const leader = {
+      write: (statements: readonly Statement[]) => store.execute(statements, STORE_TIMEOUT_MS),
+      read: (statement: Statement) => store.query(statement, 'weak', STORE_TIMEOUT_MS),
+    };
     const due = 'SELECT * FROM report_schedules WHERE due_wall_ms <= ?';
     for (const row of await readReplica(store, [due, Math.floor(clock.wallMs())])) {
       const schedule = this.#scheduleOf(row);
       const { scheduleId, settings, dueWallMs } = schedule;
-      const claim = randomUUID();
       const nextWallMs = this.#nextDue(settings);
       // A schedule that was restored from a backup has no due time, and must not send its last report again.
       const isRestored = dueWallMs === 0;
       const retryWallMs = isRestored
         ? nextWallMs
         : Math.min(nextWallMs, Math.floor(clock.wallMs()) + RETRY_MS);
-      const sql =
-        'UPDATE report_schedules SET due_wall_ms = ?, claim = ? WHERE schedule_id = ? AND due_wall_ms = ?';
-      await this.#write([sql, retryWallMs, claim, scheduleId, dueWallMs]);
-      const claimed = await store.query(
-        ['SELECT 1 AS one FROM report_schedules WHERE claim = ?', claim],
-        'weak',
-        STORE_TIMEOUT_MS,
-      );
-      if (isRestored || claimed.length === 0) continue;
+      const work = { table: 'report_schedules', onExpiry: 'retry', untilWallMs: retryWallMs } as const;
+      const { claim, rows } = await claimDue(leader, work, Math.floor(clock.wallMs()), {
+        selections: [{ where: ['schedule_id = ? AND due_wall_ms = ?', scheduleId, dueWallMs] }],
+      });
+      if (isRestored || rows.length === 0) continue;
+      await rollUp?.();
       const problem = await this.send(schedule, '');
       // Another attempt would only repeat the message for the recipients whom the server has accepted.
       if (problem === null || problem.kind === 'partial')
         await this.#write(['UPDATE report_schedules SET due_wall_ms = ? WHERE claim = ?', nextWallMs, claim]);
     }
+    const [next] = await readReplica(store, ['SELECT MIN(due_wall_ms) AS due FROM report_schedules']);
+    return Number(next?.['due'] ?? IDLE);
   }
 
   /**

@@ -1,11 +1,12 @@
 /** Keeps the interface configuration, which is versioned and encrypted in the store, and follows changes to it. */
 import { randomBytes } from 'node:crypto';
 import type { InterfaceList } from '#cluster/contracts/business.js';
-import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
+import { StoredSettings } from '../../../base/stored-settings.js';
 import { businessErrors } from '../../../errors.js';
 
 const KIND = 'interfaces';
@@ -59,39 +60,16 @@ function receiverOf(config: InterfaceConfig | undefined): {
   return { host: `${host}:${String(port)}`, isTls, caCertificate };
 }
 
-export class InterfaceConfigs {
-  readonly #versions: ConfigVersionsPort;
+export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefined> {
   readonly #dataKey: FeatureContext['dataKey'];
-  #active: ActiveInterfaces | undefined;
 
   constructor({ store, dataKey }: Pick<FeatureContext, 'store' | 'dataKey'>) {
-    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, undefined);
     this.#dataKey = dataKey;
   }
 
-  /** Undefined until an interface has been saved and this process has read it. */
-  get active(): ActiveInterfaces | undefined {
-    return this.#active;
-  }
-
-  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
-  async poll(): Promise<void> {
-    const local = await this.#versions.findActive(KIND);
-    if (local?.version === this.#active?.version) return;
-    try {
-      await this.readAtLeader();
-    } catch (error) {
-      if (this.#active !== undefined || local === undefined) throw error;
-      this.#take(local);
-    }
-  }
-
-  async readAtLeader(): Promise<void> {
-    this.#take(await this.#versions.findActiveAtLeader(KIND));
-  }
-
   list(): InterfaceList {
-    const { version = 0, interfaces = [] } = this.#active ?? {};
+    const { version = 0, interfaces = [] } = this.active ?? {};
     return {
       version,
       interfaces: interfaces.map((config) => ({
@@ -106,7 +84,7 @@ export class InterfaceConfigs {
    * @throws CONFIG_INVALID
    */
   async complete(input: unknown): Promise<InterfaceConfig> {
-    const all = this.#active?.interfaces ?? [];
+    const all = this.active?.interfaces ?? [];
     const config = await parse(input, all);
     const saved = all.find(({ id }) => id === config.id);
     const isApproved = listChangedFields(receiverOf(saved), receiverOf(config)).length === 0;
@@ -116,7 +94,7 @@ export class InterfaceConfigs {
   /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */
   async findNewDestination(input: unknown, editedVersion: number): Promise<string | null> {
     await this.readAtLeader();
-    const { version = 0, interfaces = [] } = this.#active ?? {};
+    const { version = 0, interfaces = [] } = this.active ?? {};
     if (editedVersion !== version) throw businessErrors.HIS_CONFIG_CHANGED();
     const config = await parse(input, interfaces);
     const saved = receiverOf(interfaces.find(({ id }) => id === config.id));
@@ -130,7 +108,7 @@ export class InterfaceConfigs {
     return this.#change(by, async (saved) => {
       if (editedVersion !== undefined) {
         await this.readAtLeader();
-        if (editedVersion !== (this.#active?.version ?? 0)) throw businessErrors.HIS_CONFIG_CHANGED();
+        if (editedVersion !== (this.active?.version ?? 0)) throw businessErrors.HIS_CONFIG_CHANGED();
       }
       const config = await parse(input, saved);
       const index = saved.findIndex(({ id }) => id === config.id);
@@ -157,11 +135,10 @@ export class InterfaceConfigs {
           : (JSON.parse(json) as Stored);
       return JSON.stringify({ ...stored, interfaces: await change(stored.interfaces) });
     };
-    await this.#versions.change(KIND, rewrite, by);
-    await this.readAtLeader();
+    await this.save(rewrite, by);
   }
 
-  #take(stored: { readonly version: number; readonly json: string } | undefined): void {
-    this.#active = stored && { ...(JSON.parse(stored.json) as Stored), version: stored.version };
+  protected parse({ version, json }: StoredConfig): ActiveInterfaces {
+    return { ...(JSON.parse(json) as Stored), version };
   }
 }

@@ -5,8 +5,8 @@
 import { randomUUID } from 'node:crypto';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { LoggedMessage, MessageContent } from '#cluster/contracts/business.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { BackgroundTask } from '../../../base/background-task.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 
@@ -40,12 +40,12 @@ export function safeType(type: string): string {
 export class MessageLog {
   readonly #context: FeatureContext;
   readonly #pending: Statement[] = [];
-  readonly #writer: BackgroundTask;
+  readonly #writer: JobRunner;
   readonly #errorLog: PersistentErrorLog;
 
   constructor(context: FeatureContext) {
     this.#context = context;
-    this.#writer = new BackgroundTask('write the message log', context.log, () => this.#writeAll());
+    this.#writer = new JobRunner(context, { name: 'write-message-log', run: () => this.#writeAll() });
     this.#errorLog = new PersistentErrorLog(context.clock, 0);
   }
 
@@ -54,7 +54,7 @@ export class MessageLog {
     try {
       if (this.#pending.length >= PENDING_MAX) throw businessErrors.HIS_OVERLOADED({ count: PENDING_MAX });
       this.#pending.push(this.planInsert(randomUUID(), entry));
-      this.#writer.wake();
+      void this.#writer.run();
     } catch (error) {
       this.#noteLoss(error);
     }

@@ -5,6 +5,8 @@
 import { randomUUID } from 'node:crypto';
 import type { InterfaceStatus, OutboxEntry, WriteState } from '#cluster/contracts/business.js';
 import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
@@ -59,8 +61,8 @@ export interface Ending {
 
 export interface Backlog {
   readonly byInterface: ReadonlyMap<string, InterfaceStatus['backlog']>;
-  /** Whether a write is due, or a claim has expired. */
-  readonly hasWork: boolean;
+  /** When the next write is due, or the next claim expires. */
+  readonly dueWallMs: number;
 }
 
 const FIELD = 'his_outbox.sealed';
@@ -78,15 +80,18 @@ const ADD = `INSERT INTO his_outbox
   SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM his_outbox WHERE ${BLOCKING})
   ON CONFLICT (id) DO NOTHING`;
 const ADDED = `SELECT * FROM his_outbox WHERE id = ? OR (${BLOCKING}) ORDER BY id = ? DESC LIMIT 1`;
-const CLAIM = `UPDATE his_outbox SET state = 'sending', claim = ?, interface_id = ?, attempts = attempts + 1, due_wall_ms = ?
-  WHERE id = ? AND state = 'waiting' AND claim = ?`;
+const WORK: AtMostOnce = {
+  table: 'his_outbox',
+  onExpiry: 'markUnknown',
+  claimedState: 'sending',
+  expiry: 'due_wall_ms',
+  setOnExpiry: "failure = 'unknown'",
+};
 /** The sender knows the outcome better than the expiry of its claim. */
 const END = `UPDATE his_outbox SET state = ?, failure = ?, problem = ?, due_wall_ms = COALESCE(?, due_wall_ms), result = ?
   WHERE id = ? AND claim = ? AND state IN ('sending', 'unknown')`;
-const EXPIRE = `UPDATE his_outbox SET state = 'unknown', failure = 'unknown',
-  problem = 'the sending node stopped before it recorded the outcome' WHERE state = 'sending' AND due_wall_ms <= ?`;
 const BACKLOG = `SELECT interface_id, SUM(is_active) AS waiting, SUM(NOT is_active) AS dead,
-    MIN(iif(is_active, created_wall_ms, NULL)) AS oldest, MAX(is_active AND due_wall_ms <= ?) AS has_work
+    MIN(iif(is_active, created_wall_ms, NULL)) AS oldest, MIN(iif(is_active, due_wall_ms, NULL)) AS due
   FROM (SELECT *, state IN ('waiting', 'sending') AS is_active FROM his_outbox WHERE ${OPEN}) GROUP BY interface_id`;
 
 function entryOf(row: Row): OutboxEntry {
@@ -154,13 +159,12 @@ export class OutboxStore {
 
   /** @returns Undefined if another process was faster. */
   async claim(waiting: StoredWrite, interfaceId: string, leaseMs: number): Promise<StoredWrite | undefined> {
-    const claim = randomUUID();
-    const { id } = waiting.entry;
-    await this.#context.store.write([
-      [CLAIM, claim, interfaceId, this.#nowWallMs() + leaseMs, id, waiting.claim],
-    ]);
-    const stored = await this.find(id);
-    return stored?.claim === claim ? stored : undefined;
+    const now = this.#nowWallMs();
+    const { rows } = await claimDue(this.#context.store, WORK, now, {
+      selections: [{ where: ['id = ? AND claim = ?', waiting.entry.id, waiting.claim] }],
+      set: ['interface_id = ?, attempts = attempts + 1, due_wall_ms = ?', interfaceId, now + leaseMs],
+    });
+    return rows[0] && this.#open(rows[0]);
   }
 
   /** Records the outcome of an attempt, together with its effects on the patient index. */
@@ -175,7 +179,7 @@ export class OutboxStore {
     const { store } = this.#context;
     const nowWallMs = this.#nowWallMs();
     const sql = "SELECT 1 FROM his_outbox WHERE state = 'sending' AND due_wall_ms <= ? LIMIT 1";
-    if ((await store.read([sql, nowWallMs])).length > 0) await store.write([[EXPIRE, nowWallMs]]);
+    if ((await store.read([sql, nowWallMs])).length > 0) await store.write([planExpiry(WORK, nowWallMs)]);
   }
 
   /** Returns the waiting writes that are due, oldest first. */
@@ -205,7 +209,7 @@ export class OutboxStore {
 
   async readBacklog(): Promise<Backlog> {
     const { store, isServing } = this.#context;
-    const statement: Statement = [BACKLOG, this.#nowWallMs()];
+    const statement: Statement = [BACKLOG];
     const rows = await (isServing() ? store.read(statement) : store.readReplica(statement));
     const backlogOf = (row: Row): InterfaceStatus['backlog'] => ({
       waiting: Number(row['waiting']),
@@ -214,7 +218,7 @@ export class OutboxStore {
     });
     return {
       byInterface: new Map(rows.map((row) => [String(row['interface_id']), backlogOf(row)])),
-      hasWork: rows.some((row) => row['has_work'] === 1),
+      dueWallMs: Math.min(...rows.map((row) => Number(row['due'] ?? IDLE))),
     };
   }
 

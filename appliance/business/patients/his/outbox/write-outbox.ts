@@ -7,12 +7,12 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { OutboxEntry } from '#cluster/contracts/business.js';
 import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
-import { BackgroundTask } from '../../../base/background-task.js';
 import { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
+import type { PatientMessagesPort } from '../../../base/sms-port.js';
 import { businessErrors } from '../../../errors.js';
-import type { PatientMessages } from '../../../channels/sms/patient-messages.js';
 import { HisError, type HisAdapter, type HisEvent, type WriteExchange } from '../his-adapter.js';
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
@@ -30,7 +30,7 @@ export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
 
 interface Parts {
   readonly readConsentPdf: ReadConsentPdf;
-  readonly patientMessages: PatientMessages;
+  readonly patientMessages: PatientMessagesPort;
   readonly table: OutboxStore;
   readonly keys: IndexKeys;
   readonly writer: IndexWriter;
@@ -123,14 +123,14 @@ function findOutcome(
 export class WriteOutbox {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
-  readonly #worker: BackgroundTask;
+  readonly #worker: JobRunner;
   readonly #attempts = new Set<Promise<unknown>>();
   #isStopping = false;
 
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
     this.#parts = parts;
-    this.#worker = new BackgroundTask('send the waiting writes', context.log, () => this.#sendDue());
+    this.#worker = new JobRunner(context, { name: 'send-waiting-writes', run: () => this.#sendDue() });
   }
 
   /** Returns the ID of the write with this idempotency key. */
@@ -169,22 +169,21 @@ export class WriteOutbox {
   }
 
   wake(): void {
-    this.#worker.wake();
+    void this.#worker.run();
   }
 
-  /** Resolves the recent dead letters whose effect the HIS has reported since. */
-  async reconcileRecent(): Promise<void> {
+  /** Resolves the recent dead letters whose effect the HIS has reported since. Returns whether there were any to check. */
+  async reconcileRecent(): Promise<boolean> {
     const { clock } = this.#context;
-    for (const stored of await this.#parts.table.listUnknown(
-      Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS,
-    ))
-      await this.#reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
+    const recent = await this.#parts.table.listUnknown(Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS);
+    for (const stored of recent) await this.#reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
+    return recent.length > 0;
   }
 
   /** Starts no further write, and waits until the outcomes of those in progress are recorded. */
   async stop(): Promise<void> {
     this.#isStopping = true;
-    await this.#worker.settle();
+    await this.#worker.stop();
     while (this.#attempts.size > 0) await Promise.allSettled(this.#attempts);
   }
 

@@ -3,8 +3,8 @@
  * next one, which costs one read and one write however many they are.
  */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { BackgroundTask } from '../../../base/background-task.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { InputCounts } from '../review/input-counts.js';
@@ -54,13 +54,13 @@ export class IndexIngest {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
   readonly #pending: Pending[] = [];
-  readonly #task: BackgroundTask;
+  readonly #task: JobRunner;
   #newStreak = 0;
 
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
     this.#parts = parts;
-    this.#task = new BackgroundTask('write the patient index', context.log, () => this.#writeAll());
+    this.#task = new JobRunner(context, { name: 'write-patient-index', run: () => this.#writeAll() });
   }
 
   /**
@@ -73,7 +73,7 @@ export class IndexIngest {
     if (this.#pending.length >= PENDING_MAX) throw businessErrors.HIS_OVERLOADED({ count: PENDING_MAX });
     const result = await new Promise<Result>((resolve, reject) => {
       this.#pending.push({ submission, refs: writer.refsOf(events), resolve, reject });
-      this.#task.wake();
+      void this.#task.run();
     });
     // The adapters cannot judge a number, because that needs the number plan.
     const phones = events.flatMap((event) => (event.kind === 'patient' ? (event.patient.phones ?? []) : []));

@@ -28,7 +28,7 @@ interface Parts {
   readonly directory: PatientDirectory;
   readonly outbox: WriteOutbox;
   /** Reads the interfaces and the number plan from the store. */
-  readonly poll: () => Promise<unknown>;
+  readonly load: () => Promise<unknown>;
   readonly findBookingInterface: () => string | undefined;
 }
 
@@ -61,7 +61,7 @@ export class OutreachIndex {
 
   /** Returns whether an interface has been configured. The other members need one. */
   async isReady(): Promise<boolean> {
-    if (!this.keys.isReady) await this.#parts.poll();
+    if (!this.keys.isReady) await this.#parts.load();
     return this.keys.isReady;
   }
 

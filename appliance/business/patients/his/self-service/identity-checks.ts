@@ -7,8 +7,7 @@ import type { Patient } from '#cluster/contracts/patient.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
-import { CODE_VALID_MS } from '../../../channels/sms/one-time-codes.js';
-import type { PatientMessages } from '../../../channels/sms/patient-messages.js';
+import { CODE_VALID_MS, type PatientMessagesPort } from '../../../base/sms-port.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexedPatient, IndexReader } from '../patients/index-reader.js';
 import type { FoundPatients, PatientDirectory } from '../patients/patient-directory.js';
@@ -29,7 +28,7 @@ export interface IdentifiedPatient extends IndexedPatient {
 interface Parts {
   readonly keys: IndexKeys;
   readonly directory: PatientDirectory;
-  readonly patientMessages: PatientMessages;
+  readonly patientMessages: PatientMessagesPort;
 }
 
 interface CheckRow {

@@ -75,7 +75,7 @@ async function sendExport(
 export function addPlaybackRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, vaults, clock, schedule } = parts;
   const sessions = new PlaybackSessions(parts);
-  schedule({ name: 'playbacks', expression: '* * * * *', isOurs: () => true, run: () => sessions.sweep() });
+  schedule({ name: 'playbacks', cron: '* * * * *', run: () => sessions.sweep() });
   routes.add('POST /api/recordings/:callId/playbacks', async ({ params, body, session }) => {
     const { recipientKey: key, ...rest } = body;
     const asked = { ...rest, callId: params.callId };

@@ -38,6 +38,8 @@ function listTimes(schedule: ActiveSchedule, aroundWallMs: number, zone: string)
 export interface DrillStanding {
   readonly nextWallMs: number | undefined;
   readonly isDue: boolean;
+  /** When `isDue` or `missedWallMs` can next change without a new operation. Infinity if never. */
+  readonly changesWallMs: number;
   /** The scheduled time that was missed, unless a drill has been completed since. */
   readonly missedWallMs: number | undefined;
   /** When the last completed drill started, if it failed. */
@@ -58,6 +60,9 @@ export function decideStanding(
   const completed = counted.find(({ state }) => state === 'passed' || state === 'failed');
   return {
     nextWallMs: times.find((wallMs) => wallMs > nowWallMs),
+    changesWallMs: Math.min(
+      ...times.flatMap((wallMs) => [wallMs, wallMs + LATE_MS_MAX]).filter((wallMs) => wallMs > nowWallMs),
+    ),
     isDue: due !== undefined && recent.every(({ startedWallMs }) => startedWallMs < due),
     missedWallMs:
       passed !== undefined && counted.every(({ startedWallMs }) => startedWallMs < passed)

@@ -13,6 +13,7 @@ spec('the drill schedule', (it) => {
   it('raises no alarm before the first scheduled time', () => {
     assert.equal(standing('03 02:59'), {
       nextWallMs: at('03 03:00'),
+      changesWallMs: at('03 03:00'),
       isDue: false,
       missedWallMs: undefined,
       failedWallMs: undefined,

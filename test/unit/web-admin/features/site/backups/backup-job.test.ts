@@ -1,7 +1,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { clusterErrors } from '#cluster/errors.js';
 import type { Operation } from '#ops/runner/plan.js';
-import { BackupScheduler } from '#web-admin/features/site/backups/scheduler.js';
+import { BackupJob } from '#web-admin/features/site/backups/backup-job.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const HOUR_MS = 3_600_000;
@@ -28,13 +28,13 @@ function openScheduler() {
   };
   const keyring = { findOwnState: async () => undefined };
   const copies = { known: [], problem: null, list: async () => [] };
-  const scheduler = new BackupScheduler(parts as never, keyring as never, copies as never);
+  const job = new BackupJob(parts as never, keyring as never, copies as never);
   /** Returns the number of backups started so far, and the alarms. */
   const after = async (hours: number): Promise<readonly unknown[]> => {
     await clock.advance(hours * HOUR_MS);
-    await scheduler.tick();
-    await scheduler.tick();
-    return [site.own.length, ...scheduler.alarms().map(({ code }) => code)];
+    await job.run();
+    await job.run();
+    return [site.own.length, ...job.alarms().map(({ code }) => code)];
   };
   return { site, after };
 }

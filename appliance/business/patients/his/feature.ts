@@ -1,20 +1,19 @@
 /** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
-import type { BusinessContract, BusinessStatus, InterfaceList } from '#cluster/contracts/business.js';
-import type { ChatContract } from '#cluster/contracts/chat.js';
-import type { CampaignsContract } from '#cluster/contracts/campaigns.js';
-import type { ConsentsContract } from '#cluster/contracts/consents.js';
+import {
+  HIS_CONTRACT,
+  SELF_SERVICE_CONTRACT,
+  type BusinessStatus,
+  type HisContract,
+  type InterfaceList,
+} from '#cluster/contracts/business.js';
 import type { Handlers } from '#cluster/base/contract.js';
-import type { ConversationsContract } from '#cluster/contracts/conversations.js';
 import type { ConsentRecord } from '#cluster/contracts/patient.js';
-import type { SmsContract } from '#cluster/contracts/sms.js';
-import type { SurgeContract } from '#cluster/contracts/surge.js';
-import type { SurveyContract } from '#cluster/contracts/surveys.js';
+import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
-import { BackgroundTask } from '../../base/background-task.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
+import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { businessErrors } from '../../errors.js';
-import type { PatientMessages } from '../../channels/sms/patient-messages.js';
 import type { BulkParts } from './bulk/bulk-load.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
@@ -39,12 +38,12 @@ import { SelfService, type SendReportLink } from './self-service/self-service.js
 export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
 
 interface Parts {
-  readonly patientMessages: PatientMessages;
+  readonly patientMessages: PatientMessagesPort;
   readonly sendReportLink: SendReportLink;
   readonly readConsentPdf: ReadConsentPdf;
 }
 
-const UPKEEP_INTERVAL_MS = 60_000;
+const RECONCILE_PAUSE_MS = 60_000;
 const DONE = { done: true } as const;
 
 export class HisFeature implements Feature {
@@ -62,13 +61,11 @@ export class HisFeature implements Feature {
   readonly #table: OutboxStore;
   readonly #outbox: WriteOutbox;
   readonly #cards: PatientCards;
-  readonly #join: BackgroundTask;
-  readonly #upkeep: BackgroundTask;
+  readonly #join: JobRunner;
   readonly #numberPlan: NumberPlanSource;
-  #backlog: Backlog = { byInterface: new Map(), hasWork: false };
+  #backlog: Backlog = { byInterface: new Map(), dueWallMs: IDLE };
   #patientCount = 0;
   #doubtCount = 0;
-  #upkeepMs = -Infinity;
   #isStopped = false;
 
   constructor(
@@ -135,39 +132,53 @@ export class HisFeature implements Feature {
       conflicts: new IndexConflicts(context, keys),
       directory,
       outbox,
-      poll: () => Promise.all([this.#configs.poll(), this.#numberPlan.poll()]),
+      load: () => Promise.all([this.#configs.load(), this.#numberPlan.load()]),
       findBookingInterface: () => this.#enabled.find(({ uses }) => uses.includes('booking'))?.id,
     });
-    this.#join = new BackgroundTask('join the patient data of both sites', context.log, () =>
-      this.outreach.catchUp(),
-    );
-    this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
-      await outbox.reconcileRecent();
-      await deleteExpired(context);
+    this.#join = new JobRunner(context, {
+      name: 'join-patient-data-of-both-sites',
+      run: () => this.outreach.catchUp(),
     });
   }
 
-  get status(): Omit<BusinessStatus, 'nodeId'> {
-    const { isServing, clock } = this.#context;
+  get rpc(): FeatureRpc {
+    return {
+      panel: serve(HIS_CONTRACT, this.panel),
+      calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers),
+    };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      {
+        name: 'his',
+        topics: ['config_versions', 'his_outbox', 'his_patients', 'his_conflicts', 'his_reviews'],
+        run: () => this.#findWork(),
+      },
+      {
+        name: 'his-reconciliation',
+        scope: 'site',
+        topics: ['his_outbox'],
+        pauseMs: RECONCILE_PAUSE_MS,
+        run: async () => (!this.#keys.isReady || (await this.#outbox.reconcileRecent()) ? AGAIN : IDLE),
+      },
+    ];
+  }
+
+  get statusFields(): Partial<BusinessStatus> {
     const configs = this.#configs.active?.interfaces ?? [];
     return {
       interfaces: configs.map((config) => describeInterface(config, this.#links, this.#backlog)),
       patientCount: this.#patientCount,
-      alarms: isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [],
     };
   }
 
-  get panel(): Omit<
-    Handlers<BusinessContract>,
-    | 'status'
-    | keyof SmsContract
-    | keyof SurgeContract
-    | keyof ConversationsContract
-    | keyof ChatContract
-    | keyof SurveyContract
-    | keyof CampaignsContract
-    | keyof ConsentsContract
-  > {
+  get alarms(): BusinessStatus['alarms'] {
+    const { isServing, clock } = this.#context;
+    return isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [];
+  }
+
+  get panel(): Handlers<HisContract> {
     const [configs, links, messages, table, cards] = [
       this.#configs,
       this.#links,
@@ -181,7 +192,7 @@ export class HisFeature implements Feature {
       loadSlice: async (request) =>
         (await import('./bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
       interfaces: async () => {
-        await configs.readAtLeader().catch(() => configs.poll());
+        await configs.refresh();
         return configs.list();
       },
       checkInterface: async ({ config, version }) => ({
@@ -191,7 +202,7 @@ export class HisFeature implements Feature {
       removeInterface: ({ id, by }) => this.#afterChange(configs.remove(id, by)),
       testInterface: async ({ config }) => links.test(await configs.complete(config)),
       testInterfaces: async () => {
-        await configs.poll();
+        await configs.load();
         return { tests: await Promise.all(this.#enabled.map((config) => links.test(config))) };
       },
       messages: async (filter) => ({ messages: await messages.list(filter) }),
@@ -237,34 +248,40 @@ export class HisFeature implements Feature {
     return id;
   }
 
-  /** Without interfaces this is one query of the local replica. */
-  async tick(): Promise<void> {
+  checkConnections(): void {
+    void this.#applyConfigs();
+    for (const link of this.#links.all) void link.probe();
+    void this.#counts.flush();
+  }
+
+  async deleteExpired(): Promise<void> {
+    if (this.#configs.active !== undefined) await deleteExpired(this.#context);
+  }
+
+  async #findWork(): Promise<number> {
     const { store, isServing, clock } = this.#context;
     try {
-      await Promise.all([this.#configs.poll(), this.#numberPlan.poll()]);
+      await Promise.all([this.#configs.load(), this.#numberPlan.load()]);
     } finally {
       await this.#applyConfigs();
     }
-    if (this.#configs.active === undefined) return;
-    for (const link of this.#links.all) void link.probe();
+    if (this.#configs.active === undefined) return IDLE;
     this.#backlog = await this.#table.readBacklog();
     // Patients are hardly ever deleted, and COUNT(*) would read the whole table.
     const [row] = await store.readReplica([
       'SELECT MAX(rowid) AS count, EXISTS (SELECT 1 FROM his_conflicts) AS has_conflicts FROM his_patients',
     ]);
     this.#patientCount = Number(row?.['count']);
-    if (!isServing()) return;
-    if (row?.['has_conflicts'] === 1) this.#join.wake();
+    if (!isServing()) return IDLE;
+    if (row?.['has_conflicts'] === 1) void this.#join.run();
     this.#doubtCount = await this.#reviews.table.countDoubts();
-    void this.#counts.flush();
-    if (this.#backlog.hasWork) this.#outbox.wake();
-    if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
-    this.#upkeepMs = clock.monotonicMs();
-    this.#upkeep.wake();
+    if (this.#backlog.dueWallMs <= clock.wallMs()) this.#outbox.wake();
+    return row?.['has_conflicts'] === 1 ? AGAIN : this.#backlog.dueWallMs;
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
+    void this.#join.stop();
     await this.#outbox.stop();
     await this.#applyConfigs();
     await this.#ingest.settle();
@@ -284,7 +301,7 @@ export class HisFeature implements Feature {
 
   async #afterChange(change: Promise<void>): Promise<InterfaceList> {
     await change;
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     await this.#applyConfigs();
     return this.#configs.list();
   }

@@ -5,12 +5,18 @@ import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { PublicContract } from '#cluster/contracts/chat.js';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import type { CallSurveyContract, SurveyContract } from '#cluster/contracts/surveys.js';
+import {
+  CALL_SURVEY_CONTRACT,
+  SURVEY_CONTRACT,
+  SURVEY_PAGE_CONTRACT,
+  type CallSurveyContract,
+  type SurveyContract,
+} from '#cluster/contracts/surveys.js';
+import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/surveys/form.js';
 import type { SurveySettings } from '#firmware-config/schema/surveys.js';
-import { BackgroundTask } from '../../base/background-task.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
+import type { SmsPort } from '../../base/sms-port.js';
 import { CallSurveys } from './call-surveys.js';
 import { LinkCourier } from './link-courier.js';
 import { exchange } from './outside-service.js';
@@ -18,7 +24,8 @@ import { SurveyLinks } from './survey-links.js';
 import { SurveyResponses, type Contact } from './survey-responses.js';
 import { SurveySettingsStore } from './survey-settings.js';
 
-const UPKEEP_INTERVAL_MS = 10 * 60_000;
+/** Older CDRs are searched for surveys only once in this time. */
+const RECENT_MS = 10 * 60_000;
 /** A CDR can reach the store this late from the journal of a node that was down. */
 const CDR_LATE_MS = 7 * DAY_MS;
 
@@ -29,19 +36,42 @@ export class SurveysFeature implements Feature {
   readonly #links: SurveyLinks;
   readonly #calls: CallSurveys;
   readonly #courier: LinkCourier;
-  readonly #delivery: BackgroundTask;
-  #upkeepWallMs = -Infinity;
+  readonly #delivery: JobRunner;
+  #longScanWallMs = -Infinity;
 
-  constructor(context: FeatureContext, sms: Pick<SmsFeature, 'queue'>) {
+  constructor(context: FeatureContext, sms: SmsPort) {
     this.#context = context;
     this.#settings = new SurveySettingsStore(context);
     this.#responses = new SurveyResponses(context, () => this.#settings.active.settings);
     this.#links = new SurveyLinks(context, this.#responses);
     this.#calls = new CallSurveys(context, this.#responses, this.#links);
     this.#courier = new LinkCourier(context, this.#links, sms);
-    this.#delivery = new BackgroundTask('send survey links', context.log, async () => {
-      if (context.isServing()) await this.#courier.run(this.#settings.active);
+    this.#delivery = new JobRunner(context, {
+      name: 'send-survey-links',
+      run: async () => {
+        if (context.isServing()) await this.#courier.run(this.#settings.active);
+      },
     });
+  }
+
+  get rpc(): FeatureRpc {
+    return {
+      panel: serve(SURVEY_CONTRACT, this.panel),
+      calls: serve(CALL_SURVEY_CONTRACT, this.calls),
+      public: serve(SURVEY_PAGE_CONTRACT, { surveyPage: (request) => this.#servePage(request) }),
+    };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      this.#settings.job,
+      {
+        name: 'surveys',
+        scope: 'site',
+        topics: ['config_versions', 'calls', 'survey_responses', 'survey_links'],
+        run: () => this.#process(),
+      },
+    ];
   }
 
   get alarms(): BusinessStatus['alarms'] {
@@ -69,9 +99,8 @@ export class SurveysFeature implements Feature {
 
   get panel(): Handlers<SurveyContract> {
     const store = this.#settings;
-    const refresh = (): Promise<void> => store.readAtLeader().catch(() => store.poll());
     return {
-      surveySettings: () => refresh().then(() => store.view),
+      surveySettings: () => store.refresh().then(() => store.view),
       putSurveySettings: ({ settings, version, by }) =>
         store.put(settings as SurveySettings, version, by).then(() => store.view),
       surveyLinkStatus: async () => {
@@ -79,7 +108,7 @@ export class SurveysFeature implements Feature {
         return { waiting: await this.#links.countUnsent(), contactedWallMs, problem };
       },
       testSurveyService: async () => {
-        await refresh();
+        await store.refresh();
         return {
           problem: await exchange(this.#context.connector, store.active, [], []).then(
             () => null,
@@ -119,7 +148,7 @@ export class SurveysFeature implements Feature {
   }
 
   /** Serves the form for the public listener. Never rejects. */
-  async surveyPage({
+  async #servePage({
     method,
     path,
     body,
@@ -131,27 +160,30 @@ export class SurveysFeature implements Feature {
     return renderSurveyPage(page, { language: acceptLanguage, values: values ?? [] });
   }
 
-  async tick(): Promise<void> {
-    const { isServing, dataKey, clock } = this.#context;
-    if (!dataKey.isLoaded) return;
-    await this.#settings.poll();
-    if (!isServing()) return;
-    const { version, settings } = this.#settings.active;
-    const isUpkeepDue = Math.abs(clock.wallMs() - this.#upkeepWallMs) >= UPKEEP_INTERVAL_MS;
-    // The default settings have no survey after calls.
-    if (version > 0) {
-      await this.#calls.storeKeypadSurveys(isUpkeepDue ? CDR_LATE_MS : UPKEEP_INTERVAL_MS);
-      await this.#calls.createLinks(settings);
-      this.#delivery.wake();
-    }
-    await this.#responses.openTickets();
-    if (!isUpkeepDue) return;
-    this.#upkeepWallMs = clock.wallMs();
+  async deleteExpired(): Promise<void> {
     await this.#links.deleteExpired();
     await this.#responses.erasePersonalData();
   }
 
   stop(): Promise<void> {
-    return this.#delivery.settle();
+    return this.#delivery.stop();
+  }
+
+  async #process(): Promise<number> {
+    const { dataKey, clock } = this.#context;
+    if (!dataKey.isLoaded) return AGAIN;
+    await this.#settings.load();
+    const { version, settings } = this.#settings.active;
+    // The default settings have no survey after calls.
+    if (version > 0) {
+      const isLongScan = Math.abs(clock.wallMs() - this.#longScanWallMs) >= RECENT_MS;
+      await this.#calls.storeKeypadSurveys(isLongScan ? CDR_LATE_MS : RECENT_MS);
+      if (isLongScan) this.#longScanWallMs = clock.wallMs();
+      await this.#calls.createLinks(settings);
+      void this.#delivery.run();
+    }
+    await this.#responses.openTickets();
+    // Links wait for the hours of sending or for the gateway, and an outside service must be asked for its answers.
+    return (await this.#links.countUnsent()) > 0 || (await this.#links.hasOutsideLinks()) ? AGAIN : IDLE;
   }
 }

@@ -3,7 +3,8 @@
  * does all of it. Each write is conditional, so it takes effect once.
  */
 import { createHash } from 'node:crypto';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import { detect, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
 import { numberKeys } from '#cluster/risk/numbers.js';
 import { readAppliedPacks, type AppliedPack } from '#cluster/risk/packs.js';
@@ -17,7 +18,7 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 
 /** A record that reaches the store this late can still trigger a rule. */
 const LATE_MS = 10 * MINUTE_MS;
-/** Kept small because a write blocks all others. The rest follows in the next tick. */
+/** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 100;
 /** Forged caller IDs must not bury the staff in tickets. Further events are only listed. */
 const CASES_PER_RULE_AND_DAY = 20;
@@ -28,7 +29,7 @@ const MISSING_CASES = `FROM risk_events WHERE wall_ms > ?2 AND has_case
   AND NOT EXISTS (SELECT 1 FROM tickets WHERE ticket_id = 'risk-' || event_id)`;
 const markOf = (table: string, time = 'wall_ms', value = time): string =>
   `(SELECT COUNT(*) || ' ' || TOTAL(${value} % 1000000) FROM ${table} WHERE ${time} > ?1)`;
-/** Each mark changes when its table gets a recent row, so an idle site runs no other query. */
+/** Each mark changes when its table gets a recent row, and only the rules that read that table are applied. */
 const MARKS = `SELECT ${markOf('calls', 'opened_wall_ms', 'COALESCE(ended_wall_ms, opened_wall_ms)')} AS calls,
   ${markOf('his_identity_checks')} || ${markOf('call_patients')} AS patients, ${markOf('sip_login_failures')} AS logins,
   ${markOf('audit_entries')} AS audit, EXISTS (SELECT 1 ${MISSING_CASES}) AS cases`;
@@ -81,18 +82,44 @@ export class RiskFeature implements Feature {
   readonly #numberPlan: NumberPlanSource;
   readonly #read: DetectionSource['read'];
   #marks: Row = {};
-  #cleanUpDueMs: number;
 
   constructor(context: FeatureContext) {
     this.#context = context;
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#read = (statement) => context.store.readReplica(statement);
-    this.#cleanUpDueMs = context.clock.monotonicMs() + LATE_MS;
   }
 
-  async tick(): Promise<void> {
-    const { isServing, dataKey, clock } = this.#context;
-    if (!isServing() || !dataKey.isLoaded) return;
+  get jobs(): readonly Job[] {
+    return [
+      {
+        name: 'risk-rules',
+        scope: 'site',
+        topics: [
+          'calls',
+          'call_patients',
+          'his_identity_checks',
+          'sip_login_failures',
+          'audit_entries',
+          'risk_events',
+        ],
+        run: () => this.#detect(),
+      },
+    ];
+  }
+
+  /** Writes nothing unless a row has expired. */
+  async deleteExpired(): Promise<void> {
+    const { store, clock } = this.#context;
+    for (const [key, table, change, [condition, ...values]] of expiredRows(Math.floor(clock.wallMs()))) {
+      const select = `SELECT ${key} FROM ${table} WHERE ${condition} LIMIT ?`;
+      if ((await this.#read([select, ...values, 1])).length > 0)
+        await store.write([[`${change} WHERE ${key} IN (${select})`, ...values, EXPIRED_ROWS_MAX]]);
+    }
+  }
+
+  async #detect(): Promise<number> {
+    const { dataKey, clock } = this.#context;
+    if (!dataKey.isLoaded) return AGAIN;
     const nowWallMs = Math.floor(clock.wallMs());
     const [marks = {}] = await this.#read([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
     const changed = Object.keys(marks).filter(
@@ -101,17 +128,13 @@ export class RiskFeature implements Feature {
     const added = changed.length === 0 ? 0 : await this.#applyRules(changed, nowWallMs);
     this.#marks = added < BATCH ? marks : {};
     if (added > 0 || marks['cases'] === 1) await this.#openCases(nowWallMs);
-    if (clock.monotonicMs() >= this.#cleanUpDueMs) await this.#cleanUp(nowWallMs);
-  }
-
-  stop(): Promise<void> {
-    return Promise.resolve();
+    return added > 0 || marks['cases'] === 1 ? AGAIN : IDLE;
   }
 
   /** @returns The number of events written. */
   async #applyRules(changed: readonly string[], nowWallMs: number): Promise<number> {
     const { store, dataKey, log } = this.#context;
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     const numberPlan = this.#numberPlan.current;
     if (numberPlan === undefined) return 0;
     const statements: Statement[] = [];
@@ -181,17 +204,5 @@ export class RiskFeature implements Feature {
       });
     });
     await store.write(statements);
-  }
-
-  /** Writes nothing unless a row has expired. Continues in the next tick while there is more. */
-  async #cleanUp(nowWallMs: number): Promise<void> {
-    const { store, clock } = this.#context;
-    for (const [key, table, change, [condition, ...values]] of expiredRows(nowWallMs)) {
-      const select = `SELECT ${key} FROM ${table} WHERE ${condition} LIMIT ?`;
-      if ((await this.#read([select, ...values, 1])).length === 0) continue;
-      await store.write([[`${change} WHERE ${key} IN (${select})`, ...values, EXPIRED_ROWS_MAX]]);
-      return;
-    }
-    this.#cleanUpDueMs = clock.monotonicMs() + HOUR_MS;
   }
 }

@@ -5,10 +5,18 @@
 import { randomUUID } from 'node:crypto';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Handlers } from '#cluster/base/contract.js';
-import type { LoadContract, Surge, SurgeContract, SurgeStatus } from '#cluster/contracts/surge.js';
+import {
+  LOAD_CONTRACT,
+  SURGE_CONTRACT,
+  type LoadContract,
+  type Surge,
+  type SurgeContract,
+  type SurgeStatus,
+} from '#cluster/contracts/surge.js';
+import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { SurgePlan } from '#firmware-config/schema/surge.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';
 import { ReserveAgents, type Channels } from './reserve-agents.js';
@@ -16,6 +24,7 @@ import { SurgePlanStore } from './surge-plan-store.js';
 
 /** Call control reports every 5 s. */
 const REPORT_VALID_MS = 20_000;
+const DECISION_PAUSE_MS = 2000;
 const LISTED_MAX = 20;
 const DONE = { done: true } as const;
 
@@ -46,6 +55,7 @@ export class SurgeFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #plans: SurgePlanStore;
   readonly #agents: ReserveAgents;
+  readonly #decider: JobRunner;
   #trend: LoadTrend | undefined;
   #latest: Surge | undefined;
 
@@ -53,6 +63,21 @@ export class SurgeFeature implements Feature {
     this.#context = context;
     this.#plans = new SurgePlanStore(context);
     this.#agents = new ReserveAgents(context, channels);
+    this.#decider = new JobRunner(context, {
+      name: 'decide-surge',
+      pauseMs: DECISION_PAUSE_MS,
+      run: () => this.#decide(),
+    });
+  }
+
+  get rpc(): FeatureRpc {
+    return { panel: serve(SURGE_CONTRACT, this.panel), calls: serve(LOAD_CONTRACT, this.callMethods) };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      { name: 'surge', scope: 'site', topics: ['config_versions', 'surges'], run: () => this.#decider.run() },
+    ];
   }
 
   get alarms(): BusinessStatus['alarms'] {
@@ -64,6 +89,8 @@ export class SurgeFeature implements Feature {
       reportLoad: (report) => {
         const { plan } = this.#plans.active;
         this.#trend = followLoad(this.#recentTrend, report, plan, this.#context.clock.monotonicMs());
+        if (decideSurge(plan, this.#latest, this.#trend, this.#nowWallMs()) !== undefined)
+          this.#decider.trigger();
         const { trunkIds, callbackAfterSeconds, announcement } = plan;
         return { measures: this.#isRunning ? { trunkIds, callbackAfterSeconds, announcement } : null };
       },
@@ -74,7 +101,7 @@ export class SurgeFeature implements Feature {
     const plans = this.#plans;
     return {
       surgePlan: async () => {
-        await plans.readAtLeader().catch(() => plans.poll());
+        await plans.refresh();
         return plans.active;
       },
       putSurgePlan: async ({ plan, version, by }) => {
@@ -95,11 +122,14 @@ export class SurgeFeature implements Feature {
     };
   }
 
-  /** Without work, this is two queries of the local replica. */
-  async tick(): Promise<void> {
+  stop(): Promise<void> {
+    return this.#decider.stop();
+  }
+
+  async #decide(): Promise<void> {
     const { store, isServing, log } = this.#context;
     if (!isServing()) return;
-    await this.#plans.poll();
+    await this.#plans.load();
     const [row] = await store.readReplica([NEWEST, 1]);
     this.#latest = row && toSurge(row);
     const [trend, now] = [this.#recentTrend, this.#nowWallMs()];
@@ -114,10 +144,6 @@ export class SurgeFeature implements Feature {
     }
     if (decision !== undefined || (row !== undefined && row['notified'] !== this.#dueNotice))
       await this.#notify();
-  }
-
-  stop(): Promise<void> {
-    return Promise.resolve();
   }
 
   get #isRunning(): boolean {

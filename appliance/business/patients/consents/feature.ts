@@ -2,13 +2,19 @@
 import { randomUUID } from 'node:crypto';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { Consent, ConsentPageContract, ConsentsContract } from '#cluster/contracts/consents.js';
+import {
+  CONSENT_PAGE_CONTRACT,
+  CONSENTS_CONTRACT,
+  type Consent,
+  type ConsentPageContract,
+  type ConsentsContract,
+} from '#cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
-import type { HisFeature } from '../his/his-feature.js';
-import { OneTimeCodes } from '../../channels/sms/one-time-codes.js';
-import type { SmsFeature } from '../../channels/sms/sms-feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
+import type { CodesPort, SmsPort } from '../../base/sms-port.js';
+import type { HisFeature } from '../his/feature.js';
 import { ConsentDocuments, sha256Of } from './consent-documents.js';
 import { ConsentLinks } from './consent-links.js';
 import { ConsentSettingsStore } from './consent-settings.js';
@@ -16,6 +22,12 @@ import { ConsentStore, summaryOf } from './consent-store.js';
 import { consentErrors } from './errors.js';
 import { PatientVisits } from './patient-visits.js';
 import { runSigner } from './signer/run-signer.js';
+
+interface Parts {
+  readonly sms: SmsPort;
+  readonly codes: CodesPort;
+  readonly his: HisFeature;
+}
 
 /** Less than the panel's deadline. */
 const CHECK_MS = 9000;
@@ -26,20 +38,19 @@ export class ConsentsFeature implements Feature {
   readonly publicMethods: Handlers<ConsentPageContract>;
   readonly #context: FeatureContext;
   readonly #his: HisFeature;
-  readonly #codes: OneTimeCodes;
+  readonly #codes: CodesPort;
   readonly #settings: ConsentSettingsStore;
   readonly #consents: ConsentStore;
   readonly #links: ConsentLinks;
   #checks = 0;
-  #upkeepMs = -Infinity;
 
-  constructor(context: FeatureContext, sms: SmsFeature, his: HisFeature) {
+  constructor(context: FeatureContext, { sms, codes, his }: Parts) {
     const [settings, consents] = [new ConsentSettingsStore(context), new ConsentStore(context)];
     this.#context = context;
     this.#his = his;
     this.#settings = settings;
     this.#consents = consents;
-    this.#codes = new OneTimeCodes(context, sms, his.panel.patientCards);
+    this.#codes = codes;
     this.#links = new ConsentLinks(context, sms, this.#codes);
     this.documents = new ConsentDocuments(context, { consents, settings, his });
     const visits = new PatientVisits(context, {
@@ -49,6 +60,27 @@ export class ConsentsFeature implements Feature {
       documents: this.documents,
     });
     this.publicMethods = { consentPage: (request) => visits.serve(request) };
+  }
+
+  get rpc(): FeatureRpc {
+    return {
+      panel: serve(CONSENTS_CONTRACT, this.panel),
+      public: serve(CONSENT_PAGE_CONTRACT, this.publicMethods),
+    };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      {
+        name: 'consents',
+        topics: ['config_versions', 'consent_documents'],
+        run: async () => {
+          if (!this.#context.dataKey.isLoaded) return AGAIN;
+          await this.#settings.load();
+          return this.#settings.active === undefined ? IDLE : this.documents.findWork();
+        },
+      },
+    ];
   }
 
   get alarms(): BusinessStatus['alarms'] {
@@ -83,16 +115,8 @@ export class ConsentsFeature implements Feature {
     };
   }
 
-  /** Until signing is set up, this is one query of the local replica. */
-  async tick(): Promise<void> {
-    const { isServing, dataKey, clock } = this.#context;
-    if (!dataKey.isLoaded) return;
-    await this.#settings.poll();
-    if (this.#settings.active === undefined) return;
-    await this.documents.tick();
-    if (!isServing() || clock.monotonicMs() - this.#upkeepMs < HOUR_MS) return;
-    this.#upkeepMs = clock.monotonicMs();
-    await this.#consents.deleteExpired();
+  deleteExpired(): Promise<void> {
+    return this.#consents.deleteExpired();
   }
 
   stop(): Promise<void> {
@@ -168,7 +192,7 @@ export class ConsentsFeature implements Feature {
   }
 
   async #verify(pdf: string): Promise<ResultOf<ConsentsContract['verifyConsentPdf']>> {
-    await this.#settings.poll();
+    await this.#settings.load();
     const { settings, demoCa } = this.#settings.active ?? {};
     const key = await this.documents.findByHash(sha256Of(pdf));
     // The settings may no longer list the CA that has signed an old document.

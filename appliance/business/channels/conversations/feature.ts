@@ -1,14 +1,15 @@
 /** Reads and writes conversations, and reports their changes, whichever node or process made them. */
 import type { Handlers } from '#cluster/base/contract.js';
-import type {
-  Conversation,
-  ConversationMessage,
-  ConversationsContract,
+import {
+  CONVERSATIONS_CONTRACT,
+  type Conversation,
+  type ConversationMessage,
+  type ConversationsContract,
 } from '#cluster/contracts/conversations.js';
 import { readConversation, readMessage, selectMessages } from '#cluster/conversations/conversation-rows.js';
+import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { BackgroundTask } from '../../base/background-task.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { ChangeSignal } from './change-signal.js';
 
 type ChangeListener = (changed: readonly Conversation[]) => void;
@@ -27,20 +28,28 @@ export class Conversations implements Feature {
   readonly #context: FeatureContext;
   readonly #signal: ChangeSignal | undefined;
   readonly #listeners = new Set<ChangeListener>();
-  readonly #reader: BackgroundTask;
+  readonly #reader: JobRunner;
   /** The highest revision that was reported. Undefined until the store has been read. */
   #revision: number | undefined;
 
   constructor(context: FeatureContext, signal?: ChangeSignal) {
     this.#context = context;
     this.#signal = signal;
-    // The tick reports a store that stays unusable.
-    this.#reader = new BackgroundTask('read conversations', context.log, () =>
-      this.#readChanges().catch(() => undefined),
-    );
+    this.#reader = new JobRunner(context, { name: 'read-conversations', run: () => this.#readChanges() });
     signal?.onReceived(() => {
-      this.#reader.wake();
+      void this.#reader.run();
     });
+  }
+
+  get rpc(): FeatureRpc {
+    return { panel: serve(CONVERSATIONS_CONTRACT, this.panel) };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      // Finds the changes whose signal was lost.
+      { name: 'conversations', scope: 'site', topics: ['conversations'], run: () => this.#reader.run() },
+    ];
   }
 
   get panel(): Handlers<ConversationsContract> {
@@ -64,7 +73,7 @@ export class Conversations implements Feature {
 
   announce(): void {
     this.#signal?.send();
-    this.#reader.wake();
+    void this.#reader.run();
   }
 
   async find(id: string): Promise<Conversation | undefined> {
@@ -117,14 +126,8 @@ export class Conversations implements Feature {
     return { changed, cancel: finish };
   }
 
-  /** Finds the changes whose signal was lost. */
-  tick(): Promise<void> {
-    this.#reader.wake();
-    return this.#reader.settle();
-  }
-
   stop(): Promise<void> {
-    return this.#reader.settle();
+    return this.#reader.stop();
   }
 
   async #readChanges(): Promise<void> {

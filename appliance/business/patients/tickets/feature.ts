@@ -3,6 +3,7 @@
  * Each write is one conditional transaction, so it takes effect once however many nodes send it, or die while sending it.
  */
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { IDLE, type Job } from '#cluster/jobs/job.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
@@ -10,7 +11,7 @@ import { loadSla } from '#cluster/tickets/sla.js';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 
-/** Kept small because a write blocks all others. The rest follows in the next tick. */
+/** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 100;
 /** A message can reach the store this late from the journal of a node that was down. */
 const VOICEMAIL_LATE_MS = 7 * 24 * 60 * MINUTE_MS;
@@ -40,24 +41,38 @@ export class TicketsFeature implements Feature {
     this.#context = context;
   }
 
-  async tick(): Promise<void> {
-    const { isServing, dataKey, clock } = this.#context;
-    if (!isServing()) return;
-    const nowWallMs = Math.floor(clock.wallMs());
-    for (const stage of STAGES) await this.#escalate(stage, nowWallMs);
-    if (dataKey.isLoaded) await this.#openVoicemailTickets(nowWallMs);
+  get jobs(): readonly Job[] {
+    return [
+      { name: 'ticket-escalation', scope: 'site', topics: ['tickets'], run: () => this.#escalateAll() },
+      {
+        name: 'voicemail-tickets',
+        scope: 'site',
+        topics: ['calls', 'tickets'],
+        run: () => this.#openVoicemailTickets(),
+      },
+    ];
   }
 
-  stop(): Promise<void> {
-    return Promise.resolve();
+  /** @returns The time of the next escalation. */
+  async #escalateAll(): Promise<number> {
+    const { store, clock } = this.#context;
+    const nowWallMs = Math.floor(clock.wallMs());
+    let nextWallMs = IDLE;
+    for (const stage of STAGES) {
+      const [row] = await store.readReplica([
+        `SELECT MIN(${stage.name}_due_wall_ms) AS due FROM tickets WHERE ${stage.isPending}`,
+      ]);
+      const dueWallMs = Number(row?.['due'] ?? IDLE);
+      if (dueWallMs <= nowWallMs) await this.#escalate(stage, nowWallMs);
+      nextWallMs = Math.min(nextWallMs, dueWallMs);
+    }
+    return nextWallMs;
   }
 
   async #escalate({ name, level, isPending }: (typeof STAGES)[number], nowWallMs: number): Promise<void> {
     const { store } = this.#context;
     const due = `SELECT ticket_id FROM tickets WHERE ${isPending} AND ${name}_due_wall_ms <= ?1
       ORDER BY ${name}_due_wall_ms LIMIT ${String(BATCH)}`;
-    // An idle site must not write to the Raft log.
-    if ((await store.readReplica([due, nowWallMs])).length === 0) return;
     const note = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail)
       SELECT ticket_id, ?2, ?1, '', 'escalated', ?3 FROM (${due}) WHERE true ON CONFLICT DO NOTHING`;
     const mark = `UPDATE tickets SET escalation = ?2, escalated_wall_ms = ?1 WHERE ticket_id IN (${due})`;
@@ -67,8 +82,10 @@ export class TicketsFeature implements Feature {
     ]);
   }
 
-  async #openVoicemailTickets(nowWallMs: number): Promise<void> {
-    const { store, dataKey, timeZone } = this.#context;
+  async #openVoicemailTickets(): Promise<void> {
+    const { store, dataKey, timeZone, clock } = this.#context;
+    if (!dataKey.isLoaded) return;
+    const nowWallMs = Math.floor(clock.wallMs());
     const messages = await store.readReplica([
       NEW_MESSAGES,
       nowWallMs - VOICEMAIL_LATE_MS,

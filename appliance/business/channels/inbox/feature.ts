@@ -2,13 +2,13 @@
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
 import { CALLBACK_MESSAGE_ID } from '#cluster/conversations/queue-rows.js';
+import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
-import { BackgroundTask } from '../../base/background-task.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
-import type { Conversations } from '../conversations/conversations.js';
+import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import type { SmsFeature } from '../sms/feature.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { SmsConversations } from './sms-conversations.js';
@@ -23,7 +23,7 @@ export class InboxFeature implements Feature {
   readonly #conversations: Conversations;
   readonly #routing: NumberPlanSource;
   readonly #texts: SmsConversations;
-  readonly #textReader: BackgroundTask;
+  readonly #textReader: JobRunner;
   #routingReadMs = -Infinity;
 
   constructor(context: FeatureContext, conversations: Conversations, sms: SmsFeature) {
@@ -31,12 +31,34 @@ export class InboxFeature implements Feature {
     this.#conversations = conversations;
     this.#routing = new NumberPlanSource(context.store);
     this.#texts = new SmsConversations(context, { conversations, sms, getRouting: () => this.#getRouting() });
-    this.#textReader = new BackgroundTask('add received SMS to conversations', context.log, async () => {
-      if (context.isServing() && (await this.#texts.addBatch())) this.#textReader.wake();
+    this.#textReader = new JobRunner(context, {
+      name: 'add-received-sms-to-conversations',
+      run: async () => {
+        if (context.isServing() && (await this.#texts.addBatch())) void this.#textReader.run();
+      },
     });
     sms.onReceived(() => {
-      this.#textReader.wake();
+      void this.#textReader.run();
     });
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      {
+        name: 'inbox-sms',
+        scope: 'site',
+        topics: ['sms_messages'],
+        run: async () => {
+          if (this.#context.dataKey.isLoaded && (await this.#texts.hasWork())) void this.#textReader.run();
+        },
+      },
+      {
+        name: 'conversation-timeouts',
+        scope: 'site',
+        topics: ['conversations'],
+        run: () => endSilentConversations(this.#context, this.#conversations),
+      },
+    ];
   }
 
   /** Call this after each message of a chat's patient has been stored. Safe to repeat. */
@@ -71,15 +93,8 @@ export class InboxFeature implements Feature {
     return true;
   }
 
-  async tick(): Promise<void> {
-    const { isServing, dataKey } = this.#context;
-    if (!isServing() || !dataKey.isLoaded) return;
-    if (await this.#texts.hasWork()) this.#textReader.wake();
-    await endSilentConversations(this.#context, this.#conversations);
-  }
-
   stop(): Promise<void> {
-    return this.#textReader.settle();
+    return this.#textReader.stop();
   }
 
   async #getQueueContext(): Promise<QueueContext> {
@@ -91,7 +106,7 @@ export class InboxFeature implements Feature {
   async #getRouting(): Promise<Routing> {
     const nowMs = this.#context.clock.monotonicMs();
     if (this.#routing.routing === undefined || nowMs - this.#routingReadMs > ROUTING_MAX_AGE_MS) {
-      await this.#routing.poll();
+      await this.#routing.load();
       this.#routingReadMs = nowMs;
     }
     const { routing } = this.#routing;

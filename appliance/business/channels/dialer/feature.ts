@@ -3,9 +3,10 @@
  * to call control only by the process that has read its own claim back from the leader. A claim that expires makes the
  * outcome unknown; it never makes the call wait again.
  */
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import {
+  DIALER_CONTRACT,
   OUTBOUND_PURPOSES,
   type DialerContract,
   type OutboundCall,
@@ -13,9 +14,11 @@ import {
   type OutboundPurpose,
   type OutboundState,
 } from '#cluster/contracts/dialer.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 
@@ -47,19 +50,17 @@ const DELETE_MAX = 2000;
 const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 const ADD = `INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed)
   VALUES (?, ?, ?, 'waiting', ?, ?, ?) ON CONFLICT (id) DO NOTHING`;
-/** The limit counts what this claim already has, so the statement is safe to repeat. */
-const CLAIM = `UPDATE outbound_calls SET state = 'calling', claim = ?, claimed_wall_ms = ?
-  WHERE id IN (SELECT id FROM outbound_calls WHERE state = 'waiting' AND priority <= ? AND expires_wall_ms > ?
-    ORDER BY priority, created_wall_ms
-    LIMIT MAX(0, ? - (SELECT COUNT(*) FROM outbound_calls WHERE state = 'calling' AND claim = ?)))`;
+const WORK: AtMostOnce = {
+  table: 'outbound_calls',
+  onExpiry: 'markUnknown',
+  claimedState: 'calling',
+  expiry: `claimed_wall_ms + ${String(CLAIM_MS)}`,
+};
 const END = `UPDATE outbound_calls SET state = ?, pressed_key = ?, call_id = ?, problem = ?
   WHERE id = ? AND claim = ? AND state IN ('calling', 'unknown')`;
-const IS_EXPIRED = "state = 'waiting' AND expires_wall_ms <= ?";
-const IS_LOST = "state = 'calling' AND claimed_wall_ms <= ?";
-const OLD = 'SELECT rowid FROM outbound_calls WHERE created_wall_ms < ?';
-const SURVEY = `SELECT (SELECT MIN(priority) FROM outbound_calls WHERE state = 'waiting') AS priority,
-  EXISTS (SELECT 1 FROM outbound_calls WHERE ${IS_EXPIRED}) OR EXISTS (SELECT 1 FROM outbound_calls WHERE ${IS_LOST})
-    OR EXISTS (${OLD}) AS needs_upkeep`;
+const BACKLOG = `SELECT MIN(iif(state = 'waiting', priority, NULL)) AS priority,
+    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
+  FROM outbound_calls WHERE state IN ('waiting', 'calling')`;
 const SURGE_PRIORITY = OUTBOUND_PURPOSES.indexOf('surge');
 
 /** Returns the ID of the call with this idempotency key. */
@@ -85,12 +86,20 @@ function checkRequest({ calls }: OutboundRequest): void {
 export class DialerFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #check: SendCheck;
-  /** The priority of the most urgent waiting call, as of the last tick. Lets an idle node answer from memory. */
+  /** The priority of the most urgent waiting call, as last read. Lets an idle node answer from memory. */
   #waitingPriority = Infinity;
 
   constructor(context: FeatureContext, check: SendCheck) {
     this.#context = context;
     this.#check = check;
+  }
+
+  get rpc(): FeatureRpc {
+    return { calls: serve(DIALER_CONTRACT, this.callMethods) };
+  }
+
+  get jobs(): readonly Job[] {
+    return [{ name: 'dialer', scope: 'site', topics: ['outbound_calls'], run: () => this.#readBacklog() }];
   }
 
   get callMethods(): Handlers<DialerContract> {
@@ -159,27 +168,26 @@ export class DialerFeature implements Feature {
     );
   }
 
-  /** Without work, this is one query of the local replica. */
-  async tick(): Promise<void> {
-    const { store, isServing } = this.#context;
-    if (!isServing()) return;
-    const now = this.#nowWallMs();
-    const [row = {}] = await store.readReplica([SURVEY, now, now - CLAIM_MS, now - KEEP_MS]);
-    this.#waitingPriority = Number(row['priority'] ?? Infinity);
-    if (row['needs_upkeep'] !== 1) return;
-    await store.write([
-      [`UPDATE outbound_calls SET state = 'expired' WHERE ${IS_EXPIRED}`, now],
-      [
-        `UPDATE outbound_calls SET state = 'unknown', problem = 'the calling node stopped before it recorded the outcome'
-          WHERE ${IS_LOST}`,
-        now - CLAIM_MS,
-      ],
-      [`DELETE FROM outbound_calls WHERE rowid IN (${OLD} LIMIT ?)`, now - KEEP_MS, DELETE_MAX],
-    ]);
+  async deleteExpired(): Promise<void> {
+    const { store } = this.#context;
+    const old = 'SELECT rowid FROM outbound_calls WHERE created_wall_ms < ? LIMIT ?';
+    const beforeWallMs = this.#nowWallMs() - KEEP_MS;
+    if ((await store.readReplica([old, beforeWallMs, 1])).length > 0)
+      await store.write([[`DELETE FROM outbound_calls WHERE rowid IN (${old})`, beforeWallMs, DELETE_MAX]]);
   }
 
-  stop(): Promise<void> {
-    return Promise.resolve();
+  async #readBacklog(): Promise<number> {
+    const { store } = this.#context;
+    const [row = {}] = await store.readReplica([BACKLOG]);
+    const [expiryWallMs, now] = [Number(row['expiry'] ?? IDLE), this.#nowWallMs()];
+    this.#waitingPriority = Number(row['priority'] ?? Infinity);
+    if (expiryWallMs <= now)
+      await store.write([
+        ["UPDATE outbound_calls SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
+        planExpiry(WORK, now),
+      ]);
+    // A claim that finds too few calls resets `#waitingPriority`, even if calls of another priority are waiting.
+    return row['priority'] === null ? expiryWallMs : AGAIN;
   }
 
   async #claim({
@@ -193,14 +201,16 @@ export class DialerFeature implements Feature {
     const bulk = Math.min(lines, bulkLines);
     const wanted = this.#waitingPriority === SURGE_PRIORITY ? lines : bulk;
     if (wanted === 0) return { calls: [], hasMore: true };
-    const [claim, now] = [randomUUID(), this.#nowWallMs()];
-    await store.write([
-      [CLAIM, claim, now, SURGE_PRIORITY, now, lines, claim],
-      [CLAIM, claim, now, OUTBOUND_PURPOSES.length, now, bulk, claim],
-    ]);
-    const sql =
-      "SELECT id, purpose, sealed FROM outbound_calls WHERE state = 'calling' AND claim = ? ORDER BY priority";
-    const calls = (await store.read([sql, claim])).map(({ id, purpose, sealed }) => ({
+    const now = this.#nowWallMs();
+    const { claim, rows } = await claimDue(store, WORK, now, {
+      selections: [
+        { where: ['priority <= ? AND expires_wall_ms > ?', SURGE_PRIORITY, now], limit: ['?', lines] },
+        { where: ['expires_wall_ms > ?', now], limit: ['?', bulk] },
+      ],
+      orderBy: 'priority, created_wall_ms',
+      set: ['claimed_wall_ms = ?', now],
+    });
+    const calls = rows.map(({ id, purpose, sealed }) => ({
       ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent),
       id: String(id),
       claim,

@@ -1,5 +1,6 @@
 /** Keeps the backup schedule in the store, starts due backups on one node, and raises the alarms on every node. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { AGAIN, type Job } from '#cluster/jobs/job.js';
 import type { BackupCopies } from '#ops/backup/backup-copies.js';
 import type { Retention } from '#ops/backup/decide-kept.js';
 import type { Keyring, OwnKeyState } from '#ops/backup/keyring.js';
@@ -29,7 +30,9 @@ const DEFAULT_SCHEDULE: BackupSchedule = { every: 'day', time: '01:30', keepDays
 /** The default schedule starts a day after the installation, when the site is complete. */
 const FIRST_DELAY_MS = 86_400_000;
 
-export class BackupScheduler {
+export class BackupJob implements Job {
+  readonly name = 'backup';
+  readonly topics = ['backup_settings', 'backup_keys', 'operations'];
   readonly #parts: Parts;
   readonly #keyring: Keyring;
   readonly #copies: BackupCopies;
@@ -75,11 +78,11 @@ export class BackupScheduler {
     return this.#write('REPLACE', schedule, 0);
   }
 
-  async tick(): Promise<void> {
-    const { operations, isTaskRunner, log } = this.#parts;
+  readonly run = async (): Promise<number> => {
+    const { operations, isTaskRunner } = this.#parts;
     await this.find();
     const { key, isStored } = this.#state;
-    const { isDue, missedWallMs, failedWallMs } = this.#decide();
+    const { isDue, missedWallMs, failedWallMs, changesWallMs } = this.#decide();
     const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
       sinceWallMs === undefined ? [] : [{ code, severity: 'warning', sinceWallMs }];
     this.#alarms = [
@@ -87,26 +90,23 @@ export class BackupScheduler {
       ...alarm('backupOverdue', missedWallMs),
       ...alarm('recoveryKitMissing', key?.kitWallMs === null ? key.createdWallMs : undefined),
     ];
-    if (!isTaskRunner()) return;
-    try {
-      if (isDue || missedWallMs !== undefined) {
-        // Another node may have made the backup a moment ago.
-        await this.#copies.list();
-        const now = this.#decide();
-        if (now.isDue || now.missedWallMs !== undefined)
-          await operations.start({
-            kind: KIND,
-            params: { origin: 'scheduled' },
-            participants: [],
-            actor: '',
+    const isOwed = isDue || missedWallMs !== undefined;
+    if (isOwed && isTaskRunner()) {
+      // Another node may have made the backup a moment ago.
+      await this.#copies.list();
+      const now = this.#decide();
+      if (now.isDue || now.missedWallMs !== undefined)
+        await operations
+          .start({ kind: KIND, params: { origin: 'scheduled' }, participants: [], actor: '' })
+          .catch((error: unknown) => {
+            // Another operation may be running, or this backup itself.
+            if (!isOperatingError(error)) throw error;
+            this.#parts.log.debug({ err: error }, 'cannot start the scheduled backup now');
           });
-      }
-      if (!isStored) await this.#write('IGNORE', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
-    } catch (error) {
-      if (!isOperatingError(error)) throw error;
-      log.debug({ err: error }, 'cannot follow the backup schedule now');
     }
-  }
+    if (!isStored && isTaskRunner()) await this.#write('IGNORE', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
+    return isOwed ? AGAIN : changesWallMs;
+  };
 
   /** An unfinished operation does not count, because its node may have failed. */
   #decide(): DrillStanding {

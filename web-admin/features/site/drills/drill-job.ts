@@ -1,5 +1,6 @@
 /** Keeps the drill schedule in the store, starts due drills on one node, and raises the alarms on every node. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -27,7 +28,9 @@ const RECENT_COUNT = 10;
 /** The default schedule starts a day after the installation, when the site is complete. */
 const FIRST_DELAY_MS = 86_400_000;
 
-export class DrillScheduler {
+export class DrillJob implements Job {
+  readonly name = 'drills';
+  readonly topics = ['drill_schedules', 'operations'];
   readonly #parts: Parts;
   readonly #alarms = new Map<string, readonly FeatureAlarm[]>();
 
@@ -65,20 +68,26 @@ export class DrillScheduler {
   }
 
   /** Never rejects for a store that is unavailable: that has its own alarm, and the last alarms stay as they are. */
-  async tick(): Promise<void> {
+  readonly run = async (): Promise<number> => {
+    let dueWallMs = IDLE;
     for (const [kind, drill] of Object.entries(DRILLS)) {
       try {
-        await this.#follow(kind, drill);
+        dueWallMs = Math.min(dueWallMs, await this.#follow(kind, drill));
       } catch (error) {
         if (!isOperatingError(error)) throw error;
         this.#parts.log.debug({ err: error, kind }, 'cannot follow the drill schedule now');
+        dueWallMs = AGAIN;
       }
     }
-  }
+    return dueWallMs;
+  };
 
-  async #follow(kind: string, drill: Drill): Promise<void> {
+  async #follow(kind: string, drill: Drill): Promise<number> {
     const { operations, live, isTaskRunner } = this.#parts;
-    const { missedWallMs, failedWallMs, isStored, isDue, recent } = await this.read(kind, drill);
+    const { missedWallMs, failedWallMs, isStored, isDue, recent, changesWallMs } = await this.read(
+      kind,
+      drill,
+    );
     const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
       sinceWallMs === undefined ? [] : [{ code, severity: 'warning', params: { drill: kind }, sinceWallMs }];
     const running = recent.find(({ endedWallMs }) => endedWallMs === undefined);
@@ -87,14 +96,16 @@ export class DrillScheduler {
       ...alarm('drillFailed', failedWallMs),
       ...alarm('drillOverdue', missedWallMs),
     ]);
-    if (!isTaskRunner()) return;
+    if (!isTaskRunner()) return changesWallMs;
     if (!isStored) await this.#write('add', kind, drill.defaultSchedule, FIRST_DELAY_MS);
     // Reading from the leader keeps a node without a quorum from starting a drill that another node has started.
-    if (drill.steps === undefined || !isDue || !(await this.read(kind, drill, 'strong')).isDue) return;
+    if (drill.steps === undefined || !isDue || !(await this.read(kind, drill, 'strong')).isDue)
+      return changesWallMs;
     const choices = drill.choices(live.siteSnapshot());
     const last = choices.findIndex(({ node }) => node === recent[0]?.params['node']);
     const params = choices[(last + 1) % choices.length];
     if (params !== undefined) await operations.start({ kind, params, participants: [], actor: '' });
+    return AGAIN;
   }
 
   async #write(method: 'put' | 'add', kind: string, schedule: DrillSchedule, delayMs: number): Promise<void> {

@@ -11,12 +11,12 @@ import {
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { SmsContract, SmsStatus } from '#cluster/contracts/sms.js';
+import { SMS_CONTRACT, type SmsContract, type SmsStatus } from '#cluster/contracts/sms.js';
 import type { Patient } from '#cluster/contracts/patient.js';
+import { IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { SmsSettings } from '#firmware-config/schema/sms.js';
-import { BackgroundTask } from '../../base/background-task.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
@@ -26,14 +26,13 @@ import { makeReportLink } from './report-link.js';
 import { SmsHistory } from './sms-history.js';
 import { idOf, SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog } from './sms-outbox.js';
-import { applyReceipts, hasDueReceipts } from './sms-receipts.js';
+import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
 import { SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
 
 export type SmsDraft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
 
 const QUEUED_AT_ONCE_MAX = 500;
-const UPKEEP_INTERVAL_MS = 60_000;
 const DOWN_ALARM_MS = 60_000;
 const REPORT_LINK_MINUTES = 30;
 /** Lets the receipts of a broadcast share a commit. */
@@ -56,10 +55,9 @@ export class SmsFeature implements Feature {
   readonly #inbox: SmsInbox;
   readonly #history: SmsHistory;
   readonly #sender: SmsSender;
-  readonly #connector: BackgroundTask;
-  readonly #matcher: BackgroundTask;
-  #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false };
-  #upkeepMs = -Infinity;
+  readonly #connector: JobRunner;
+  readonly #matcher: JobRunner;
+  #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false, dueWallMs: IDLE };
   #lastWorkedMs: number;
   #isStopped = false;
 
@@ -71,18 +69,44 @@ export class SmsFeature implements Feature {
     this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
     this.#history = new SmsHistory(context);
     this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
-    this.#matcher = new BackgroundTask('apply SMS receipts', context.log, async () => {
-      await context.clock.sleep(RECEIPT_PAUSE_MS);
-      await applyReceipts(context);
+    this.#matcher = new JobRunner(context, {
+      name: 'apply-sms-receipts',
+      run: async () => {
+        await context.clock.sleep(RECEIPT_PAUSE_MS);
+        await applyReceipts(context);
+      },
     });
     this.#inbox.onReceipt = this.#sender.onSent = (): void => {
-      this.#matcher.wake();
+      void this.#matcher.run();
     };
     this.#lastWorkedMs = context.clock.monotonicMs();
-    this.#connector = new BackgroundTask('connect to the SMS gateway', context.log, async () => {
-      await this.#sender.use(context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
-      if (this.#backlog.hasDue) this.#sender.wake();
+    this.#connector = new JobRunner(context, {
+      name: 'connect-to-sms-gateway',
+      run: async () => {
+        await this.#sender.use(context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
+        if (this.#backlog.hasDue) this.#sender.wake();
+      },
     });
+  }
+
+  get rpc(): FeatureRpc {
+    return { panel: serve(SMS_CONTRACT, this.panel) };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      { name: 'sms-backlog', topics: ['config_versions', 'sms_messages'], run: () => this.#readBacklog() },
+      {
+        name: 'sms-receipts',
+        scope: 'site',
+        topics: ['sms_unmatched_receipts'],
+        run: async () => {
+          if (await hasDueReceipts(this.#context)) void this.#matcher.run();
+          return readNextReceiptWallMs(this.#context);
+        },
+      },
+      { name: 'sms-parts', scope: 'site', topics: ['sms_parts'], run: () => this.#inbox.joinOverdue() },
+    ];
   }
 
   get status(): SmsStatus {
@@ -95,6 +119,10 @@ export class SmsFeature implements Feature {
     return { health: problem === null ? 'up' : 'down', ...rest };
   }
 
+  get statusFields(): Partial<BusinessStatus> {
+    return { sms: this.status };
+  }
+
   get alarms(): BusinessStatus['alarms'] {
     const { health, problem } = this.status;
     const isLasting = this.#context.clock.monotonicMs() - this.#lastWorkedMs >= DOWN_ALARM_MS;
@@ -105,7 +133,7 @@ export class SmsFeature implements Feature {
     const [settings, history] = [this.#settings, this.#history];
     return {
       smsSettings: async () => {
-        await settings.readAtLeader().catch(() => settings.poll());
+        await settings.refresh();
         return settings.view;
       },
       checkSmsSettings: async ({ settings: input, version }) => ({
@@ -113,8 +141,8 @@ export class SmsFeature implements Feature {
       }),
       putSmsSettings: async ({ settings: input, version, by }) => {
         await settings.put(input as SmsSettings, version, by);
-        await this.#numberPlan.poll();
-        this.#connector.wake();
+        await this.#numberPlan.load();
+        void this.#connector.run();
         return DONE;
       },
       queueSms: async (request) => ({ ids: await this.queue(request) }),
@@ -218,32 +246,30 @@ export class SmsFeature implements Feature {
     return row?.['state'] === 'limited' ? 'refused' : 'done';
   }
 
-  /** Until SMS is set up, this is one query of the local replica. */
-  async tick(): Promise<void> {
-    const { isServing, clock } = this.#context;
-    if (this.status.health !== 'down') this.#lastWorkedMs = clock.monotonicMs();
-    try {
-      await this.#settings.poll();
-      if (this.#settings.active.version === 0) return;
-      await this.#numberPlan.poll();
-      this.#backlog = await this.#outbox.readBacklog();
-    } finally {
-      this.#connector.wake();
-    }
-    if (!isServing()) return;
-    if (this.#backlog.hasExpired) await this.#outbox.expire();
-    if (await hasDueReceipts(this.#context)) this.#matcher.wake();
-    if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
-    this.#upkeepMs = clock.monotonicMs();
-    await this.#inbox.joinOverdue();
-    await this.#history.deleteOld();
+  checkConnections(): void {
+    if (this.status.health !== 'down') this.#lastWorkedMs = this.#context.clock.monotonicMs();
+    // A gateway that is being replaced first finishes its batch, which can take a minute.
+    void this.#connector.run();
+  }
+
+  deleteExpired(): Promise<void> {
+    return this.#history.deleteOld();
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    this.#connector.wake();
-    await this.#connector.settle();
-    await this.#matcher.settle();
+    await this.#connector.run();
+    await Promise.all([this.#connector.stop(), this.#sender.stop(), this.#matcher.stop()]);
+  }
+
+  async #readBacklog(): Promise<number> {
+    await this.#settings.load();
+    if (this.#settings.active.version === 0) return IDLE;
+    await this.#numberPlan.load();
+    this.#backlog = await this.#outbox.readBacklog();
+    void this.#connector.run();
+    if (this.#backlog.hasExpired && this.#context.isServing()) await this.#outbox.expire();
+    return this.#backlog.dueWallMs;
   }
 
   /** Only a message tests an HTTP gateway. If none is waiting, the next one must be let through to show a recovery. */
@@ -261,7 +287,7 @@ export class SmsFeature implements Feature {
   /** @throws SMS_DISABLED */
   async #getLink(): Promise<Link> {
     // SMS may have been enabled at another node a moment ago.
-    if (this.#findLink() === undefined) await Promise.all([this.#settings.poll(), this.#numberPlan.poll()]);
+    if (this.#findLink() === undefined) await Promise.all([this.#settings.load(), this.#numberPlan.load()]);
     const link = this.#findLink();
     if (link === undefined) throw businessErrors.SMS_DISABLED();
     return link;
@@ -286,7 +312,7 @@ export class SmsFeature implements Feature {
 
   /** The opt-outs also apply to the calls of campaigns, so they include landlines. @throws SMS_INVALID */
   async #getAnyNumber(written: string): Promise<string> {
-    await this.#numberPlan.poll();
+    await this.#numberPlan.load();
     const number = this.#findNumber(written);
     if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
       throw invalid('number', 'Enter a whole mobile or landline number.');

@@ -1,16 +1,17 @@
 /** Reminders and broadcasts (docs/developer/campaigns.md). */
 import { randomBytes } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type {
-  CampaignDetail,
-  CampaignProgress,
-  CampaignsContract,
-  CampaignSettings,
+import {
+  CAMPAIGNS_CONTRACT,
+  type CampaignDetail,
+  type CampaignProgress,
+  type CampaignsContract,
+  type CampaignSettings,
 } from '#cluster/contracts/campaigns.js';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import { Timestamps } from '#cluster/hl7/timestamp.js';
-import { BackgroundTask } from '../../base/background-task.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { businessErrors } from '../../errors.js';
 import { AppointmentReminders } from './appointment-reminders.js';
@@ -58,9 +59,9 @@ export class CampaignsFeature implements Feature {
   readonly #reminders: AppointmentReminders;
   readonly #dispatcher: CampaignDispatcher;
   readonly #callLists: CallLists;
-  readonly #sender: BackgroundTask;
+  readonly #sender: JobRunner;
   /** Separate from the sender, because reading the patient index can take minutes. */
-  readonly #selector: BackgroundTask;
+  readonly #selector: JobRunner;
   /** The broadcasts that this process has created and not yet begun to prepare. */
   readonly #created = new Set<string>();
   #isStopped = false;
@@ -74,7 +75,7 @@ export class CampaignsFeature implements Feature {
       recipients: new RecipientStore(context),
       timestamps: new Timestamps(context.timeZone),
       getNumberPlan: async () => {
-        if (numberPlan.current === undefined) await numberPlan.poll();
+        if (numberPlan.current === undefined) await numberPlan.load();
         if (numberPlan.current === undefined) throw businessErrors.BUSINESS_NO_ROUTING();
         return numberPlan.current;
       },
@@ -85,11 +86,29 @@ export class CampaignsFeature implements Feature {
     this.check = new ContactCheck(parts, this.#reminders);
     this.#dispatcher = new CampaignDispatcher(parts, this.#reminders, this.check);
     this.#callLists = new CallLists(parts, this.#dispatcher, this.#reminders, this.check);
-    this.#sender = new BackgroundTask('run the campaigns', context.log, () => this.#send());
-    this.#selector = new BackgroundTask('select the recipients of campaigns', context.log, async () => {
-      await numberPlan.poll();
-      await this.#select();
+    this.#sender = new JobRunner(context, { name: 'run-campaigns', run: () => this.#send() });
+    this.#selector = new JobRunner(context, {
+      name: 'select-recipients-of-campaigns',
+      run: async () => {
+        await numberPlan.load();
+        await this.#select();
+      },
     });
+  }
+
+  get rpc(): FeatureRpc {
+    return { panel: serve(CAMPAIGNS_CONTRACT, this.panel) };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      {
+        name: 'campaigns',
+        scope: 'site',
+        topics: ['campaigns', 'campaign_recipients'],
+        run: () => this.#findWork(),
+      },
+    ];
   }
 
   get panel(): Handlers<CampaignsContract> {
@@ -117,23 +136,28 @@ export class CampaignsFeature implements Feature {
     };
   }
 
-  /** Without campaigns this is one query of the local replica, and two if all have ended. */
-  async tick(): Promise<void> {
-    if (!this.#isWorking()) return;
-    const [row] = await this.#parts.store.readReplica([SURVEY]);
-    if (row?.['is_active'] === 1 || (row?.['is_used'] === 1 && (await keepHouse(this.#parts)))) this.#wake();
+  async deleteExpired(): Promise<void> {
+    await this.#findWork();
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    await Promise.all([this.#sender.settle(), this.#selector.settle()]);
+    await Promise.all([this.#sender.stop(), this.#selector.stop()]);
   }
 
   readonly #isWorking = (): boolean => !this.#isStopped && this.#parts.isServing();
 
+  /** An active campaign is checked after each pause, because it depends on the time, the HIS and both outboxes. */
+  async #findWork(): Promise<number> {
+    const [row] = await this.#parts.store.readReplica([SURVEY]);
+    const hasWork = row?.['is_active'] === 1 || (row?.['is_used'] === 1 && (await keepHouse(this.#parts)));
+    if (hasWork) this.#wake();
+    return hasWork ? AGAIN : IDLE;
+  }
+
   #wake(): void {
-    this.#selector.wake();
-    this.#sender.wake();
+    void this.#selector.run();
+    void this.#sender.run();
   }
 
   async #send(): Promise<void> {
@@ -222,7 +246,7 @@ export class CampaignsFeature implements Feature {
     await campaigns.add(id, settings, by);
     if (kind === 'broadcast') {
       this.#created.add(id);
-      this.#selector.wake();
+      void this.#selector.run();
       return id;
     }
     for (let start = 0; start < contacts.length; start += IMPORT_BATCH)

@@ -1,12 +1,18 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { ChatContract, ChatStatus, PublicContract } from '#cluster/contracts/chat.js';
+import {
+  CHAT_CONTRACT,
+  CHAT_WIDGET_CONTRACT,
+  type ChatContract,
+  type ChatStatus,
+} from '#cluster/contracts/chat.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import { planEndConversation } from '#cluster/conversations/conversation-rows.js';
+import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { SelfService } from '../../patients/his/self-service/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
@@ -20,7 +26,7 @@ interface Parts extends Pick<PatientChatsParts, 'conversations' | 'queue' | 'off
   readonly selfService: SelfService;
 }
 
-const UPKEEP_INTERVAL_MS = 30_000;
+const PRESENCE_PAUSE_MS = 30_000;
 const LISTENER_SILENT_MS = 30_000;
 const BOT_IDLE_MS = 30 * 60_000;
 const DONE = { done: true } as const;
@@ -35,7 +41,6 @@ export class ChatFeature implements Feature {
   readonly #articles: PublicArticles;
   readonly #bot: Bot;
   readonly #chats: PatientChats;
-  #upkeepWallMs = -Infinity;
   #listenerMs: number;
   #refused = 0;
 
@@ -53,13 +58,33 @@ export class ChatFeature implements Feature {
     this.#listenerMs = context.clock.monotonicMs();
   }
 
-  get status(): ChatStatus {
+  get rpc(): FeatureRpc {
+    return {
+      panel: serve(CHAT_CONTRACT, this.panel),
+      public: serve(CHAT_WIDGET_CONTRACT, this.publicMethods),
+    };
+  }
+
+  get jobs(): readonly Job[] {
+    return [
+      this.#settings.job,
+      {
+        name: 'chat-presence',
+        scope: 'site',
+        topics: ['conversations'],
+        pauseMs: PRESENCE_PAUSE_MS,
+        run: () => this.#notePresence(),
+      },
+    ];
+  }
+
+  get statusFields(): { readonly chat: ChatStatus } {
     const isListening = this.#context.clock.monotonicMs() - this.#listenerMs < LISTENER_SILENT_MS;
-    return { isListening, refused: this.#refused };
+    return { chat: { isListening, refused: this.#refused } };
   }
 
   get alarms(): BusinessStatus['alarms'] {
-    const isMissed = this.#settings.settings.isEnabled && !this.status.isListening;
+    const isMissed = this.#settings.active.settings.isEnabled && !this.statusFields.chat.isListening;
     return isMissed ? [{ code: 'publicListenerDown', detail: '' }] : [];
   }
 
@@ -68,7 +93,7 @@ export class ChatFeature implements Feature {
     return {
       chatSettings: async () => {
         await store.readAtLeader();
-        return { version: store.version, settings: store.settings };
+        return store.active;
       },
       putChatSettings: ({ settings, version, by }) =>
         store.put(settings as ChatSettings, version, by).then(() => DONE),
@@ -79,13 +104,13 @@ export class ChatFeature implements Feature {
     };
   }
 
-  get publicMethods(): Omit<Handlers<PublicContract>, 'consentPage' | 'surveyPage'> {
+  get publicMethods(): Handlers<typeof CHAT_WIDGET_CONTRACT> {
     return {
       publicSettings: async ({ refused }) => {
         this.#listenerMs = this.#context.clock.monotonicMs();
         this.#refused += refused;
-        await this.#settings.poll();
-        const { settings } = this.#settings;
+        await this.#settings.load();
+        const { settings } = this.#settings.active;
         const { isEnabled, title, colour, publicUrl, allowedOrigins, trustedProxies } = settings;
         const greeting = { zh: this.#bot.greet(settings, 'zh'), en: this.#bot.greet(settings, 'en') };
         return {
@@ -107,13 +132,22 @@ export class ChatFeature implements Feature {
     };
   }
 
-  async tick(): Promise<void> {
-    const { isServing, clock } = this.#context;
-    await this.#settings.poll();
-    const nowWallMs = Math.floor(clock.wallMs());
-    if (!isServing() || Math.abs(nowWallMs - this.#upkeepWallMs) < UPKEEP_INTERVAL_MS) return;
-    this.#upkeepWallMs = nowWallMs;
-    const statements = [...(await this.#planIdle(nowWallMs)), ...(await this.#planExpired(nowWallMs))];
+  async deleteExpired(): Promise<void> {
+    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const find = (): Promise<readonly string[]> =>
+      this.#findUnchanged('ended', nowWallMs - this.#settings.active.settings.retentionDays * DAY_MS);
+    if ((await find()).length === 0) return;
+    // A replica that is behind may lack a change to a longer period.
+    await this.#settings.readAtLeader();
+    await this.#parts.conversations.write([
+      [`DELETE FROM conversations WHERE ${LISTED}`, JSON.stringify(await find())],
+    ]);
+  }
+
+  /** While chats are open, stores which browsers are still there, and ends the chats that were left with the bot. */
+  async #notePresence(): Promise<number> {
+    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const statements = [...(await this.#planIdle(nowWallMs))];
     const { seen } = this.#chats;
     if (seen.size > 0)
       statements.push([
@@ -123,10 +157,7 @@ export class ChatFeature implements Feature {
       ]);
     seen.clear();
     if (statements.length > 0) await this.#parts.conversations.write(statements);
-  }
-
-  stop(): Promise<void> {
-    return Promise.resolve();
+    return (await this.#chats.countOpen()) > 0 ? AGAIN : IDLE;
   }
 
   /** @throws CHAT_UNAVAILABLE */
@@ -148,14 +179,5 @@ export class ChatFeature implements Feature {
     return (await this.#findUnchanged('bot', sinceWallMs)).flatMap((id) =>
       planEndConversation(this.#context.dataKey, id, 'timeout', nowWallMs, isIdle),
     );
-  }
-
-  async #planExpired(nowWallMs: number): Promise<readonly Statement[]> {
-    const find = (): Promise<readonly string[]> =>
-      this.#findUnchanged('ended', nowWallMs - this.#settings.settings.retentionDays * DAY_MS);
-    if ((await find()).length === 0) return [];
-    // A replica that is behind may lack a change to a longer period.
-    await this.#settings.readAtLeader();
-    return [[`DELETE FROM conversations WHERE ${LISTED}`, JSON.stringify(await find())]];
   }
 }

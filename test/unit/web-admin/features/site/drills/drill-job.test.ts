@@ -1,6 +1,6 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import type { OperationRequest } from '#ops/runner/runner.js';
-import { DrillScheduler } from '#web-admin/features/site/drills/scheduler.js';
+import { DrillJob } from '#web-admin/features/site/drills/drill-job.js';
 import { exampleSnapshot } from '#test/support/browser/example-snapshot.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -11,8 +11,8 @@ function openPanels() {
   const clock = new FakeClock({ wallMs: Date.parse('2027-01-01T03:00:05+08:00') });
   const started: (OperationRequest & { startedWallMs: number; state: string })[] = [];
   const row = { schedule: '{"every":"day","day":1,"time":"03:00"}', since_wall_ms: clock.wallMs() - 60_000 };
-  const open = (isTaskRunner: boolean): DrillScheduler =>
-    new DrillScheduler({
+  const open = (isTaskRunner: boolean): DrillJob =>
+    new DrillJob({
       seals: { read: async () => [{ ...row, kind: 'nodeFailover' }], add: async () => undefined },
       operations: {
         list: async ({ kind }: { kind: string }) => started.filter((one) => one.kind === kind),
@@ -23,19 +23,19 @@ function openPanels() {
       settings: { zone: 'Asia/Shanghai' },
       isTaskRunner: () => isTaskRunner,
       clock,
-    } as unknown as ConstructorParameters<typeof DrillScheduler>[0]);
+    } as unknown as ConstructorParameters<typeof DrillJob>[0]);
   return { clock, started, runner: open(true), other: open(false) };
 }
 
-spec('the drill scheduler', (it) => {
+spec('the drill job', (it) => {
   it('starts a due drill once, on the task runner, and takes the nodes in turn', async () => {
     const { clock, started, runner, other } = openPanels();
-    await other.tick();
+    await other.run();
     assert.equal(started, []);
-    await runner.tick();
-    await runner.tick();
+    await runner.run();
+    await runner.run();
     await clock.advance(DAY_MS);
-    await runner.tick();
+    await runner.run();
     assert.equal(
       started.map(({ params }) => params),
       [{ node: 'b' }, { node: 'a' }],
@@ -46,7 +46,7 @@ spec('the drill scheduler', (it) => {
   it('raises an alarm on any node for a missed drill, but not for a default that has just begun', async () => {
     const { clock, other } = openPanels();
     await clock.advance(DAY_MS / 2);
-    await other.tick();
+    await other.run();
     assert.equal(
       other.alarms().map(({ code, params }) => [code, params]),
       [['drillOverdue', { drill: 'nodeFailover' }]],

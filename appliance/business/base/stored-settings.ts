@@ -1,0 +1,62 @@
+import type { Job } from '#cluster/jobs/job.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+
+/** A feature's settings, which are versioned in the store. */
+export abstract class StoredSettings<Active> {
+  readonly #versions: ConfigVersionsPort;
+  readonly #kind: string;
+  readonly #initial: Active;
+  #stored: StoredConfig | undefined;
+  /** The same object for as long as the settings do not change. */
+  active: Active;
+
+  /** @param initial Applies until the settings are saved for the first time. */
+  protected constructor(versions: ConfigVersionsPort, kind: string, initial: Active) {
+    this.#versions = versions;
+    this.#kind = kind;
+    this.#initial = initial;
+    this.active = initial;
+  }
+
+  /** The job that keeps `active` current. */
+  get job(): Job {
+    return { name: `${this.#kind}-settings`, topics: ['config_versions'], run: () => this.load() };
+  }
+
+  /** Reads the replica. A change is confirmed at the leader, because the replica may be behind. */
+  async load(): Promise<void> {
+    const local = await this.#versions.findActive(this.#kind);
+    if (this.#isActive(local)) return;
+    await this.readAtLeader().catch((error: unknown) => {
+      if (this.#stored !== undefined) throw error;
+      this.#take(local);
+    });
+  }
+
+  async readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(this.#kind));
+  }
+
+  /** Reads from the leader or, if that fails, from the replica. */
+  refresh(): Promise<void> {
+    return this.readAtLeader().catch(() => this.load());
+  }
+
+  protected abstract parse(stored: StoredConfig): Active;
+
+  /** @param rewrite Returns the new text. It is called again if another change was faster. */
+  protected async save(rewrite: (json: string | undefined) => Promise<string>, by: string): Promise<void> {
+    await this.#versions.change(this.#kind, rewrite, by);
+    await this.readAtLeader();
+  }
+
+  #isActive(stored: StoredConfig | undefined): boolean {
+    return stored?.version === this.#stored?.version && stored?.json === this.#stored?.json;
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (this.#isActive(stored)) return;
+    this.active = stored === undefined ? this.#initial : this.parse(stored);
+    this.#stored = stored;
+  }
+}

@@ -1,0 +1,68 @@
+/** The features of the business process. Only this file knows them all. */
+import type { Feature, FeatureContext } from './base/feature.js';
+import type { SendCheck } from './base/send-check.js';
+import { ChatFeature } from './channels/chat/feature.js';
+import type { DocumentKey } from './patients/consents/consent-documents.js';
+import { ConsentsFeature } from './patients/consents/feature.js';
+import type { ChangeSignal } from './channels/conversations/change-signal.js';
+import { Conversations } from './channels/conversations/feature.js';
+import { DialerFeature } from './channels/dialer/feature.js';
+import { CampaignsFeature } from './channels/campaigns/feature.js';
+import { HisFeature, type HisOptions } from './patients/his/feature.js';
+import { InboxFeature } from './channels/inbox/feature.js';
+import { RiskFeature } from './governance/risk/feature.js';
+import { OneTimeCodes } from './channels/sms/one-time-codes.js';
+import { PatientMessages } from './channels/sms/patient-messages.js';
+import { SmsFeature } from './channels/sms/feature.js';
+import { SurgeFeature } from './channels/surge/feature.js';
+import { SurveysFeature } from './channels/surveys/feature.js';
+import { TicketsFeature } from './patients/tickets/feature.js';
+
+export interface FeatureOptions {
+  readonly his: HisOptions;
+  readonly signal?: ChangeSignal;
+}
+
+export function createFeatures(context: FeatureContext, options: FeatureOptions): readonly Feature[] {
+  const check: SendCheck = (entries) => campaigns.check.ofOutbox(entries);
+  const sms = new SmsFeature(context, check);
+  const readConsentPdf = async (key: DocumentKey): Promise<string> =>
+    (await consents.documents.read(key)).pdf;
+  const codes = new OneTimeCodes(context, sms, (query) => his.panel.patientCards(query));
+  const his: HisFeature = new HisFeature(context, options.his, {
+    patientMessages: new PatientMessages(context, sms, codes),
+    sendReportLink: sms.sendReportLink.bind(sms),
+    readConsentPdf,
+  });
+  const consents = new ConsentsFeature(context, {
+    sms,
+    his,
+    codes: new OneTimeCodes(context, sms, his.panel.patientCards),
+  });
+  const surveys = new SurveysFeature(context, sms);
+  const conversations = new Conversations(context, options.signal);
+  const inbox = new InboxFeature(context, conversations, sms);
+  const dialer = new DialerFeature(context, check);
+  const chat = new ChatFeature(context, {
+    conversations,
+    codes,
+    selfService: his.selfService,
+    queue: inbox,
+    offerRating: (conversation) => surveys.inviteChat(conversation),
+  });
+  const campaigns = new CampaignsFeature(context, { sms, dialer, his: his.outreach });
+  return [
+    his,
+    consents,
+    new TicketsFeature(context),
+    sms,
+    dialer,
+    conversations,
+    inbox,
+    chat,
+    campaigns,
+    surveys,
+    new SurgeFeature(context, { sms, dialer }),
+    new RiskFeature(context),
+  ];
+}
