@@ -11,6 +11,8 @@
  */
 'use strict';
 
+const { readFileSync } = require('node:fs');
+
 const ROOMS = '^(appliance|cluster|firmware-config|ops|web-admin)/';
 const BASE = '^cluster/base/';
 /** Entry points. Their imports are restricted by layer, not by folder. */
@@ -58,7 +60,12 @@ const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations)[.]ts$';
-const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.](en|zh)[.]ts$';
+const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
+const FEATURES = '^web-admin/features/';
+/** The panel's features as `<domain>/<feature>`, lowest first. */
+const FEATURE_FOLDERS = readFileSync(`${__dirname}/web-admin/features/index.ts`, 'utf8').match(
+  /[\w-]+\/[\w-]+(?=\/feature\.js)/g,
+);
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recording/recordings/';
@@ -209,6 +216,16 @@ function folderOrderRule(folder, index) {
   };
 }
 
+function featureOrderRule(folder, index) {
+  return {
+    name: 'feature-order',
+    comment: 'A feature imports only the features listed before it in web-admin/features/index.ts.',
+    severity: 'error',
+    from: { path: `${FEATURES}${folder}/` },
+    to: { path: FEATURES, pathNot: `${FEATURES}(${FEATURE_FOLDERS.slice(0, index + 1).join('|')})/` },
+  };
+}
+
 module.exports = {
   forbidden: [
     roomRule('base-stands-alone', 'cluster/base imports no other project code.', { path: BASE }, [BASE]),
@@ -347,6 +364,25 @@ module.exports = {
       { path: RECORDINGS },
       [...PANEL_IMPORTS, '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$)'],
     ),
+    ...FEATURE_FOLDERS.map(featureOrderRule),
+    {
+      name: 'unlisted-feature',
+      comment: 'Add a new feature to web-admin/features/index.ts.',
+      severity: 'error',
+      from: { path: `${FEATURES}(?!(${FEATURE_FOLDERS.join('|')})/)[^/]+/` },
+      to: {},
+    },
+    {
+      name: 'panel-core-imports',
+      comment:
+        "Apart from the entry points, the lists and the browser's shell, the panel's core takes only types from features.",
+      severity: 'error',
+      from: {
+        path: '^web-admin/',
+        pathNot: [FEATURES, '^web-admin/(main|manifests|ui/(main|features|gate|frame))[.]tsx?$'],
+      },
+      to: { path: FEATURES, dependencyTypesNot: TYPES_ONLY },
+    },
     {
       name: 'browser-imports',
       comment:

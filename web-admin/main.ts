@@ -98,6 +98,7 @@ import { buildServer, type PanelOptions } from './server.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
 import { decideDataKeyAlarms } from './site-state/data-key-alarms.js';
+import { MESSAGES, APPROVAL_ACTIONS } from './manifests.js';
 
 /** Listen on all addresses, so that a service address is served as soon as it moves to this node. */
 const EVERY_ADDRESS = '0.0.0.0';
@@ -201,6 +202,7 @@ async function openIdentity(
   void keepRepeating(() => panelNodes.publish({ putNode }, ownRecord, cache.findNode(own.id)), clock, stop);
   const firstCode = new FirstCode(firstCodeKey);
   const identity = new Identity({
+    approvalRules: APPROVAL_ACTIONS,
     node: own.id,
     siteId: site.siteId,
     cache,
@@ -340,6 +342,7 @@ function openAlerts(
 ): AlertService {
   const path = panelFiles(node).alerts;
   return new AlertService({
+    messages: MESSAGES,
     ...needs,
     site,
     node: own.id,

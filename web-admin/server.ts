@@ -22,66 +22,13 @@ import { findBrowserId } from './auth/known-browser.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/console/settings/api.js';
-import { addSealRoutes } from './features/platform/seals/routes.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
 import { panelErrors } from './errors.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
-import { addAccountRoutes } from './features/platform/accounts/routes.js';
-import { addApprovalRoutes } from './features/platform/accounts/approval-routes.js';
-import { addConfirmationRoutes } from './features/platform/accounts/confirmation-routes.js';
-import { addAlertRoutes } from './features/platform/alerts/routes.js';
-import { addDrStatusRoutes } from './features/site/dr-status/routes.js';
-import { addChatRoutes } from './features/channels/chat/routes.js';
-import { addCampaignRoutes } from './features/channels/campaigns/routes.js';
-import { addSmsRoutes } from './features/channels/sms/routes.js';
-import { addAccessReportRoutes } from './features/governance/access-report/routes.js';
-import { addSharingRoutes } from './features/governance/sharing/routes.js';
-import { addRiskRoutes } from './features/governance/risk/routes.js';
-import { addSurgeRoutes } from './features/channels/surge/routes.js';
-import { addSurveyRoutes } from './features/channels/surveys/routes.js';
-import { addConsentRoutes } from './features/patients/consents/routes.js';
-import { addHisRoutes } from './features/patients/his/routes.js';
-import { addMetricsRoutes } from './features/console/metrics/routes.js';
-import { addAuditRoutes } from './features/platform/audit/routes.js';
-import { addBackupRoutes } from './features/site/backups/routes.js';
-import { addCallRoutes } from './features/telephony/calls/routes.js';
-import { addConferenceRoutes } from './features/telephony/conference/routes.js';
-import { addDrillRoutes } from './features/site/drills/routes.js';
-import { addFlowRoutes } from './features/telephony/flows/routes.js';
-import { addMembershipRoutes } from './features/site/membership/routes.js';
-import { addMachineRoutes } from './features/site/machines/routes.js';
-import { addUpgradeRoutes } from './features/site/upgrade/routes.js';
-import { addInboxRoutes } from './features/channels/inbox/routes.js';
-import { addKeyRoutes } from './features/recording/keys/routes.js';
-import { addKnowledgeRoutes } from './features/patients/knowledge/routes.js';
-import { addOperationRoutes } from './features/platform/operations/routes.js';
-import { addQualificationRoutes } from './features/workforce/qualifications/routes.js';
-import { addQualityRoutes } from './features/workforce/quality/routes.js';
-import { addQueueMetricsRoutes } from './features/telephony/queue-metrics/routes.js';
-import { addSupervisionRoutes } from './features/workforce/supervision/routes.js';
-import { addPromotionRoutes } from './features/site/promotion/routes.js';
-import { addReportRoutes } from './features/workforce/reports/routes.js';
-import { addCryptoProfileRoutes } from './features/governance/crypto-profile/routes.js';
-import { addKeyRotationRoutes } from './features/governance/key-rotation/routes.js';
-import { addComplianceRoutes } from './features/governance/compliance/routes.js';
-import { addRetentionRoutes } from './features/recording/retention/routes.js';
-import { addRecordingRoutes } from './features/recording/recordings/routes.js';
-import { addConfigRoutes } from './features/platform/config-versions/routes.js';
-import { addConfigFileRoutes } from './features/telephony/config-file/routes.js';
-import { addDeviceRoutes } from './features/telephony/phones/routes.js';
-import { addAgentRoutes } from './features/telephony/agents/routes.js';
-import { addRecordingStorageRoutes } from './features/recording/recording-storage/routes.js';
-import { addTicketRoutes } from './features/patients/tickets/routes.js';
-import { addStaffingRoutes } from './features/workforce/staffing/routes.js';
-import { addVoicemailRoutes } from './features/patients/voicemail/routes.js';
-import { addSpeechRoutes } from './features/patients/speech/routes.js';
-import { addPromptRoutes } from './features/telephony/prompts/routes.js';
-import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
-import { addScreenPopRoutes } from './features/patients/screen-pop/routes.js';
-import { addSessionRoutes } from './features/platform/login/routes.js';
-import { addSiteRoutes } from './features/site/nodes/routes.js';
+import { RouteRegistry, type PanelDependencies, type RouteParts } from './http/route-registry.js';
+import { CONTRACT, FEATURES, MESSAGES } from './manifests.js';
 
 export interface PanelOptions {
   readonly node: PanelNode;
@@ -283,65 +230,18 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     scope.addContentTypeParser('audio/wav', { parseAs: 'buffer' }, (_request, body, done) => {
       done(null, body);
     });
-    const routes = new RouteRegistry(scope);
-    const parts = { ...deps, settings: options.settings, listenAddress: options.listenAddress, readStatus };
-    addSessionRoutes(routes, parts);
-    addAccountRoutes(routes, parts);
-    addApprovalRoutes(routes, parts);
-    addConfirmationRoutes(routes, parts);
-    addAlertRoutes(routes, parts);
-    addDrStatusRoutes(routes, parts);
-    addChatRoutes(routes, parts);
-    addCampaignRoutes(routes, parts);
-    addSmsRoutes(routes, parts);
-    addAccessReportRoutes(routes, parts);
-    const partnerListener = addSharingRoutes(routes, parts, options.tls);
-    scope.addHook('onClose', () => {
-      partnerListener.close();
-    });
-    addRiskRoutes(routes, parts);
-    addSealRoutes(routes, parts);
-    addSurgeRoutes(routes, parts);
-    addSurveyRoutes(routes, parts);
-    addConsentRoutes(routes, parts);
-    const business = addHisRoutes(routes, parts);
-    addMetricsRoutes(routes, parts, business);
-    addAuditRoutes(routes, parts);
-    addBackupRoutes(routes, parts);
-    addCallRoutes(routes, parts);
-    addConferenceRoutes(routes, parts);
-    addDrillRoutes(routes, parts);
-    addFlowRoutes(routes, parts);
-    addInboxRoutes(routes, parts);
-    addKeyRoutes(routes, parts);
-    addKnowledgeRoutes(routes, parts);
-    addMembershipRoutes(routes, parts);
-    addMachineRoutes(routes, parts);
-    addUpgradeRoutes(routes, parts);
-    addOperationRoutes(routes, parts);
-    addQualificationRoutes(routes, parts);
-    addQualityRoutes(routes, parts);
-    addQueueMetricsRoutes(routes, parts);
-    addSupervisionRoutes(routes, parts);
-    addPromotionRoutes(routes, parts);
-    addReportRoutes(routes, parts);
-    addRetentionRoutes(routes, parts);
-    addCryptoProfileRoutes(routes, parts);
-    addKeyRotationRoutes(routes, parts);
-    addComplianceRoutes(routes, parts);
-    addRecordingRoutes(routes, parts);
-    addSiteRoutes(routes, parts);
-    addConfigRoutes(routes, parts);
-    addDeviceRoutes(routes, parts);
-    addConfigFileRoutes(routes, parts);
-    addRecordingStorageRoutes(routes, parts);
-    addPromptRoutes(routes, parts);
-    addTicketRoutes(routes, parts);
-    addSpeechRoutes(routes, parts);
-    addStaffingRoutes(routes, parts);
-    addVoicemailRoutes(routes, parts);
-    addAgentRoutes(routes, parts);
-    addScreenPopRoutes(routes, parts);
+    const routes = new RouteRegistry(scope, CONTRACT);
+    const parts: RouteParts = {
+      ...deps,
+      settings: options.settings,
+      listenAddress: options.listenAddress,
+      tls: options.tls,
+      features: FEATURES,
+      messages: MESSAGES,
+      metricSources: new Set(),
+      readStatus,
+    };
+    for (const { setUp } of FEATURES) setUp?.(routes, parts);
     routes.close();
     await scope.register(addApiReference);
   };

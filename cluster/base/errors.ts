@@ -98,8 +98,8 @@ function fill(template: string, details: ErrorDetails, code: string): string {
 
 /**
  * Defines an error catalogue; each top-level folder has one. Each code becomes a factory function:
- * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code must have a row in docs/errors.md (checked by
- * test/unit/tidy.test.ts).
+ * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code must have a row in docs/errors.md or docs/errors/
+ * (checked by test/unit/tidy.test.ts).
  */
 export function defineErrors<Code extends string>(
   catalogue: Readonly<Record<Code, ErrorDefinition>>,

@@ -1,11 +1,11 @@
 /** Tests the pages in a browser against an in-memory panel, with site snapshots supplied by each test. */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { CONTRACT } from '#web-admin/http/contract.js';
 import { EXAMPLE_DIRECTORY, exampleAlarms, exampleSeats } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

@@ -43,7 +43,7 @@ const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
   {
-    title: 'every error code has a row in docs/errors.md, and every row a code',
+    title: 'every error code has a row in the documentation, and every row a code',
     check: findErrorCodeProblems,
     clean: {
       'ops/errors.ts': CATALOGUE,
@@ -51,7 +51,7 @@ const CHECKS: readonly Check[] = [
     },
     broken: [
       [/^DISK_FULL has no row/, { 'ops/errors.ts': CATALOGUE }],
-      [/has GONE, which nothing defines/, { 'docs/errors.md': '| `GONE` | x |\n' }],
+      [/has GONE, which nothing defines/, { 'docs/errors/sms.md': '| `GONE` | x |\n' }],
       [
         /^DISK_FULL appears more than once in the catalogues/,
         { 'ops/errors.ts': CATALOGUE, 'cluster/errors.ts': CATALOGUE, 'docs/errors.md': '| `DISK_FULL` |\n' },

@@ -6,18 +6,9 @@ import { HOUR_MS } from '#cluster/base/durations.js';
 import { findSoleFounder, isConfirmed, trustOf } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
-import { keyErrors } from '../features/recording/keys/errors.js';
-import { articleErrors } from '../features/patients/knowledge/errors.js';
-import { qualificationErrors } from '../features/workforce/qualifications/errors.js';
-import { riskErrors } from '../features/governance/risk/errors.js';
 import { approvalStateOf } from './approval-state.js';
 import type { Identity } from './identity.js';
-import {
-  APPROVAL_ACTIONS,
-  findApprovalAction,
-  type ApprovalAction,
-  type ApprovalKind,
-} from './model/approval-actions.js';
+import type { ApprovalKind, ApprovalRule } from './model/approval-actions.js';
 
 /** How long a request that `withApproval` has filed can be approved and used. */
 const VALID_HOURS = 24;
@@ -26,18 +17,18 @@ const ownRequest = (): Error =>
   panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the requester cannot approve or refuse the request' });
 
 /**
- * Every decision that needs a second person, with its audit action and its error for the requester's own attempt.
- * `approval` stands for all of `APPROVAL_ACTIONS`. test/contract/platform/two-people.test.ts needs a case for each entry.
+ * Every decision that needs a second person, with its audit action.
+ * `approval` stands for the features' approval actions. test/contract/platform/two-people.test.ts needs a case for each entry.
  */
 const DECISIONS = {
-  approval: { audit: 'approvalGiven', ownError: ownRequest },
-  recording: { audit: 'recordingApproved', ownError: ownRequest },
-  endorsement: { audit: 'approvalKeyEndorsed', ownError: () => keyErrors.APPROVAL_KEY_OWN() },
-  breakGlassReview: { audit: 'breakGlassReviewed', ownError: ownRequest },
-  confirmation: { audit: 'accountVouchedFor', ownError: () => panelErrors.PANEL_TWO_CONFIRMERS() },
-  riskPack: { audit: 'riskPackApproved', ownError: () => riskErrors.RISK_SECOND_PERSON() },
-  licence: { audit: 'licenceVerified', ownError: () => qualificationErrors.QUALIFICATION_SECOND_PERSON() },
-  article: { audit: 'articlePublished', ownError: () => articleErrors.ARTICLE_OWN_VERSION() },
+  approval: 'approvalGiven',
+  recording: 'recordingApproved',
+  endorsement: 'approvalKeyEndorsed',
+  breakGlassReview: 'breakGlassReviewed',
+  confirmation: 'accountVouchedFor',
+  riskPack: 'riskPackApproved',
+  licence: 'licenceVerified',
+  article: 'articlePublished',
 } as const;
 
 export type TwoPersonDecision = keyof typeof DECISIONS;
@@ -53,20 +44,31 @@ interface People {
 
 type Refusal = 'samePerson' | 'unconfirmed' | 'sponsor' | 'requesterChanged';
 
-function isStillEntitled(requester: AccountRecord | undefined, request: ApprovalRecord): boolean {
+function getRule({ options }: Identity, kind: ApprovalKind): ApprovalRule {
+  const rule = options.approvalRules.get(kind);
+  if (rule === undefined) throw new TypeError(`no feature declares the approval action ${kind}`);
+  return rule;
+}
+
+function isStillEntitled(
+  identity: Identity,
+  requester: AccountRecord | undefined,
+  request: ApprovalRecord,
+): boolean {
   if (requester === undefined || requester.isDisabled) return false;
   if (requester.reset !== undefined && requester.reset.wallMs >= request.requestedWallMs) return false;
-  const roles = findApprovalAction(request.kind)?.requesters ?? [];
+  const roles = identity.options.approvalRules.get(request.kind)?.requesters ?? [];
   return roles.length === 0 || roles.some((role) => requester.roles.includes(role));
 }
 
 /** Returns why the approver does not count as a second person. The caller checks the approver's roles. */
-export function findRefusal({ options: { cache } }: Identity, people: People): Refusal | undefined {
+export function findRefusal(identity: Identity, people: People): Refusal | undefined {
+  const { cache } = identity.options;
   const { decision, approverId, requesterIds, request } = people;
   if (requesterIds.includes(approverId)) return 'samePerson';
   const approver = cache.findAccount(approverId);
   if (approver === undefined || !isConfirmed(approver)) return 'unconfirmed';
-  if (request !== undefined && !isStillEntitled(cache.findAccount(request.requestedBy), request))
+  if (request !== undefined && !isStillEntitled(identity, cache.findAccount(request.requestedBy), request))
     return 'requesterChanged';
   const isSponsor = requesterIds
     .flatMap((id) => cache.findAccount(id) ?? [])
@@ -77,7 +79,7 @@ export function findRefusal({ options: { cache } }: Identity, people: People): R
 
 /**
  * Checks that the approver counts as a second person, and audits a refusal.
- * @throws PANEL_NOT_CONFIRMED, PANEL_SPONSOR, PANEL_REQUESTER_CHANGED, or the decision's error for the same person.
+ * @throws PANEL_NOT_CONFIRMED, PANEL_SPONSOR, PANEL_REQUESTER_CHANGED, or `ownError` for the same person.
  */
 export function assertSecondPerson(
   identity: Identity,
@@ -85,13 +87,20 @@ export function assertSecondPerson(
     readonly subject: string;
     /** Replaces the decision's audit action. */
     readonly action?: string;
+    /** Replaces PANEL_APPROVAL_REFUSED as the error for the requester's own attempt. */
+    readonly ownError?: () => Error;
     readonly detail?: Readonly<Record<string, string>>;
   },
 ): void {
   const why = findRefusal(identity, attempt);
   if (why === undefined) return;
-  const { audit, ownError } = DECISIONS[attempt.decision];
-  const { approverId, action = audit, subject, detail } = attempt;
+  const {
+    approverId,
+    action = DECISIONS[attempt.decision],
+    ownError = ownRequest,
+    subject,
+    detail,
+  } = attempt;
   identity.audit(approverId, action, subject, 'refused', { ...detail, why });
   if (why === 'samePerson') throw ownError();
   if (why === 'unconfirmed') throw panelErrors.PANEL_NOT_CONFIRMED();
@@ -118,22 +127,19 @@ export function refuseRoles(
     : panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
-export function subjectOf({ kind, details, summary }: ApprovalRecord): string {
-  return details[findApprovalAction(kind)?.about ?? 'subject'] ?? summary;
+export function subjectOf(identity: Identity, { kind, details, summary }: ApprovalRecord): string {
+  return details[identity.options.approvalRules.get(kind)?.about ?? 'subject'] ?? summary;
 }
 
 /** Returns the request's details for the audit log, so that an entry is readable without the approval itself. */
-export function auditDetailOf(
-  { options }: Identity,
-  record: ApprovalRecord,
-): Readonly<Record<string, string>> {
+export function auditDetailOf(identity: Identity, record: ApprovalRecord): Readonly<Record<string, string>> {
   const { kind, summary, reason, requestedBy } = record;
   return {
     kind,
-    subject: subjectOf(record),
+    subject: subjectOf(identity, record),
     summary,
     ...(reason === '' ? {} : { reason }),
-    requestedBy: options.cache.nameOf(requestedBy),
+    requestedBy: identity.options.cache.nameOf(requestedBy),
   };
 }
 
@@ -150,9 +156,10 @@ interface ExactRequest {
 
 type NewRequest = ExactRequest & { readonly reason: string; readonly hours: number };
 
-export function planRequest({ options }: Identity, requestedBy: string, request: NewRequest): ApprovalRecord {
+export function planRequest(identity: Identity, requestedBy: string, request: NewRequest): ApprovalRecord {
+  const { options } = identity;
   const { kind, subject, reason, hours } = request;
-  const { about, summary }: ApprovalAction = APPROVAL_ACTIONS[kind];
+  const { about, summary } = getRule(identity, kind);
   const requestedWallMs = Math.floor(options.clock.wallMs());
   return {
     approvalId: options.nextId(),
@@ -187,7 +194,7 @@ export function fileRequest(identity: Identity, requestedBy: string, request: Ne
 /** Returns true for an approval with which its requester can now repeat the request. */
 export function isUsable(identity: Identity, request: ApprovalRecord): boolean {
   const { kind, state, details, expiresWallMs, decidedBy, requestedBy } = request;
-  if (findApprovalAction(kind)?.isRepeated !== true || state !== 'approved') return false;
+  if (identity.options.approvalRules.get(kind)?.isRepeated !== true || state !== 'approved') return false;
   if (details['usedOn'] !== undefined || identity.options.clock.wallMs() >= expiresWallMs) return false;
   const people = { approverId: decidedBy ?? '', requesterIds: [requestedBy], request };
   return findRefusal(identity, { decision: 'approval', ...people }) === undefined;
@@ -206,7 +213,7 @@ export async function withApproval<T>(
 ): Promise<T> {
   const { cache, clock, node } = identity.options;
   const { accountId } = account;
-  const { requesters, approvers, isAllowedInSetUp }: ApprovalAction = APPROVAL_ACTIONS[kind];
+  const { requesters, approvers, isAllowedInSetUp } = getRule(identity, kind);
   if (!requesters.some((role) => account.roles.includes(role)))
     throw refuseRoles(identity, account, kind, requesters);
   if (isAllowedInSetUp === true && findSoleFounder(cache.accounts)?.accountId === accountId) {
@@ -214,13 +221,14 @@ export async function withApproval<T>(
     return work();
   }
   const own = cache.approvals.filter(
-    (one) => one.kind === kind && one.requestedBy === accountId && subjectOf(one) === subject,
+    (one) => one.kind === kind && one.requestedBy === accountId && subjectOf(identity, one) === subject,
   );
   const approved = own.find((one) => isUsable(identity, one));
   if (approved === undefined) {
     const { approvalId } =
       own.find(
-        (one) => approvalStateOf(one, clock.wallMs()) === 'pending' && isStillEntitled(account, one),
+        (one) =>
+          approvalStateOf(one, clock.wallMs()) === 'pending' && isStillEntitled(identity, account, one),
       ) ?? fileRequest(identity, accountId, { kind, subject, reason: '', hours: VALID_HOURS });
     identity.audit(accountId, 'approvalUsed', approvalId, 'refused', { kind, subject, why: 'notApproved' });
     throw panelErrors.PANEL_APPROVAL_REQUIRED({ approvalId, roles: approvers.join(', ') });

@@ -118,6 +118,7 @@ export async function vouchFor(
   const requesterIds = [account, ...earlier].map(({ accountId }) => accountId);
   assertSecondPerson(identity, {
     decision: 'confirmation',
+    ownError: panelErrors.PANEL_TWO_CONFIRMERS,
     approverId: by,
     requesterIds,
     subject: account.name,

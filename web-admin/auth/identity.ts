@@ -40,6 +40,7 @@ import { encodeBase32 } from '#cluster/base/base32.js';
 import { decodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { assignedRolesOf, needsConfirmation } from '#cluster/store/identity/account-trust.js';
+import type { ApprovalRule } from './model/approval-actions.js';
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */
 export interface IdentityProviders {
@@ -67,6 +68,8 @@ export interface IdentityOptions {
   readonly nextId: () => string;
   readonly clock: Clock;
   readonly rng: Rng;
+  /** The actions that need two-person approval, by kind. */
+  readonly approvalRules: ReadonlyMap<string, ApprovalRule>;
 }
 
 export interface Session {

@@ -2,7 +2,8 @@
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import type { ErrorBody } from './endpoint.js';
-import { FIELD_OF_ERROR, HTTP_STATUS, panelErrors } from '../errors.js';
+import { panelErrors } from '../errors.js';
+import { FIELD_OF_ERROR, HTTP_STATUS } from '../manifests.js';
 
 /** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;

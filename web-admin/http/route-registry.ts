@@ -14,14 +14,7 @@ import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
-import {
-  CONTRACT,
-  type ApiResponse,
-  type Body,
-  type ContractKey,
-  type Params,
-  type Query,
-} from './contract.js';
+import type { ApiResponse, Body, ContractKey, Params, Query, Contract } from './contract.js';
 import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
 import type { SettingsView } from '../features/console/settings/api.js';
 import { panelErrors } from '../errors.js';
@@ -36,6 +29,8 @@ import type { StatusSourcePort } from '../site-state/status-source.js';
 import type { Operations } from '../features/platform/operations/operations.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Feature, Metric } from '../feature.js';
+import type { Translations } from '../ui/messages.js';
 
 /** What main.ts provides to the features. */
 export interface PanelDependencies {
@@ -84,6 +79,13 @@ export interface PanelDependencies {
 export interface RouteParts extends PanelDependencies {
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
+  readonly tls?: { readonly key: string; readonly cert: string } | undefined;
+  /** The manifests, through which a feature calls the hooks of the features above it. */
+  readonly features: readonly Feature[];
+  /** The texts of all features. */
+  readonly messages: Translations;
+  /** A feature adds its Prometheus metrics here. A source must only read memory. */
+  readonly metricSources: Set<() => readonly Metric[]>;
   readonly readStatus: (request: FastifyRequest) => Promise<PanelStatus>;
 }
 
@@ -166,10 +168,18 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
 
 export class RouteRegistry {
   readonly #server: FastifyInstance;
-  readonly #missing = new Set(Object.keys(CONTRACT));
+  readonly #contract: Contract;
+  readonly #missing: Set<string>;
 
-  constructor(server: FastifyInstance) {
+  constructor(server: FastifyInstance, contract: Contract) {
     this.#server = server;
+    this.#contract = contract;
+    this.#missing = new Set(Object.keys(contract));
+  }
+
+  /** Calls `stop` when the server closes. */
+  onClose(stop: () => void): void {
+    this.#server.addHook('onClose', stop);
   }
 
   add<K extends ContractKey>(
@@ -179,7 +189,7 @@ export class RouteRegistry {
     ) => Promise<ApiResponse<K> | FastifyReply> | ApiResponse<K> | FastifyReply,
   ): void {
     const [method = '', url = ''] = key.split(' ');
-    const endpoint: Endpoint = CONTRACT[key];
+    const endpoint: Endpoint = this.#contract[key];
     this.#missing.delete(key);
     this.#server.route({
       method,

@@ -1,5 +1,4 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
-import { mapGuestParties } from '../features/telephony/conference/model/conference-rules.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -40,6 +39,7 @@ import type {
   SnapshotTakeover,
   SnapshotTest,
 } from './site-snapshot.js';
+import { mapGuestParties } from './model/call-guests.js';
 
 /** How long the outcome of an approval request is shown, so that the requester still sees it the next morning. */
 const OUTCOME_VISIBLE_MS = 24 * 3_600_000;

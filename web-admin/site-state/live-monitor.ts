@@ -10,10 +10,9 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
 import { maskLiveCalls, seesFullNumbers } from '../auth/model/mask-numbers.js';
-import { mayMonitor, withoutListeners } from '../features/telephony/conference/model/conference-rules.js';
-import { WorkspacePresence } from '../features/channels/inbox/workspace-presence.js';
+import { WorkspacePresence } from './workspace-presence.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
-import { HelpRequests } from '../features/workforce/supervision/help-requests.js';
+import { HelpRequests } from './help-requests.js';
 import { supervises } from '../auth/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from './directory.js';
@@ -30,6 +29,7 @@ import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 import type { FeatureAlarm, WatchedService } from './service-alarms.js';
 import type { SiteSnapshot } from './site-snapshot.js';
+import { mayMonitor, withoutListeners } from './model/call-guests.js';
 
 /** Client for the panels of the other nodes. */
 export interface PeersPort extends PeerCommandsPort {

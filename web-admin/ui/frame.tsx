@@ -1,16 +1,11 @@
 /** The application shell: navigation, site status and the logged-in user. */
 import { LogoutOutlined, MoonOutlined, SunOutlined } from '@ant-design/icons';
-import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
+import { Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { mayDecide } from '../auth/model/approval-actions.ts';
 import { isWallBoard } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
-import { findAgent } from '../site-state/model/own-seat.ts';
-import { AccountStrips } from '../features/platform/accounts/ui/account-strips.tsx';
-import { useOutcomes } from '../features/platform/accounts/ui/use-outcomes.ts';
-import { APPROVER_ROLES, KINDS } from '../features/recording/recordings/model/access-request.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
@@ -19,16 +14,12 @@ import { useLive, useLivePart } from './live.ts';
 import { PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
 import { StaleOverlay } from './stale-overlay.tsx';
-import { GROUPS, PAGES, type Page } from './pages.tsx';
+import { GROUPS, type Page } from './feature.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
-import { KeywordAlerts } from '../features/telephony/routing/ui/keyword-alerts.tsx';
-import { SUPERVISOR_ROLES } from '../auth/model/supervised.ts';
-import { QualificationStrip } from '../features/workforce/qualifications/ui/notices.tsx';
-import { HelpStrip } from '../features/workforce/supervision/ui/help.tsx';
 import { useLogOut } from '../features/platform/login/ui/use-log-out.ts';
-import { OverviewPage } from '../features/console/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/console/overview/ui/wall-page.tsx';
+import { getInstalled } from './installed-features.ts';
 
 /**
  * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error
@@ -138,33 +129,12 @@ interface NavigationProps {
 function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const approvals = useLivePart(({ snapshot }) => snapshot?.approvals);
-  const alarmCount = useLivePart(({ snapshot }) => snapshot?.alarms.length ?? 0);
-  const breakGlassCount = useLivePart(({ snapshot }) =>
-    Number(snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'] ?? 0),
-  );
-  const outcomes = useOutcomes('approvals', route);
-  const recordingOutcomes = useOutcomes('recordings', route);
-  // Users cannot approve their own requests.
-  const waiting = (approvals ?? []).filter(
-    ({ kind, requestedBy }) =>
-      requestedBy !== account.accountId &&
-      (kind === KINDS.request || kind === KINDS.voicemail
-        ? hasRole(account, ...APPROVER_ROLES)
-        : mayDecide(kind, account.roles)),
-  );
-  const reviews = hasRole(account, 'securityAdministrator') ? breakGlassCount : 0;
-  const counts: Readonly<Record<string, number>> = {
-    overview: alarmCount,
-    approvals: outcomes + waiting.length + reviews,
-    recordings: recordingOutcomes,
-  };
-  const itemOf = ({ route: key, title, icon }: Page) => ({
+  const itemOf = ({ route: key, title, icon: Icon, badge: PageBadge }: Page) => ({
     key,
-    icon,
+    icon: <Icon />,
     label: (
       <a href={`#/${key}`}>
-        {t(title)} <Badge count={counts[key] ?? 0} size="small" />
+        {t(title)} {PageBadge && <PageBadge route={route} />}
       </a>
     ),
   });
@@ -185,7 +155,9 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
 
 export function Frame({ isDark, setDark }: GateProps): ReactNode {
   const { t, language } = useI18n();
-  const { account, directory } = useSite();
+  const site = useSite();
+  const { account, directory } = site;
+  const { pages, strips } = getInstalled();
   const hospital = directory.hospital?.[language];
   const [location, navigate] = useLocation();
   const [, name = ''] = location.split('/');
@@ -199,14 +171,15 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
     if (isLanding) navigate('/seat', { replace: true });
   }, [isLanding, navigate]);
   const [isNarrow, setNarrow] = useState(false);
-  const isAtSeat = hasRole(account, 'agent') || findAgent(directory, account.name) !== undefined;
-  const allowed = PAGES.filter(
-    ({ route: key, roles }) =>
-      (roles === undefined || hasRole(account, ...roles)) && (key !== 'seat' || isAtSeat),
+  const allowed = pages.filter(
+    ({ roles, isAvailable }) =>
+      (roles === undefined || hasRole(account, ...roles)) && isAvailable?.(site) !== false,
   );
-  const page = allowed.find((one) => one.route === (isLanding ? 'seat' : name)) ?? allowed[0];
+  const findPage = (route: string): Page | undefined => allowed.find((one) => one.route === route);
+  const page = findPage(isLanding ? 'seat' : name) ?? findPage('overview');
+  if (page === undefined) throw new Error('no feature declares the overview page');
   const isWall = name === 'wall' || isOnWall;
-  useTitle(t(isWall ? 'overview.wall' : (page?.title ?? 'nav.overview')));
+  useTitle(t(isWall ? 'overview.wall' : page.title));
   if (isWall)
     return (
       <main className="wall">
@@ -216,7 +189,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         </PageGuard>
       </main>
     );
-  const CurrentPage = page?.component ?? OverviewPage;
+  const CurrentPage = page.component;
   return (
     <Layout className="frame">
       <Layout.Sider
@@ -224,7 +197,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         width={208}
         breakpoint="lg"
         onBreakpoint={setNarrow}
-        collapsed={isNarrow || page?.route === 'seat'}
+        collapsed={isNarrow || page.route === 'seat'}
         collapsedWidth={56}
         className="side"
       >
@@ -234,21 +207,20 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
             {hospital ?? 'Wardline'}
           </span>
         </div>
-        <Navigation pages={allowed} route={page?.route ?? ''} isDark={isDark} />
+        <Navigation pages={allowed} route={page.route} isDark={isDark} />
       </Layout.Sider>
       <Layout>
         <Header isDark={isDark} setDark={setDark} />
         <EmergencyAnnouncer />
         <LinkStrip />
         <ReadOnlyStrip />
-        <AccountStrips />
-        <QualificationStrip />
-        {page?.route === 'supervisor' ? null : <HelpStrip />}
-        {hasRole(account, ...SUPERVISOR_ROLES) ? <KeywordAlerts /> : null}
+        {strips.map((Strip, index) => (
+          <Strip key={index} route={page.route} />
+        ))}
         <Layout.Content className="content" role="main">
-          <PageGuard key={page?.route}>
+          <PageGuard key={page.route}>
             <Suspense fallback={<Spin />}>
-              {page?.isLive === true ? (
+              {page.isLive === true ? (
                 <StaleOverlay>
                   <CurrentPage />
                 </StaleOverlay>

@@ -10,7 +10,7 @@ import { ErrorNotice } from './notice.tsx';
 import { QueryProvider, useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
-import { noteNewLogin } from '../features/telephony/agents/ui/own-phone.ts';
+import { noteNewLogin } from './own-phone.ts';
 import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/platform/login/ui/login-page.tsx';
 import { showLogin } from '../features/platform/login/ui/use-log-out.ts';
 

@@ -1,13 +1,16 @@
 /** UI translations: Chinese by default, and English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
-import { fixInChinese } from '../http/model/fixes-zh.ts';
-import { en, zh, type TextKey } from './messages.ts';
+import type { TextKey } from './messages.ts';
+import { getInstalled } from './installed-features.ts';
 
 export type Language = 'zh' | 'en';
 export type Texts = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
-/** Indexed by any string, so that a key from a newer release is shown as it is instead of breaking the page. */
-const TEXTS: Readonly<Record<Language, Readonly<Record<string, string>>>> = { zh, en };
+/** A key from a newer release is shown as it is instead of breaking the page. */
+function textOf(language: Language, key: string): string {
+  const texts: Readonly<Record<string, string>> = getInstalled().messages[language];
+  return texts[key] ?? key;
+}
 
 function fill(text: string, params: Readonly<Record<string, string | number>>): string {
   return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? ''));
@@ -28,7 +31,7 @@ export function LanguageProvider(props: {
 }): ReactNode {
   const { language, setLanguage, children } = props;
   const i18n = useMemo<I18n>(
-    () => ({ language, setLanguage, t: (key, params = {}) => fill(TEXTS[language][key] ?? key, params) }),
+    () => ({ language, setLanguage, t: (key, params = {}) => fill(textOf(language, key), params) }),
     [language, setLanguage],
   );
   return <Context value={i18n}>{children}</Context>;
@@ -46,12 +49,12 @@ export function useTexts(): Texts {
 
 /** Translates a validation hint from the server. */
 export function fixText(language: Language, fix: string): string {
-  return language === 'zh' ? (fixInChinese(fix) ?? fix) : fix;
+  return language === 'zh' ? (getInstalled().fixInChinese(fix) ?? fix) : fix;
 }
 
 /** Returns true if there is a text for this code. A node of a newer release may send unknown codes. */
 export function hasCodeText(prefix: string, word: string): boolean {
-  return Object.hasOwn(zh, `${prefix}.${word}`);
+  return Object.hasOwn(getInstalled().messages.zh, `${prefix}.${word}`);
 }
 
 /** Translates a machine-readable code, or returns it unchanged if it is unknown. */

@@ -9,7 +9,9 @@ import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { LanguageProvider, type Language } from './i18n.tsx';
 import { nonce } from './style-nonce.ts';
+import * as features from './features.ts';
 import { Gate } from './gate.tsx';
+import { installFeatures } from './installed-features.ts';
 import './panel.css';
 
 /** Reads a display preference from local storage. */
@@ -120,6 +122,7 @@ function Root(): ReactNode {
   );
 }
 
+installFeatures(Object.values(features));
 const root = document.querySelector('#root');
 if (root !== null)
   createRoot(root).render(

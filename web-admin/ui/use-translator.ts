@@ -2,9 +2,9 @@
  * Returns the translation functions that the description helpers in rules/ need: the page's language and this site's
  * names.
  */
-import type { Translator } from '../features/telephony/calls/model/describe-call.ts';
 import { useI18n, codeText } from './i18n.tsx';
 import { agentName, departmentName, useSite } from './site-context.ts';
+import type { Translator } from './messages.ts';
 
 export function useTranslator(): Translator {
   const { t, language } = useI18n();

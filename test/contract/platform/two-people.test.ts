@@ -12,7 +12,6 @@ import type { SignIn } from '#firmware-config/schema/sign-in.js';
 import { planRequest, saveApproval, type TwoPersonDecision } from '#web-admin/auth/approvals.js';
 import type { ExternalUser } from '#web-admin/auth/enterprise-port.js';
 import type { IdentityProviders } from '#web-admin/auth/identity.js';
-import { APPROVAL_ACTIONS, APPROVAL_KINDS } from '#web-admin/auth/model/approval-actions.js';
 import { KINDS } from '#web-admin/features/recording/recordings/model/access-request.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
@@ -22,6 +21,7 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { createApprover } from '#test/support/vault/test-approver.js';
+import { APPROVAL_ACTIONS, APPROVAL_KINDS } from '#web-admin/manifests.js';
 
 const DEADLINE_MS = 30_000;
 const BACKUP = 'backups/b1/file';
@@ -270,7 +270,7 @@ function listOperations(store: StorePort): readonly (readonly [string, Operation
   const approvals = APPROVAL_KINDS.map((kind): [string, Operation] => [
     kind,
     {
-      role: APPROVAL_ACTIONS[kind].approvers[0],
+      role: APPROVAL_ACTIONS.get(kind)!.approvers[0]!,
       prepare: async (panel, by) => [
         `approvals/${putRequest(panel, by, kind)}/decision`,
         { decision: 'approve' },
@@ -347,7 +347,7 @@ spec('one person outside demo mode', { deadlineMs: 60_000 }, (it, before) => {
   it('cannot request with any second identity, or approve what an account of their making has requested', async () => {
     for (const kind of APPROVAL_KINDS)
       for (const way of Object.keys(IDENTITIES)) {
-        const puppet = await getPuppet(way, APPROVAL_ACTIONS[kind].requesters.at(0) ?? 'operations');
+        const puppet = await getPuppet(way, APPROVAL_ACTIONS.get(kind)!.requesters.at(0) ?? 'operations');
         await assertRefused(
           puppet,
           ['approvals', { kind, subject: 'a', reason: 'r', hours: 1 }],

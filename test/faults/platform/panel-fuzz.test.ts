@@ -4,7 +4,6 @@
  */
 import type { Rng } from '#cluster/base/rng.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { CONTRACT } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
@@ -13,6 +12,7 @@ import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';
 import type { OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 let store: StorePort;
 

@@ -14,12 +14,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import type { RiskRule } from '#firmware-config/schema/risk.js';
 import { publicKeyOf, signPack } from '#ops/risk/pack-file.js';
-import type {
-  ListedNumber,
-  PackView,
-  RiskEvent,
-  RiskWarning,
-} from '#web-admin/features/governance/risk/api.js';
+import type { ListedNumber, PackView, RiskEvent } from '#web-admin/features/governance/risk/api.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
 import { audited, inboundCall, outboundCall, times } from '#test/support/panel/risk-records.js';
@@ -30,6 +25,7 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
+import type { RiskWarning } from '#web-admin/features/patients/screen-pop/api.js';
 
 const DEADLINE_MS = 20_000;
 const DAY_MS = 86_400_000;

@@ -5,7 +5,7 @@
 import type { StorePort } from '#cluster/store/store-port.js';
 import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
 import { hashApiKey } from '#web-admin/auth/api-keys.js';
-import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
 import { openWholePanel } from '#test/support/fuzz/whole-panel.js';
@@ -13,6 +13,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 const SECRET = 'secret-of-reception';
 

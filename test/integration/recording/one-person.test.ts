@@ -5,9 +5,7 @@
 import { baseErrors } from '#cluster/base/base-errors.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
 import type { PlaybackView, RequestView } from '#web-admin/features/recording/recordings/api.js';
-import { REQUESTER_ROLES } from '#web-admin/features/recording/recordings/model/access-request.js';
 import { isAllowed } from '#web-admin/http/access.js';
-import { CONTRACT } from '#web-admin/http/contract.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
 import { refuseOtherHosts } from '#test/support/fuzz/whole-panel.js';
 import { Person } from '#test/support/panel/person.js';
@@ -21,6 +19,8 @@ import {
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
 import { createApprover, type TestApprover } from '#test/support/vault/test-approver.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 const SPOKEN = 'words of the patient';
 const CALL = 'c1';

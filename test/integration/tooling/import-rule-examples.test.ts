@@ -221,6 +221,26 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'web-admin/recordings.ts',
     how: 'dynamic',
   },
+  {
+    rule: 'feature-order',
+    from: 'web-admin/features/platform/audit/routes.ts',
+    to: 'web-admin/features/telephony/calls/api.ts',
+  },
+  {
+    rule: 'feature-order',
+    from: 'web-admin/features/telephony/routing/routes.ts',
+    to: 'web-admin/features/telephony/calls/api.ts',
+  },
+  {
+    rule: 'unlisted-feature',
+    from: 'web-admin/features/console/unlisted/routes.ts',
+    to: 'web-admin/features/telephony/calls/api.ts',
+  },
+  {
+    rule: 'panel-core-imports',
+    from: 'web-admin/server.ts',
+    to: 'web-admin/features/telephony/calls/api.ts',
+  },
   { rule: 'server-imports-no-browser', from: 'web-admin/server.ts', to: 'web-admin/ui/api.ts' },
   { rule: 'base-stands-alone', from: 'cluster/base/clock.ts', to: 'cluster/store/store-port.ts' },
   {

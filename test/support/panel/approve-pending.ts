@@ -1,4 +1,3 @@
-import { findApprovalAction } from '#web-admin/auth/model/approval-actions.js';
 import { assert } from '../assert.js';
 import type { OpenedPanel } from './open-panel.js';
 import { post } from './visit.js';
@@ -10,7 +9,9 @@ export async function approvePending(panel: OpenedPanel): Promise<void> {
   );
   assert.ok(pending.length > 0, 'a request is pending');
   for (const { kind, approvalId } of pending) {
-    const cookie = await panel.logIn(findApprovalAction(kind)?.approvers.slice(0, 1) ?? []);
+    const cookie = await panel.logIn(
+      panel.identity.options.approvalRules.get(kind)?.approvers.slice(0, 1) ?? [],
+    );
     const { body } = await post(
       panel,
       `/api/approvals/${approvalId}/decision`,

@@ -1,6 +1,5 @@
 /** Provides the pages' translation functions without a page. */
-import type { TextKey } from '#web-admin/ui/messages.js';
-import type { Translator } from '#web-admin/features/telephony/calls/model/describe-call.js';
+import type { TextKey, Translator } from '#web-admin/ui/messages.js';
 
 /**
  * Creates the translation functions for one language.

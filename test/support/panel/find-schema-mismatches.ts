@@ -1,8 +1,9 @@
 /** Finds differences between a panel response and its schema in the API contract. */
 import type { TSchema } from 'typebox';
 import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
-import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 /** Returns the schema with `additionalProperties: false` on every object, so that undocumented fields are reported. */
 function closed(schema: unknown): unknown {

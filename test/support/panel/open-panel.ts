@@ -53,6 +53,7 @@ import { dataKey } from '../store/test-data-key.js';
 import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 import { createSeals } from '../store/test-seals.js';
 import { describeRotation } from '#ops/membership/rotate-keys.js';
+import { MESSAGES, APPROVAL_ACTIONS } from '#web-admin/manifests.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -223,6 +224,7 @@ function makeIdentity(
   });
   const firstCode = { matches: (given: string) => given === FIRST_CODE };
   return new Identity({
+    approvalRules: APPROVAL_ACTIONS,
     node: nodeId,
     siteId: 'box',
     cache,
@@ -389,6 +391,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const file = { read: async () => undefined, write: async () => undefined };
   const operations = new Operations({ file, seals, identity, audit, peers, clock, log });
   const alerts = new AlertService({
+    messages: MESSAGES,
     site,
     node: nodeId,
     live,

@@ -1,9 +1,9 @@
-/** Checks that docs/errors.md has exactly one row for each operational error and no other rows. */
+/** Checks that docs/errors.md and the features' pages in docs/errors/ have exactly one row for each operational error and no other rows. */
 import ts from 'typescript';
 import type { ProjectFiles } from '../project-files.js';
 import { isProductCode, select } from './tidy-check.js';
 
-const CONFIG = 'docs/errors.md';
+const CONFIG = 'docs/errors.md or docs/errors/';
 
 function isCatalogue(node: ts.Node): node is ts.CallExpression {
   return (
@@ -39,7 +39,9 @@ function twice(codes: readonly string[], where: string): string[] {
 
 export function findErrorCodeProblems(files: ProjectFiles): string[] {
   const defined = select(files, isProductCode).flatMap(codesIn);
-  const rows = [...(files.get(CONFIG) ?? '').matchAll(/^\| `([^`]+)`\s*\|/gm)].map((row) => row[1] ?? '');
+  const rows = select(files, (path) => /^docs\/errors[./]/.test(path))
+    .flatMap(([, text]) => [...text.matchAll(/^\| `([^`]+)`\s*\|/gm)])
+    .map((row) => row[1] ?? '');
   return [
     ...twice(defined, 'in the catalogues'),
     ...twice(rows, `in ${CONFIG}`),

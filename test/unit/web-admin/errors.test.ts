@@ -4,8 +4,9 @@ import { baseErrors } from '#cluster/base/base-errors.js';
 import type { ErrorFactory } from '#cluster/base/errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
-import { HTTP_STATUS, panelErrors } from '#web-admin/errors.js';
+import { panelErrors } from '#web-admin/errors.js';
 import { assert, spec } from '#test/support/spec.js';
+import { HTTP_STATUS } from '#web-admin/manifests.js';
 
 /**
  * Retryable errors that mean a dependency is unavailable or has failed, and so map to 503. Concurrent-change errors are

@@ -1,8 +1,9 @@
 /** A placeholder without a value renders as empty text, which no other test notices. */
 import ts from 'typescript';
-import { en, type TextKey } from '#web-admin/ui/messages.js';
+import type { TextKey } from '#web-admin/ui/messages.js';
 import { readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+import { en } from '#test/support/panel/panel-texts.js';
 
 interface TextCall {
   readonly key: TextKey;

@@ -6,10 +6,11 @@ import { baseErrors } from '#cluster/base/base-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { APPROVAL_KINDS } from '#web-admin/auth/model/approval-actions.js';
-import { en, zh, type TextKey } from '#web-admin/ui/messages.js';
+import type { TextKey } from '#web-admin/ui/messages.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+import { en, zh } from '#test/support/panel/panel-texts.js';
+import { APPROVAL_KINDS } from '#web-admin/manifests.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
 const TEXTS = [zh, en];

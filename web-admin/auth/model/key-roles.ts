@@ -1,4 +1,4 @@
-/** Who may do what with keys. Pure. */
+/** Who may do what with keys and the recordings that they protect. Pure. */
 import type { Role } from '#firmware-config/schema/roles.js';
 
 export const ENDORSER_ROLES = [
@@ -17,4 +17,17 @@ export const KEY_READER_ROLES = [
   'systemAdministrator',
   'auditor',
   'auditAdministrator',
+] as const satisfies readonly Role[];
+
+/** Roles that may sign a shorter period and approve the release of a hold. Only compliance officers propose either. */
+export const RETENTION_APPROVER_ROLES = [
+  'complianceOfficer',
+  'securityAdministrator',
+] as const satisfies readonly Role[];
+
+/** Roles that may request a recording. This guards the routes and the menu; the Cedar policies make the decisions. */
+export const REQUESTER_ROLES = [
+  'complianceOfficer',
+  'dutyManager',
+  'supervisor',
 ] as const satisfies readonly Role[];

@@ -3,7 +3,7 @@ import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Role } from '#firmware-config/schema/roles.js';
 import { AGENT_ROLES } from './roles.js';
 import type { SnapshotCall, SnapshotParty } from '../../site-state/site-snapshot.js';
-import { mapGuestParties } from '#web-admin/features/telephony/conference/model/conference-rules.js';
+import { mapGuestParties } from '../../site-state/model/call-guests.js';
 
 /** Roles that see full numbers in lists and exports. */
 const UNMASKED_ROLES: readonly Role[] = ['dutyManager', 'complianceOfficer'];

@@ -1,4 +1,4 @@
-/** Role groups, and which callers an account may see. Route permissions are in web-admin/http/contract.ts. Pure. */
+/** Role groups, and which callers an account may see. Route permissions are in each feature's api.ts. Pure. */
 import type { Role } from '#firmware-config/schema/roles.js';
 
 /** Roles that may change routing, settings, agents and prompts, and operate nodes. */
@@ -84,3 +84,6 @@ export function callerScopeOf(account: {
 export function isInScope(scope: CallerScope, departmentId: string | null | undefined): boolean {
   return scope.kind === 'all' || (typeof departmentId === 'string' && scope.ids.has(departmentId));
 }
+
+/** The audit log's actor for the `wardline` command. */
+export const CONSOLE_ACTOR = 'root';

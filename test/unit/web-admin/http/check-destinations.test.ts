@@ -1,11 +1,11 @@
 /** Enters a forbidden address into every form field that takes one. The fields are found in the API contract. */
 import { InterfaceSchema } from '#firmware-config/schema/interfaces.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
-import { CONTRACT } from '#web-admin/http/contract.js';
 import type { Endpoint, ErrorBody } from '#web-admin/http/endpoint.js';
-import { fixInChinese } from '#web-admin/http/model/fixes-zh.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+import { CONTRACT } from '#web-admin/manifests.js';
+import { fixInChinese } from '#test/support/panel/panel-texts.js';
 
 interface Schema {
   readonly type?: string;

@@ -1,8 +1,8 @@
 /** Tests the OpenAPI description, from which integrators generate clients. */
-import { CONTRACT } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 interface Described {
   readonly security: readonly object[];

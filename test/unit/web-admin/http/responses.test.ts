@@ -1,9 +1,10 @@
 /** What the interface says of its answers is true; real ones are compared with it in the browser tests. */
-import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { findEndpoint, findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
 import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
 /**

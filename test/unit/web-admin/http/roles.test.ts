@@ -1,10 +1,11 @@
 import { isAllowed } from '#web-admin/http/access.js';
-import { CONTRACT, type ContractKey } from '#web-admin/http/contract.js';
+import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+import { CONTRACT } from '#web-admin/manifests.js';
 
 /** Routes that need no authentication. Review any addition to this list carefully. */
 const PUBLIC = [
@@ -100,16 +101,13 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
     panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents });
     await panel.live.refreshDirectory();
     const allowed = KEYS.filter((key) => isAllowed(endpointOf(key).access, ['wallBoard']));
-    assert.equal(
-      allowed.filter((key) => typeof endpointOf(key).access !== 'string'),
-      [
-        'GET /api/live',
-        'GET /api/stream',
-        'GET /api/directory',
-        'GET /api/settings',
-        'GET /api/queue-metrics/today',
-      ],
-    );
+    assert.equal(allowed.filter((key) => typeof endpointOf(key).access !== 'string').sort(), [
+      'GET /api/directory',
+      'GET /api/live',
+      'GET /api/queue-metrics/today',
+      'GET /api/settings',
+      'GET /api/stream',
+    ]);
     const readBy = async (role: string): Promise<string> => {
       const headers = panel.headers(await panel.logIn([role]));
       return (await panel.server.inject({ url: '/api/directory', headers })).body;

@@ -5,11 +5,11 @@ import { createClient } from '#cluster/base/contract.js';
 import type { ArchiveContract, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import { ClusterCertificate } from '#web-admin/site-state/cluster-certificate.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
-import { en } from '#web-admin/ui/messages.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { en } from '#test/support/panel/panel-texts.js';
 
 /** Opens the panel of node A, and watches the recorder of node B. */
 async function watch(t: TestContext) {

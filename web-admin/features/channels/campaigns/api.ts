@@ -233,3 +233,7 @@ export const CAMPAIGNS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CAMPAIGNS_API> {}
+}

@@ -12,14 +12,13 @@ import { openSheet, timeCell, type Column, type Pages } from '#cluster/tabular/s
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
-import { checkDepartment } from '../../workforce/reports/filter.js';
+import { checkDepartment } from '#web-admin/http/check-department.js';
 import { managersOf } from './model/roles.js';
 
 const LIST_ROWS_MAX = 10_000;
@@ -214,18 +213,19 @@ function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-/** What the approval of a broadcast needs. */
-export function broadcastsOf({ commands, identity }: RouteParts): ApprovalContext['broadcasts'] {
-  return {
-    isDraft: async (id) => {
-      const { state, settings } = await commands.ask('business', 'campaign', { id });
-      return state === 'draft' && settings.kind === 'broadcast';
-    },
-    start: (id, approverId) => {
-      const approvedBy = identity.options.cache.nameOf(approverId);
-      return commands.ask('business', 'controlCampaign', { id, action: 'start', approvedBy });
-    },
-  };
+export async function isDraftBroadcast({ commands }: RouteParts, id: string): Promise<boolean> {
+  const { state, settings } = await commands.ask('business', 'campaign', { id });
+  return state === 'draft' && settings.kind === 'broadcast';
+}
+
+export function startBroadcast(
+  { commands, identity }: RouteParts,
+  id: string,
+  _requesterId: string,
+  approverId: string,
+): Promise<unknown> {
+  const approvedBy = identity.options.cache.nameOf(approverId);
+  return commands.ask('business', 'controlCampaign', { id, action: 'start', approvedBy });
 }
 
 export function addCampaignRoutes(routes: RouteRegistry, parts: RouteParts): void {

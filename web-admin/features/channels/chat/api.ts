@@ -50,3 +50,7 @@ export const CHAT_API = {
     ),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CHAT_API> {}
+}

@@ -196,3 +196,7 @@ export const INBOX_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof INBOX_API> {}
+}

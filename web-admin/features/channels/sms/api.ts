@@ -173,3 +173,7 @@ export const SMS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SMS_API> {}
+}

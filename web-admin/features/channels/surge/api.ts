@@ -78,3 +78,7 @@ export const SURGE_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SURGE_API> {}
+}

@@ -1,5 +1,7 @@
 /** English UI text for surge handling and automated calls. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'nav.surge': 'Surge plan',
   'surge.help':
     'When waits or trunk use rise, the plan notifies reserve agents, moves outgoing calls to backup trunks, offers callbacks early and informs the waiting callers.',

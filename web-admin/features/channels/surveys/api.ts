@@ -119,3 +119,7 @@ export const SURVEYS_API = {
     response: frozen(Type.Array(Response)),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SURVEYS_API> {}
+}

@@ -10,3 +10,7 @@ export const METRICS_API = {
     response: Type.String(),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof METRICS_API> {}
+}

@@ -1,17 +1,13 @@
-/** The table of metrics. No label contains a caller, a call or an agent. Pure. */
-import type { InterfaceStatus } from '#cluster/contracts/business.js';
+/** The metrics of the site's state. No label contains a caller, a call or an agent. Pure. */
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import { SPEECH_PRIORITIES, type SpeechPriority, type SpeechStatus } from '#cluster/contracts/speech.js';
 import { expiresWallMsOf, type Credentials } from '#cluster/pki/credentials.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import type { ReplicaStatus } from '#web-admin/site-state/status-source.js';
+import type { Sample, Metric } from '#web-admin/feature.js';
 import type { DrStatus } from '../../site/dr-status/api.js';
 import type { SettingsView } from '../settings/api.js';
-
-/** A sample without a value is omitted. Samples with the same labels are added up. */
-type Sample = readonly [value: number | boolean | null | undefined, labels?: Record<string, string>];
-export type Metric = readonly [name: string, help: string, samples: readonly Sample[]];
 
 export interface MetricSources {
   readonly settings: SettingsView;
@@ -20,7 +16,6 @@ export interface MetricSources {
   readonly replication: Pick<DrStatus, 'rpo' | 'replicas'>;
   readonly recorder: RecorderStatus | undefined;
   readonly vaults: readonly { readonly id: string; readonly status: VaultStatus | undefined }[];
-  readonly interfaces: readonly InterfaceStatus[];
   readonly speech: SpeechStatus | undefined;
   readonly credentials: Credentials | undefined;
   readonly channels: readonly { readonly name: string; readonly pending: number }[];
@@ -174,36 +169,6 @@ function dataMetrics({
   ];
 }
 
-function interfaceMetrics({ interfaces }: MetricSources): readonly Metric[] {
-  const active = interfaces.filter(({ health }) => health !== 'disabled' && health !== 'standby');
-  const perInterface = (read: (status: InterfaceStatus) => Sample[0]): readonly Sample[] =>
-    active.map((status) => [read(status), { interface: status.id }]);
-  return [
-    [
-      'his_interface_up',
-      'Whether a HIS interface is usable on this node.',
-      perInterface(({ health }) => health !== 'down'),
-    ],
-    [
-      'his_messages_total',
-      'Messages since the business process started.',
-      active.flatMap(({ id, counts }) =>
-        Object.entries(counts).map(([result, count]): Sample => [count, { interface: id, result }]),
-      ),
-    ],
-    [
-      'his_waiting_writes',
-      'Writes that wait for a retry, site-wide.',
-      perInterface(({ backlog }) => backlog.waiting),
-    ],
-    [
-      'his_dead_letters',
-      'Writes that need a decision, site-wide.',
-      perInterface(({ backlog }) => backlog.dead),
-    ],
-  ];
-}
-
 function speechMetrics({ snapshot, speech }: MetricSources): readonly Metric[] {
   const state = snapshot.nodes.find(({ nodeId }) => nodeId === snapshot.node)?.speech;
   const perPriority = (read: (priority: SpeechPriority) => Sample[0], labels = {}): readonly Sample[] =>
@@ -241,7 +206,6 @@ export function listMetrics(sources: MetricSources): readonly Metric[] {
     ...snapshot.nodes.flatMap((node) => (node.nodeId === snapshot.node ? nodeMetrics(node, sources) : [])),
     ...telephonyMetrics(sources),
     ...dataMetrics(sources),
-    ...interfaceMetrics(sources),
     ...speechMetrics(sources),
     [
       'alarms',

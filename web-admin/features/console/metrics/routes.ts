@@ -1,9 +1,9 @@
 /** Serves the metrics. A scrape reads only what the panel has already polled, so it adds no load to other processes. */
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import type { Metric } from '#web-admin/feature.js';
 import { readReplication } from '../../site/dr-status/read-replication.js';
-import type { BusinessMonitor } from '../../patients/his/business-monitor.js';
-import { listMetrics, type Metric } from './list-metrics.js';
+import { listMetrics } from './list-metrics.js';
 
 function render(metrics: readonly Metric[]): Promise<string> {
   const registry = new Registry();
@@ -19,7 +19,7 @@ function render(metrics: readonly Metric[]): Promise<string> {
   return registry.metrics();
 }
 
-export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, business: BusinessMonitor): void {
+export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { live, status, archives, vaults, alerts, credentials, settings } = parts;
   routes.add('GET /metrics', async ({ reply }) => {
     const own = await status.read();
@@ -33,7 +33,6 @@ export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, busin
       replication: await readReplication(parts),
       recorder: archives.all.find(({ id }) => id === settings.node)?.status,
       vaults: vaults.all,
-      interfaces: business.status?.interfaces ?? [],
       speech: live.findControlStatus(settings.node)?.speech?.status,
       credentials: await credentials().catch(() => undefined),
       channels: alerts.channels.all.map((one) => ({
@@ -41,6 +40,7 @@ export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, busin
         pending: alerts.listPending(one).length,
       })),
     });
-    return reply.type(Registry.PROMETHEUS_CONTENT_TYPE).send(await render(metrics));
+    const ofFeatures = [...parts.metricSources].flatMap((source) => source());
+    return reply.type(Registry.PROMETHEUS_CONTENT_TYPE).send(await render([...metrics, ...ofFeatures]));
   });
 }

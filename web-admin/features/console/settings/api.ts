@@ -62,3 +62,7 @@ export const SETTINGS_API = {
     isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SETTINGS_API> {}
+}

@@ -1,10 +1,8 @@
 /** API contract for the patient access report. */
 import Type, { type Static } from 'typebox';
 import { AUDIT_READERS } from '#web-admin/auth/model/roles.js';
-import { frozen, strict, text, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
-
-export const IDENTIFIER_FIX = 'Enter the exact patient ID or ID number of a patient in the patient index.';
-export const Identifier = text(64, IDENTIFIER_FIX);
+import { frozen, strict, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
+import { Identifier } from '../sharing/api.js';
 
 const time = Type.Optional(
   Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' }),
@@ -57,3 +55,7 @@ export const ACCESS_REPORT_API = {
     produces: 'application/octet-stream',
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof ACCESS_REPORT_API> {}
+}

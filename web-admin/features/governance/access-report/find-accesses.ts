@@ -4,9 +4,9 @@ import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { actorNameOf, isPartnerActor } from '../sharing/partners.js';
 import type { AccessReportView } from './api.js';
-import { findContactIds, labelOf, refsOf } from './patients.js';
+import { findContactIds, labelOf, refsOf } from '../sharing/patients.js';
+import { actorNameOf, isPartnerActor } from '../../platform/audit/actors.js';
 
 const ENTRIES_MAX = 2000;
 const TIMEOUT_MS = 10_000;

@@ -1,5 +1,7 @@
 /** English UI text for the patient access report. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'accessReport.title': 'Patient access report',
   'accessReport.help':
     "Lists the staff and the partners who have seen or handled one patient's data, from the audit log.",

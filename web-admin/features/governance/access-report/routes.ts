@@ -6,21 +6,20 @@ import { createPdf } from '#cluster/pdf/create-pdf.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { en, zh } from '#web-admin/ui/messages.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { ensureDemoSharing } from '../sharing/demo-sharing.js';
 import type { AccessReportView } from './api.js';
 import { findAccesses } from './find-accesses.js';
 import { describeAccess, readersOf, warningsOf } from './model/describe-accesses.js';
-import { getPatient } from './patients.js';
+import { getPatient } from '../sharing/patients.js';
 
 /** @throws REPORT_FONT_MISSING */
 async function renderReport(
-  { settings, clock }: RouteParts,
+  { settings, messages, clock }: RouteParts,
   report: AccessReportView,
   { format, language, from, to }: Body<'POST /api/access-report/export'>,
 ): Promise<Buffer> {
-  const [texts, all] = [textsOf(language, settings.zone), language === 'zh' ? zh : en];
+  const [texts, all] = [textsOf(messages[language], settings.zone), messages[language]];
   const t = (key: string, params?: Record<string, string>): string => texts.find(key, params) ?? key;
   const at = (wallMs: number): string => dateTimeText(wallMs, texts.zone);
   const kindOf = (isPartner: boolean): string => t(isPartner ? 'accessReport.partner' : 'accessReport.staff');

@@ -34,3 +34,7 @@ export const COMPLIANCE_API = {
     produces: 'application/pdf',
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof COMPLIANCE_API> {}
+}

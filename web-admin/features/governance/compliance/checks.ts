@@ -7,6 +7,7 @@ import type { Operation } from '#ops/runner/plan.js';
 import { isApiClient } from '#web-admin/auth/model/roles.js';
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 import { isShorter, type Years } from '../../recording/retention/model/retention-rules.js';
+import type { SharingFact } from '../sharing/api.js';
 
 type Run = Pick<Operation, 'state' | 'startedWallMs'>;
 type Account = Pick<AccountRecord, 'name' | 'roles' | 'totpKey' | 'passkeys' | 'origin' | 'isDisabled'>;
@@ -31,12 +32,6 @@ export interface SiteFacts {
   readonly signingProvider: string | null | undefined;
   /** For each data-sharing agreement that is in force or invalid, when its partner last co-signed the audit log. */
   readonly sharing: readonly SharingFact[] | undefined;
-}
-
-export interface SharingFact {
-  readonly partnerName: string;
-  readonly isValid: boolean;
-  readonly witnessedWallMs: number;
 }
 
 export interface Check {

@@ -4,7 +4,6 @@ import { buffer } from 'node:stream/consumers';
 import { dateTimeText } from '#cluster/base/calendar.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { en, zh } from '#web-admin/ui/messages.js';
 import { describeSetting, findSetting } from '../crypto-profile/setting.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import { textsOf } from '../../platform/operations/texts.js';
@@ -66,12 +65,12 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
 
 /** @throws REPORT_FONT_MISSING */
 async function renderReport(
-  { settings, clock }: RouteParts,
+  { settings, messages, clock }: RouteParts,
   checks: readonly Check[],
   language: 'zh' | 'en',
   exportedBy: string,
 ): Promise<Buffer> {
-  const texts = textsOf(language, settings.zone);
+  const texts = textsOf(messages[language], settings.zone);
   const t = (key: string, params?: Record<string, string>): string => texts.find(key, params) ?? key;
   const pdf = await createPdf(t('compliance.title'), language, clock.wallMs());
   const write = (text: string, color = INK, size = 9.5): void => {
@@ -83,7 +82,7 @@ async function renderReport(
   write(t('compliance.origin', { siteId, node: node.toUpperCase(), version, time, exportedBy }));
   write(t('compliance.help'), GREY);
   for (const [index, check] of checks.entries()) {
-    const { title, state, rule, findings, fix } = describeCheck(check, language === 'zh' ? zh : en);
+    const { title, state, rule, findings, fix } = describeCheck(check, messages[language]);
     pdf.moveDown();
     if (pdf.y + CHECK_HEIGHT > pdf.page.maxY()) pdf.addPage();
     write(`${String(index + 1)}. ${title}  [${state}]`, STATE_COLORS[check.state], 11.5);

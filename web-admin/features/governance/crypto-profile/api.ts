@@ -54,3 +54,7 @@ export const CRYPTO_PROFILE_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CRYPTO_PROFILE_API> {}
+}

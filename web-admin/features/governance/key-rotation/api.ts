@@ -32,3 +32,7 @@ export const KEY_ROTATION_API = {
     response: SiteKeysView,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof KEY_ROTATION_API> {}
+}

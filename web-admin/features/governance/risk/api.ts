@@ -140,13 +140,6 @@ export type FeedCheck = Static<typeof FeedCheck>;
 
 const Received = Type.Object({ packId: Type.String(), isNew: Type.Boolean() });
 
-export const RiskWarning = Type.Object({
-  list: nullable(Type.Enum([...RISK_LISTS])),
-  note: Type.String(),
-  rules: Type.Array(Names),
-});
-export type RiskWarning = Frozen<Static<typeof RiskWarning>>;
-
 export const PACK_STEPS = ['trial', 'shadow', 'approve', 'reject', 'rollback'] as const;
 export type PackStep = (typeof PACK_STEPS)[number];
 
@@ -257,3 +250,7 @@ export const RISK_API = {
     response: Received,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof RISK_API> {}
+}

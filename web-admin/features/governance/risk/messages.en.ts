@@ -1,5 +1,7 @@
 /** English UI text for the fraud and risk rules. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'nav.risk': 'Fraud and risk',
   'risk.help':
     'Calls to an emergency number are never blocked. A blocked, limited or challenged caller can always press 1 for the emergency line.',

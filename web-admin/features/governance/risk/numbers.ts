@@ -20,9 +20,10 @@ import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import { nowOf } from '../../workforce/qualifications/qualification-store.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { read, write } from '../../patients/tickets/ticket-store.js';
-import { CsvEntry, type ListedNumber, type RiskWarning } from './api.js';
+import { CsvEntry, type ListedNumber } from './api.js';
 import { riskErrors } from './errors.js';
 import { EXPIRY_FIX, NUMBER_FIX } from './model/fixes-zh.js';
+import type { RiskWarning } from '../../patients/screen-pop/api.js';
 
 export interface NewEntry {
   /** A normalised number or prefix. */

@@ -188,7 +188,12 @@ export async function checkFeed(parts: RouteParts): Promise<Received> {
 }
 
 export function peopleOf(row: Pick<PackRow, 'received_by' | 'shadow_by'>, approverId: string) {
-  return { decision: 'riskPack', approverId, requesterIds: [row.received_by, row.shadow_by ?? ''] } as const;
+  return {
+    decision: 'riskPack',
+    ownError: riskErrors.RISK_SECOND_PERSON,
+    approverId,
+    requesterIds: [row.received_by, row.shadow_by ?? ''],
+  } as const;
 }
 
 /** Returns the 50 newest packs, the active one in any case, and the built-in one. */

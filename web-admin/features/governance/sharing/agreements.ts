@@ -5,12 +5,10 @@ import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js
 import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import { isSignedBy } from '#ops/witness/partner-signature.js';
-import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { SharingFact } from '../compliance/checks.js';
 import { badField } from '../../recording/recordings/access-rules.js';
-import { FIXES } from './api.js';
+import { FIXES, type SharingFact } from './api.js';
 import { sharingErrors } from './errors.js';
 import { buildPolicies, hasEnded, type AgreementState, type Policies, type Terms } from './model/terms.js';
 import { findWitnessed, keysOf, partnerOf, type Partner, type PartnerKeys } from './partners.js';
@@ -261,20 +259,24 @@ export function changeAgreement(
   return seals.setOnce('sharing_agreements', { agreement_id: agreementId }, columns);
 }
 
+export async function isUnsigned(parts: RouteParts, id: string): Promise<boolean> {
+  return (await findAgreement(parts, id))?.hospitalSignature === null;
+}
+
 /** The hospital signs only as the result of a two-person approval. */
-export function agreementApprovals(parts: RouteParts): ApprovalContext['agreements'] {
+export async function signApproved(
+  parts: RouteParts,
+  id: string,
+  requesterId: string,
+  approverId: string,
+): Promise<void> {
   const { identity } = parts;
-  return {
-    isUnsigned: async (id) => (await findAgreement(parts, id))?.hospitalSignature === null,
-    sign: async (id, approverId, requesterId) => {
-      const { text, document } = await getOpenAgreement(parts, id);
-      await checkPolicies(document.policies);
-      const { cache } = identity.options;
-      const people = { requestedBy: cache.nameOf(requesterId), approvedBy: cache.nameOf(approverId) };
-      const signed = await signForHospital(parts, text, people);
-      await changeAgreement(parts, id, 'hospital_signature', JSON.stringify(signed));
-      const detail = { requestedBy: people.requestedBy, documentDigest: signed.statement.documentSha256 };
-      identity.audit(approverId, 'agreementSigned', id, 'done', detail);
-    },
-  };
+  const { text, document } = await getOpenAgreement(parts, id);
+  await checkPolicies(document.policies);
+  const { cache } = identity.options;
+  const people = { requestedBy: cache.nameOf(requesterId), approvedBy: cache.nameOf(approverId) };
+  const signed = await signForHospital(parts, text, people);
+  await changeAgreement(parts, id, 'hospital_signature', JSON.stringify(signed));
+  const detail = { requestedBy: people.requestedBy, documentDigest: signed.statement.documentSha256 };
+  identity.audit(approverId, 'agreementSigned', id, 'done', detail);
 }

@@ -9,10 +9,12 @@ import {
   type Endpoint,
   type Frozen,
 } from '#web-admin/http/endpoint.js';
-import { Identifier } from '../access-report/api.js';
 import { REQUEST_STATES } from '../../recording/recordings/model/access-request.js';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS, SHARING_READERS } from './model/roles.js';
 import { AGREEMENT_STATES, CONSENT_METHODS, DATA_KINDS, PURPOSES } from './model/terms.js';
+
+export const IDENTIFIER_FIX = 'Enter the exact patient ID or ID number of a patient in the patient index.';
+export const Identifier = text(64, IDENTIFIER_FIX);
 
 export const FIXES = {
   certificate:
@@ -113,6 +115,12 @@ export type SharedRecordingView = Frozen<Static<typeof Recording>>;
 const partnerId = Type.Object({ partnerId: id });
 const agreementId = Type.Object({ agreementId: id });
 const consentId = Type.Object({ consentId: id });
+
+export interface SharingFact {
+  readonly partnerName: string;
+  readonly isValid: boolean;
+  readonly witnessedWallMs: number;
+}
 
 export const SHARING_API = {
   'GET /api/sharing': {
@@ -219,3 +227,7 @@ export const SHARING_API = {
     response: frozen(Type.Array(Recording)),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SHARING_API> {}
+}

@@ -1,7 +1,7 @@
 /** Routes that record and withdraw consents, and list the recordings that a consent could cover. */
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { getPatient, labelOf } from '../access-report/patients.js';
+import { getPatient, labelOf } from './patients.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { stateOf } from '../../recording/recordings/model/access-request.js';
 import { getOpenAgreement } from './agreements.js';

@@ -3,7 +3,7 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { labelOf, refsOf } from '../access-report/patients.js';
+import { labelOf, refsOf } from './patients.js';
 import { readBack } from '../../patients/tickets/ticket-store.js';
 import type { ConsentView } from './api.js';
 import type { ConsentMethod } from './model/terms.js';

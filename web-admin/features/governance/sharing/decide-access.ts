@@ -3,7 +3,7 @@ import { localTimeOf } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findPatients } from '../access-report/patients.js';
+import { findPatients } from './patients.js';
 import { findAgreement, sha256Of, type Agreement } from './agreements.js';
 import { findValidConsent, type Consent } from './consents.js';
 import { sharingErrors } from './errors.js';

@@ -3,7 +3,7 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import { lastDays } from '#cluster/base/calendar.js';
 import { witnessTextOf } from '#ops/witness/partner-signature.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findPatients } from '../access-report/patients.js';
+import { findPatients } from './patients.js';
 import { draftDocument, addAgreement, changeAgreement, signForHospital } from './agreements.js';
 import { addConsent, withdrawConsent } from './consents.js';
 import type { Terms } from './model/terms.js';

@@ -1,5 +1,7 @@
 /** English UI text for data sharing. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'nav.sharing': 'Data sharing',
   'sharing.help':
     'An agreement says which data a partner may read, for what purpose, until when and with which consent. It is enforced on every request, and each decision enters the audit log.',

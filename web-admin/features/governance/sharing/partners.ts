@@ -2,12 +2,12 @@
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { fingerprintOf } from '#cluster/pki/credentials.js';
-import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
 import type { ReadLevel, Row } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { checkOpenPgpKey } from '../../recording/recordings/playback/shared-recording.js';
 import { FIXES, type PartnerInput, type PartnerView } from './api.js';
+import { PARTNER_ACTOR_PREFIX } from '../../platform/audit/actors.js';
 
 export interface Partner extends PartnerInput {
   readonly partnerId: string;
@@ -24,22 +24,12 @@ export interface PartnerKeys {
   readonly openPgp: string;
 }
 
-const ACTOR_PREFIX = 'partner:';
 const RSA_BITS_MIN = 2048;
 const CURVES = ['prime256v1', 'secp384r1'];
 
 /** The partner's name in the audit log. */
 export function actorOf({ partnerId }: Pick<Partner, 'partnerId'>): string {
-  return `${ACTOR_PREFIX}${partnerId}`;
-}
-
-export function isPartnerActor(actor: string): boolean {
-  return actor.startsWith(ACTOR_PREFIX);
-}
-
-/** Returns the display name of an audit entry's account or partner. */
-export function actorNameOf({ identity }: RouteParts, { actor, detail }: AuditEntry): string {
-  return isPartnerActor(actor) ? (detail['name'] ?? actor) : identity.options.cache.nameOf(actor);
+  return `${PARTNER_ACTOR_PREFIX}${partnerId}`;
 }
 
 export function partnerOf(row: Row): Partner {

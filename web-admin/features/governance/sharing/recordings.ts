@@ -1,7 +1,7 @@
 /** Decides which of a patient's recordings a partner may download. */
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findContactIds } from '../access-report/patients.js';
+import { findContactIds } from './patients.js';
 import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { covers, type AccessRequest } from '../../recording/recordings/model/access-request.js';
 import { mayExport } from '../../recording/recordings/playback/shared-recording.js';

@@ -21,7 +21,7 @@ import { addConsentRoutes } from './consent-routes.js';
 import { ensureDemoSharing } from './demo-sharing.js';
 import { sharingErrors } from './errors.js';
 import { hasEnded, policyTextOf } from './model/terms.js';
-import { PartnerListener, type ServerTls } from './partner-listener.js';
+import { PartnerListener } from './partner-listener.js';
 import { findWitnessed, keysOf, parsePartner, partnerRowOf, readPartners, type Partner } from './partners.js';
 
 async function viewPartner(parts: RouteParts, partner: Partner): Promise<PartnerView> {
@@ -143,12 +143,8 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
   );
 }
 
-/** @returns The listener of the partner API, which the server must close. */
-export function addSharingRoutes(
-  routes: RouteRegistry,
-  parts: RouteParts,
-  tls: ServerTls | undefined,
-): PartnerListener {
+export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { tls } = parts;
   const listener = new PartnerListener(parts, tls);
   parts.schedule({
     name: 'partners',
@@ -171,5 +167,7 @@ export function addSharingRoutes(
   addPartnerRoutes(routes, parts, listener);
   addAgreementRoutes(routes, parts);
   addConsentRoutes(routes, parts);
-  return listener;
+  routes.onClose(() => {
+    listener.close();
+  });
 }

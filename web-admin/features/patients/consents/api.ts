@@ -326,3 +326,7 @@ export const CONSENTS_API = {
     ),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CONSENTS_API> {}
+}

@@ -236,3 +236,7 @@ export const HIS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof HIS_API> {}
+}

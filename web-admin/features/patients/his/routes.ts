@@ -10,6 +10,7 @@ import { askEveryNode } from './business-nodes.js';
 import { destinationOf } from './model/destination.js';
 import { maskMessage } from './model/mask-message.js';
 import { addReviewRoutes } from './review-routes.js';
+import { interfaceMetrics } from './metrics.js';
 
 const PAGE_SIZE = 200;
 
@@ -131,8 +132,7 @@ function addOutboxRoutes(routes: RouteRegistry, { commands, identity }: RoutePar
   });
 }
 
-/** @returns The monitor, whose status the metrics include. */
-export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): BusinessMonitor {
+export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, live, schedule, settings } = parts;
   addInterfaceRoutes(routes, parts);
   addMessageRoutes(routes, parts);
@@ -145,5 +145,5 @@ export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): Business
     cron: '*/10 * * * * *',
     run: () => monitor.poll(),
   });
-  return monitor;
+  parts.metricSources.add(() => interfaceMetrics(monitor.status?.interfaces ?? []));
 }

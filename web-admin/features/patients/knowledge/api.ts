@@ -174,3 +174,7 @@ export const KNOWLEDGE_API = {
     response: ArticleView,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof KNOWLEDGE_API> {}
+}

@@ -158,6 +158,7 @@ export function addKnowledgeRoutes(routes: RouteRegistry, parts: RouteParts): vo
       if (action === 'approve')
         assertSecondPerson(identity, {
           decision: 'article',
+          ownError: articleErrors.ARTICLE_OWN_VERSION,
           approverId: account.accountId,
           requesterIds: [version.authorId],
           subject: version.title,

@@ -10,9 +10,16 @@ import {
   type Endpoint,
   type Frozen,
 } from '#web-admin/http/endpoint.js';
+import { RISK_LISTS } from '#firmware-config/schema/risk.js';
 import { callParams } from '../../telephony/calls/api.js';
-import { RiskWarning } from '../../governance/risk/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
+
+export const RiskWarning = Type.Object({
+  list: nullable(Type.Enum([...RISK_LISTS])),
+  note: Type.String(),
+  rules: Type.Array(Type.Object({ zh: Type.String(), en: Type.String() })),
+});
+export type RiskWarning = Frozen<Static<typeof RiskWarning>>;
 
 const flag = Type.Boolean({ description: 'Use true or false.' });
 const reference = text(64, 'Enter a reference from the patient card.');
@@ -218,3 +225,7 @@ export const SCREEN_POP_API = {
     }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SCREEN_POP_API> {}
+}

@@ -5,7 +5,6 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
-import { findConversation, isHandledBy } from '../../channels/inbox/conversation-store.js';
 import { screenPopErrors } from './errors.js';
 import { findServedCall } from './model/served-call.js';
 
@@ -51,11 +50,12 @@ async function findServedConversation(
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall | undefined> {
-  const { live, clock } = parts;
-  // A note on a call that has ended must not fail with the store.
-  const conversation = await findConversation(parts, callId).catch(() => undefined);
+  const { live, features } = parts;
+  const { findHandledConversation } = features.find((one) => one.findHandledConversation !== undefined) ?? {};
   const agentId = findAgent(live.directory, account.name)?.id;
-  if (conversation === undefined || !isHandledBy(conversation, agentId, clock.wallMs())) return undefined;
+  // A note on a call that has ended must not fail with the store.
+  const conversation = await findHandledConversation?.(parts, callId, agentId).catch(() => undefined);
+  if (conversation === undefined) return undefined;
   return {
     account,
     callId,

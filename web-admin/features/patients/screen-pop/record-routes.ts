@@ -1,13 +1,13 @@
 /** Routes that request access to a patient's reports and medical record, and open them. */
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import { APPROVAL_ACTIONS } from '#web-admin/auth/model/approval-actions.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { KINDS } from '../../recording/recordings/model/access-request.js';
 import { getAnsweredCall } from './call-access.js';
 import type { CallPatients } from './call-patients.js';
 import { screenPopErrors } from './errors.js';
 import { decideAccess, GRANT_MS, RECORD_REQUEST_KIND, type RecordAccess } from './model/record-grants.js';
+import { RECORD_APPROVALS } from './model/approvals.js';
 
 interface PatientParams {
   readonly callId: string;
@@ -34,7 +34,7 @@ function planRequest(
     approvalId: identity.options.nextId(),
     revision: 1,
     kind: breakGlass ? KINDS.recordBreakGlass : RECORD_REQUEST_KIND,
-    summary: APPROVAL_ACTIONS[RECORD_REQUEST_KIND].summary(callId),
+    summary: RECORD_APPROVALS[RECORD_REQUEST_KIND].summary(callId),
     reason: purpose,
     details: { call: callId, patient: patientRef },
     requestedBy: accountId,

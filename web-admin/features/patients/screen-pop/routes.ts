@@ -3,7 +3,6 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findRiskWarning } from '../../governance/risk/numbers.js';
 import type { CardView, PatientSummary, PopView } from './api.js';
 import { getAnsweredCall, getCallToNote, getServedCall, notServed, type AgentCall } from './call-access.js';
 import { CallPatients } from './call-patients.js';
@@ -49,6 +48,7 @@ function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView
 export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, commands, clock, settings } = parts;
   const patients = new CallPatients(parts);
+  const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
   const searches = new SearchLimit();
   /** Builds the screen pop, and audits each patient that it shows. */
   const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
@@ -59,7 +59,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       .calls.some((one) => one.callId === callId && one.emergency !== null);
     const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
       patients.find(call, refresh),
-      call.isFromPatient && !isEmergency ? findRiskWarning(parts, call.number) : undefined,
+      call.isFromPatient && !isEmergency ? findCallerWarning?.(parts, call.number) : undefined,
     ]);
     const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
     const summarise = (card: PatientCard): PatientSummary =>

@@ -1,29 +1,11 @@
 /** API contract for live transcripts, and for the state and quality of speech recognition. */
 import Type, { type Static } from 'typebox';
 import { SPEECH_PRIORITIES } from '#cluster/contracts/speech.js';
-import { MARK_KINDS } from '#cluster/contracts/transcript.js';
 import { frozen, nullable, strict, text, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
+import { TranscriptLineView } from '../../recording/recordings/api.js';
 
 const count = (description: string) => Type.Number({ description });
-
-export const TranscriptLineView = Type.Object({
-  id: Type.String(),
-  speaker: Type.Enum(['caller', 'agent'], { description: '`caller` is any party that is not on a seat.' }),
-  startWallMs: Type.Number(),
-  durationMs: Type.Number(),
-  text: Type.String(),
-  marks: Type.Array(
-    Type.Object({ start: Type.Number(), end: Type.Number(), kind: Type.Enum([...MARK_KINDS]) }),
-    {
-      description: 'The keywords, as offsets into the text in UTF-16 code units. `end` is exclusive.',
-    },
-  ),
-  isSkipped: Type.Optional(
-    Type.Boolean({ description: 'Not recognised, because of overload or a failure.' }),
-  ),
-});
-export type TranscriptLineView = Frozen<Static<typeof TranscriptLineView>>;
 
 const LiveTranscriptView = Type.Object({
   lines: Type.Array(TranscriptLineView),
@@ -133,3 +115,7 @@ export const SPEECH_API = {
     response: frozen(KeywordQuality),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SPEECH_API> {}
+}

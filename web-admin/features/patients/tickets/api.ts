@@ -259,3 +259,7 @@ export const TICKETS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof TICKETS_API> {}
+}

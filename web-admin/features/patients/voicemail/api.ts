@@ -129,3 +129,7 @@ export const VOICEMAIL_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof VOICEMAIL_API> {}
+}

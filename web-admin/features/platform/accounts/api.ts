@@ -1,7 +1,7 @@
-/** API contract for accounts and two-person approvals. */
+/** API contract for accounts and their confirmation. */
 import Type, { type Static } from 'typebox';
 import { ROLES } from '#firmware-config/schema/roles.js';
-import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '#web-admin/auth/model/approval-actions.js';
+import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
 import { Done, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
 import { CONFIRMER_ROLES } from '#web-admin/auth/model/roles.js';
@@ -25,7 +25,7 @@ const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') 
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
   revision: Type.Integer(),
-  /** A node of a later release may report other kinds (auth/model/approval-actions.ts). */
+  /** A node of a later release may report other kinds. */
   kind: Type.String(),
   /** The ID of the action's target, or a free-text description of the action. */
   subject: Type.String(),
@@ -60,20 +60,6 @@ const SavedAccount = Type.Object({
     Type.String({ description: 'For a new or reset account. It is shown once and valid for 72 hours.' }),
   ),
 });
-
-/** Pagination parameters; results are newest first. */
-const pageQuery = Type.Object(
-  {
-    before: Type.Optional(Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' })),
-    limit: Type.Integer({
-      minimum: 1,
-      maximum: 500,
-      default: 100,
-      description: 'Enter a number from 1 to 500.',
-    }),
-  },
-  strict,
-);
 
 export const ACCOUNTS_API = {
   'GET /api/accounts': {
@@ -148,44 +134,8 @@ export const ACCOUNTS_API = {
     ),
     response: AccountView,
   },
-  'GET /api/approvals': {
-    summary: 'List pending and decided approval requests, newest first',
-    access: APPROVAL_READERS,
-    query: pageQuery,
-    response: Type.Array(ApprovalView),
-  },
-  'POST /api/approvals': {
-    summary: 'Request approval from a second person',
-    access: APPROVAL_ROLES,
-    body: Type.Object(
-      {
-        kind: Type.Enum(APPROVAL_KINDS, { description: `Use ${APPROVAL_KINDS.join(' or ')}.` }),
-        /** For an action that is executed automatically, the ID of its target. */
-        subject: text(200, 'Describe the requested action in at most 200 characters.'),
-        reason: text(500, 'Enter a reason of at most 500 characters.'),
-        hours: Type.Integer({
-          minimum: 1,
-          maximum: 168,
-          description: 'Enter a whole number of hours from 1 to 168.',
-        }),
-      },
-      strict,
-    ),
-    response: ApprovalView,
-  },
-  'POST /api/approvals/:approvalId/decision': {
-    summary: "Approve or refuse another user's request, or withdraw your own",
-    access: APPROVAL_ROLES,
-    params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
-    body: Type.Object(
-      {
-        decision: Type.Enum(['approve', 'refuse', 'withdraw'], {
-          description: 'Use "approve", "refuse" or "withdraw".',
-        }),
-        note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
-      },
-      strict,
-    ),
-    response: ApprovalView,
-  },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof ACCOUNTS_API> {}
+}

@@ -17,12 +17,12 @@ import type { Identity } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 import { viewAccount } from '../login/routes.js';
-import { CONSOLE_ACTOR } from '../operations/operations.js';
 import type { WaitingAccount } from './api.js';
-import { viewApproval } from './approval-routes.js';
 import { listOpenOverrides, overrideAtConsole } from './console-overrides.js';
 import { getAccount, saveChange } from './routes.js';
+import { viewApproval } from './view-approval.js';
 
 const personOf = ({ accountId, displayName }: AccountRecord) => ({ accountId, displayName });
 

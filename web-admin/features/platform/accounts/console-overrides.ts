@@ -7,7 +7,7 @@ import { planRequest, saveApproval } from '#web-admin/auth/approvals.js';
 import { listConfirmers } from '#web-admin/auth/confirmations.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { CONSOLE_ACTOR } from '../operations/operations.js';
+import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 
 /** A review does not expire in practice. */
 const OPEN_HOURS = 100 * 365 * 24;

@@ -7,7 +7,6 @@ import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.j
 import { describeChange } from '#web-admin/auth/account-changes.js';
 import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';
 import { isApiClient, isWallBoard } from '#web-admin/auth/model/roles.js';
-import { ApprovalKeys } from '../../recording/keys/approval-keys.js';
 import { viewAccount } from '../login/routes.js';
 import {
   assignedRolesOf,
@@ -76,7 +75,7 @@ export async function saveChange(
   const saved = await identity.replace(after, by);
   if (endsSessions(before, after)) identity.revokeAll(saved, by);
   identity.audit(by, 'accountChanged', saved.name, 'done', describeChange(before, after));
-  await new ApprovalKeys(parts).revokeLostKeys(saved, by);
+  for (const { onAccountChanged } of parts.features) await onAccountChanged?.(parts, saved, by);
   return saved;
 }
 

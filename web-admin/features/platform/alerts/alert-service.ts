@@ -26,10 +26,12 @@ import {
 import type { SendMessage } from './send-message.js';
 import { sendSms } from './send-sms.js';
 import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
+import type { Translations } from '#web-admin/ui/messages.js';
 
 export interface AlertServiceOptions {
   readonly site: Pick<SiteConfig, 'siteId' | 'timeZone' | 'nodes'>;
   readonly node: string;
+  readonly messages: Translations;
   readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms'>;
   readonly peers: PeerRequests;
   readonly store: StorePort;
@@ -80,7 +82,12 @@ export class AlertService {
     const { site, live, store, log } = options;
     this.#options = options;
     this.channels = new Channels(options);
-    this.history = new AlertHistory({ store, searchTextOf: (one) => searchTextOf(one, live.directory), log });
+    this.history = new AlertHistory({
+      store,
+      searchTextOf: (one) =>
+        searchTextOf(one, { directory: live.directory, messages: this.#options.messages }),
+      log,
+    });
     this.panels = site.nodes
       .filter(({ role }) => role === 'full')
       .toSorted((a, b) => Number(b.location === 'site') - Number(a.location === 'site'))
@@ -264,10 +271,10 @@ export class AlertService {
     event: Delivery['event'] | 'test',
     alert: Alert,
   ): Promise<DeliveryProblem | null> {
-    const { site, node, live, send, clock } = this.#options;
+    const { site, node, live, messages, send, clock } = this.#options;
     const settings = this.channels.findSettings(channel);
     if (settings === undefined) return { kind: 'secret', detail: `node ${node}` };
-    const context = { siteId: site.siteId, zone: site.timeZone, node, directory: live.directory };
+    const context = { siteId: site.siteId, zone: site.timeZone, node, directory: live.directory, messages };
     const message = composeMessage(alert, event, channel.language, context);
     return settings.kind === 'sms'
       ? sendSms(this.#options.commands, settings.numbers ?? [], message.subject)

@@ -217,3 +217,7 @@ export const ALERTS_API = {
     response: TestResult,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof ALERTS_API> {}
+}

@@ -1,7 +1,7 @@
 /** Words alert messages in a channel's language. */
 import { localeTimeText } from '#cluster/base/calendar.js';
 import type { Directory } from '#web-admin/site-state/directory.js';
-import { en, zh } from '#web-admin/ui/messages.js';
+import type { Translations } from '#web-admin/ui/messages.js';
 import type { Alert, ChannelInput, Delivery } from './api.js';
 import { describeAlarm } from './model/alarm-text.js';
 
@@ -21,21 +21,23 @@ export interface MessageContext {
   readonly zone: string;
   readonly node: string;
   readonly directory: Pick<Directory, 'departments'>;
+  readonly messages: Translations;
 }
 
 type Language = ChannelInput['language'];
 
-const TEXTS = { zh, en };
+type Wording = Pick<MessageContext, 'directory' | 'messages'>;
 
-function wordsOf(alert: Alert, language: Language, { departments }: MessageContext['directory']) {
-  const nameOf = (id: string): string => departments.find((one) => one.id === id)?.names[language] ?? id;
-  return describeAlarm(alert, TEXTS[language], nameOf);
+function wordsOf(alert: Alert, language: Language, { directory, messages }: Wording) {
+  const nameOf = (id: string): string =>
+    directory.departments.find((one) => one.id === id)?.names[language] ?? id;
+  return describeAlarm(alert, messages[language], nameOf);
 }
 
 /** Returns the lower-case text in which the history is searched. It covers both languages. */
-export function searchTextOf(alert: Alert, directory: MessageContext['directory']): string {
+export function searchTextOf(alert: Alert, wording: Wording): string {
   const { code, acknowledgement } = alert;
-  const titles = (['zh', 'en'] as const).map((language) => wordsOf(alert, language, directory).title);
+  const titles = (['zh', 'en'] as const).map((language) => wordsOf(alert, language, wording).title);
   return [code, ...titles, acknowledgement?.by, acknowledgement?.note].join('\n').toLowerCase();
 }
 
@@ -43,12 +45,12 @@ export function composeMessage(
   alert: Alert,
   event: Delivery['event'] | 'test',
   language: Language,
-  { siteId, zone, node, directory }: MessageContext,
+  { siteId, zone, node, directory, messages }: MessageContext,
 ): Message {
-  const texts = TEXTS[language];
+  const texts = messages[language];
   const { alertId, code, severity, params, raisedWallMs } = alert;
   const clearedWallMs = event === 'cleared' ? alert.clearedWallMs : null;
-  const { title, next } = wordsOf(alert, language, directory);
+  const { title, next } = wordsOf(alert, language, { directory, messages });
   const format = (wallMs: number): string =>
     localeTimeText(wallMs, zone, 'sv-SE', { dateStyle: 'short', timeStyle: 'long' });
   const id = `${alertId}-${event}`;

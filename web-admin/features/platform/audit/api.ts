@@ -180,3 +180,7 @@ export const AUDIT_API = {
     isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof AUDIT_API> {}
+}

@@ -1,5 +1,7 @@
 /** English UI text for the audit page. Each feature defines the texts `audit.<action>` of its own actions. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'auditPage.title': 'Audit log',
   'auditPage.search': 'Search',
   'auditPage.access': 'Recording access',

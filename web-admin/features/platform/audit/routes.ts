@@ -4,8 +4,8 @@ import type { AuditFilter, FoundEntry } from '#cluster/audit/audit-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Query } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { actorNameOf } from '../../governance/sharing/partners.js';
 import type { AuditEntryView } from './api.js';
+import { actorNameOf } from './actors.js';
 
 function filterOf({ from, to, before, ...fields }: Query<'GET /api/audit'>): AuditFilter {
   const [wallMs, index, ...logId] = before?.split(':') ?? [];

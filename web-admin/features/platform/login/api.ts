@@ -199,3 +199,7 @@ export const SESSION_API = {
 } as const satisfies Record<string, Endpoint>;
 
 export { name as accountName };
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SESSION_API> {}
+}

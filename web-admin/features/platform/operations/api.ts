@@ -91,3 +91,7 @@ export const OPERATIONS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof OPERATIONS_API> {}
+}

@@ -25,9 +25,6 @@ export interface OperationsOptions extends StoredOperationLogOptions {
   readonly peers: PeerCommandsPort;
 }
 
-/** The audit log's actor for the `wardline` command. */
-export const CONSOLE_ACTOR = 'root';
-
 export class Operations {
   readonly #options: OperationsOptions;
   readonly #plans: Record<string, Plan> = {};

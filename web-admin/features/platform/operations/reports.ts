@@ -12,12 +12,12 @@ import { textsOf } from './texts.js';
 
 /** JSON, or a PDF in that language. */
 type Format = 'json' | 'zh' | 'en';
-type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings'>;
+type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings' | 'messages'>;
 
 const STORE_TIMEOUT_MS = 5000;
 
 async function render(
-  { operations, credentials, settings }: Parts,
+  { operations, credentials, settings, messages }: Parts,
   operationId: string,
   format: Format,
 ): Promise<Buffer> {
@@ -30,7 +30,11 @@ async function render(
   const file =
     format === 'json'
       ? renderJson(report)
-      : await renderPdf(report, { language: format, texts: textsOf(format, settings.zone), cosigners });
+      : await renderPdf(report, {
+          language: format,
+          texts: textsOf(messages[format], settings.zone),
+          cosigners,
+        });
   return signFile(file, signer);
 }
 

@@ -1,15 +1,15 @@
 /** Routes and local commands for following and aborting operations. */
 import { OPERATIONS_CONTRACT } from '#ops/runner/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 import { describeKind, describeStep } from './model/describe-operation.js';
-import { CONSOLE_ACTOR } from './operations.js';
 import { getReport } from './reports.js';
 import { textsOf } from './texts.js';
 
 const PAGE_SIZE = 100;
 
 export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, settings, schedule } = parts;
+  const { operations, settings, messages, schedule } = parts;
   routes.add('GET /api/operations', async ({ query }) => [
     ...(await operations.list({ ...query, limit: PAGE_SIZE })),
   ]);
@@ -33,7 +33,7 @@ export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): vo
   operations.addCommands(OPERATIONS_CONTRACT, {
     operation: async ({ operationId }) => {
       const operation = await operations.get(operationId);
-      const texts = textsOf('en', settings.zone);
+      const texts = textsOf(messages.en, settings.zone);
       return {
         operation,
         title: describeKind(operation, texts),

@@ -48,3 +48,7 @@ export const SEALS_API = {
     response: NodeSealsView,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SEALS_API> {}
+}

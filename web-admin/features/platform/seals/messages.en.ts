@@ -1,5 +1,7 @@
 /** English UI text for sealed rows. */
-export const en = {
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
   'nav.seals': 'Store integrity',
   'seals.help':
     'Accounts, approvals, legal holds and other records that grant rights are sealed by the panel. A change that was made directly in the store is ignored and listed here.',

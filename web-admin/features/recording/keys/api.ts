@@ -153,3 +153,7 @@ export const KEYS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof KEYS_API> {}
+}

@@ -162,6 +162,7 @@ export class ApprovalKeys {
     const subject = credential.accountName;
     assertSecondPerson(identity, {
       decision: 'endorsement',
+      ownError: keyErrors.APPROVAL_KEY_OWN,
       approverId: accountId,
       requesterIds: [credential.accountId],
       subject,

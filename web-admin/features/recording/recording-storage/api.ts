@@ -99,3 +99,7 @@ export const RECORDING_STORAGE_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof RECORDING_STORAGE_API> {}
+}

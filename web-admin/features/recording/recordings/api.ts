@@ -9,14 +9,10 @@ import {
   type Endpoint,
   type Frozen,
 } from '#web-admin/http/endpoint.js';
-import {
-  APPROVER_ROLES,
-  REQUEST_READER_ROLES,
-  REQUEST_STATES,
-  REQUESTER_ROLES,
-} from './model/access-request.js';
+import { MARK_KINDS } from '#cluster/contracts/transcript.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { APPROVER_ROLES, REQUEST_READER_ROLES, REQUEST_STATES } from './model/access-request.js';
 import { ApprovalField } from '../keys/api.js';
-import { TranscriptLineView } from '../../patients/speech/api.js';
 
 const INVOLVED_ROLES = [...REQUEST_READER_ROLES, 'supervisor'] as const;
 
@@ -125,6 +121,24 @@ const PlaybackView = Type.Object({
   ),
 });
 export type PlaybackView = Frozen<Static<typeof PlaybackView>>;
+
+export const TranscriptLineView = Type.Object({
+  id: Type.String(),
+  speaker: Type.Enum(['caller', 'agent'], { description: '`caller` is any party that is not on a seat.' }),
+  startWallMs: Type.Number(),
+  durationMs: Type.Number(),
+  text: Type.String(),
+  marks: Type.Array(
+    Type.Object({ start: Type.Number(), end: Type.Number(), kind: Type.Enum([...MARK_KINDS]) }),
+    {
+      description: 'The keywords, as offsets into the text in UTF-16 code units. `end` is exclusive.',
+    },
+  ),
+  isSkipped: Type.Optional(
+    Type.Boolean({ description: 'Not recognised, because of overload or a failure.' }),
+  ),
+});
+export type TranscriptLineView = Frozen<Static<typeof TranscriptLineView>>;
 
 const StoredTranscriptView = Type.Object({
   lines: Type.Array(TranscriptLineView, {
@@ -346,3 +360,7 @@ export const RECORDINGS_API = {
     produces: 'application/pgp-keys',
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof RECORDINGS_API> {}
+}

@@ -9,12 +9,9 @@ import {
   type Endpoint,
   type Frozen,
 } from '#web-admin/http/endpoint.js';
+import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { ApprovalField, RetentionClassField } from '../keys/api.js';
-import {
-  CERTIFICATE_FILES,
-  RETENTION_APPROVER_ROLES,
-  RETENTION_READER_ROLES,
-} from './model/retention-rules.js';
+import { CERTIFICATE_FILES, RETENTION_READER_ROLES } from './model/retention-rules.js';
 
 const wallMs = Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' });
 const callId = text(64, 'Enter a call ID.');
@@ -164,3 +161,7 @@ export const RETENTION_API = {
     produces: 'text/plain',
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof RETENTION_API> {}
+}

@@ -1,6 +1,7 @@
 /** SQL expressions about a recorded call. `call` is a qualified column that holds its ID. */
 import type { Row } from '#cluster/store/store-port.js';
-import { addYears, CLASSES, type Years } from './model/retention-rules.js';
+import { addYears, type Years } from './model/retention-rules.js';
+import { CLASSES } from '../keys/model/retention-classes.js';
 
 export function startOf(call: string): string {
   return `(SELECT MIN(started_wall_ms) FROM recording_parts WHERE call_id = ${call})`;

@@ -13,7 +13,8 @@ import { requireOwnKey } from '../keys/approval-keys.js';
 import { keyErrors } from '../keys/errors.js';
 import { Tables } from '../keys/tables.js';
 import type { PeriodsView } from './api.js';
-import { areSameYears, CLASSES, findLongestYears, isShorter, type Years } from './model/retention-rules.js';
+import { areSameYears, findLongestYears, isShorter, type Years } from './model/retention-rules.js';
+import { CLASSES } from '../keys/model/retention-classes.js';
 
 interface StoredChange {
   readonly change: RetentionChange;

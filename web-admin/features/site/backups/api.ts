@@ -114,3 +114,7 @@ export const BACKUPS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof BACKUPS_API> {}
+}

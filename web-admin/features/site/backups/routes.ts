@@ -10,10 +10,10 @@ import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-
 import type { Params } from '#ops/runner/plan.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
 import { BackupJob } from './backup-job.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
+import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 
 function openServices(parts: RouteParts): [BackupServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;

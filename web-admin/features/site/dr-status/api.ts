@@ -77,3 +77,7 @@ export const DR_STATUS_API = {
     response: Type.Object({ digest: nullable(Type.String()) }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof DR_STATUS_API> {}
+}

@@ -58,3 +58,7 @@ export const DRILLS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof DRILLS_API> {}
+}

@@ -4,8 +4,8 @@ import { DRILLS_CONTRACT, type SiteStatus } from '#ops/drill/contract.js';
 import type { Params } from '#ops/runner/plan.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 import { describeKind, describeStep } from '../../platform/operations/model/describe-operation.js';
-import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import type { DrillSite } from './drill-site.js';
 import { DRILLS, planOf, type Drill } from './drills.js';
@@ -54,9 +54,12 @@ export function openDrillSite({
   };
 }
 
-async function readStatus({ operations, settings }: RouteParts, site: DrillSite): Promise<SiteStatus> {
+async function readStatus(
+  { operations, settings, messages }: RouteParts,
+  site: DrillSite,
+): Promise<SiteStatus> {
   const { nodes, addresses, alarms } = await site.poll();
-  const texts = textsOf('en', settings.zone);
+  const texts = textsOf(messages.en, settings.zone);
   return {
     siteId: settings.siteId,
     node: settings.node,
@@ -83,8 +86,8 @@ async function readStatus({ operations, settings }: RouteParts, site: DrillSite)
 }
 
 function addCommands(parts: RouteParts, site: DrillSite): void {
-  const { operations, identity, settings, store, credentials } = parts;
-  const texts = textsOf('en', settings.zone);
+  const { operations, identity, settings, messages, store, credentials } = parts;
+  const texts = textsOf(messages.en, settings.zone);
   const instanceId = identity.options.nextId();
   const paramsOf = (kind: string, node: string | undefined): Params => {
     getDrill(kind);

@@ -129,3 +129,7 @@ export const MACHINES_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof MACHINES_API> {}
+}

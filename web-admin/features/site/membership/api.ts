@@ -82,3 +82,7 @@ export const MEMBERSHIP_API = {
     response: Type.Object({ operationId: Type.String() }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof MEMBERSHIP_API> {}
+}

@@ -96,3 +96,7 @@ export const SITE_API = {
     response: Type.Object({ result: Type.Unknown() }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SITE_API> {}
+}

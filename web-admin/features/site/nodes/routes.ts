@@ -3,14 +3,13 @@ import type { FastifyReply } from 'fastify';
 import type { MethodName } from '#cluster/base/contract.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { isWallBoard } from '#web-admin/auth/model/roles.js';
+import { isWallBoard, CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
 import type { Directory } from '#web-admin/site-state/directory.js';
 import { EventStream, streamsMaxOf } from '#web-admin/http/event-stream.js';
 import { jsonTextOf } from '#web-admin/http/json-text.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '../../platform/operations/operations.js';
 
 /** A page that misses three heartbeats reconnects, possibly to another node. */
 const HEARTBEAT_INTERVAL_MS = 1000;

@@ -76,3 +76,7 @@ export const PROMOTION_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof PROMOTION_API> {}
+}

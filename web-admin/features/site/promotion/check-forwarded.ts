@@ -5,6 +5,7 @@ import { findRefusal } from '#web-admin/auth/approvals.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import { mayDecide } from '#web-admin/auth/model/approval-actions.js';
 import { panelErrors } from '#web-admin/errors.js';
+import { PROMOTION_APPROVALS } from './model/approvals.js';
 
 interface Forwarded {
   readonly action: DrAction;
@@ -25,7 +26,7 @@ function isApproved(identity: Identity, { action, participants, actor }: Forward
     participants.length !== 2 ||
     approver?.accountId !== actor ||
     approver.isDisabled ||
-    !mayDecide(action, approver.roles)
+    !mayDecide(PROMOTION_APPROVALS[action], approver.roles)
   )
     return false;
   return cache.approvals.some(

@@ -7,7 +7,6 @@ import {
   UNMERGED_NODES,
   type HeldKind,
 } from '#cluster/dr/held-work.js';
-import type { ApprovalContext } from '#web-admin/auth/model/approval-actions.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { Tables } from '../../recording/keys/tables.js';
 import type { HeldView } from './api.js';
@@ -21,11 +20,12 @@ async function listUnmerged({ store }: RouteParts): Promise<string[]> {
   );
 }
 
-export function oldNodesOf(parts: RouteParts): ApprovalContext['oldNodes'] {
-  return {
-    isUnmerged: async (nodeId) => (await listUnmerged(parts)).includes(nodeId),
-    declareLost: (nodeId) => new Tables(parts.store).write(planEndMerge(nodeId, 'lost')),
-  };
+export async function isUnmerged(parts: RouteParts, nodeId: string): Promise<boolean> {
+  return (await listUnmerged(parts)).includes(nodeId);
+}
+
+export function declareLost(parts: RouteParts, nodeId: string): Promise<void> {
+  return new Tables(parts.store).write(planEndMerge(nodeId, 'lost'));
 }
 
 export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {

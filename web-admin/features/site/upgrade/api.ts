@@ -70,3 +70,7 @@ export const UPGRADE_API = {
     response: Type.Object({ operationId: Type.String() }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof UPGRADE_API> {}
+}

@@ -1,7 +1,6 @@
 /** The checks that other features add to an upgrade. */
 import type { Findings, StepContext } from '#ops/runner/plan.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { checkInterfaces } from '../../patients/his/upgrade-check.js';
 
 /** Each half has three minutes, and may run on any node. */
 export interface UpgradeCheck {
@@ -11,7 +10,7 @@ export interface UpgradeCheck {
   readonly after: (context: StepContext, before: Findings) => Promise<Findings>;
 }
 
-/** Each entry needs the texts `operationStep.<name>Before` and `operationStep.<name>After`. */
-export const UPGRADE_CHECKS: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>> = {
-  interfaces: checkInterfaces,
-};
+export function createChecks(parts: RouteParts): Readonly<Record<string, UpgradeCheck>> {
+  const declared = parts.features.flatMap(({ upgradeChecks = {} }) => Object.entries(upgradeChecks));
+  return Object.fromEntries(declared.map(([name, create]) => [name, create(parts)]));
+}

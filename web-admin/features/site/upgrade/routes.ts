@@ -9,7 +9,7 @@ import { upgradeErrors } from '#ops/upgrade/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { openDrillSite } from '../drills/routes.js';
 import type { UpgradeView } from './api.js';
-import { UPGRADE_CHECKS } from './checks.js';
+import { createChecks } from './checks.js';
 import { assertMayUpgrade, decideRefusals, readReadiness, type UpgradeServices } from './readiness.js';
 import { upgradePlan } from './upgrade-plan.js';
 
@@ -95,7 +95,7 @@ async function start(parts: RouteParts, request: StartRequest): Promise<{ readon
     release: version,
     upgradeHosts: machines.flatMap(({ id, status }) => (status?.release === version ? [] : id)).join(' '),
     upgradeSource: machines.find(({ status }) => status?.uploaded === version)?.id ?? '',
-    upgradeChecks: Object.keys(UPGRADE_CHECKS).join(' '),
+    upgradeChecks: Object.keys(createChecks(parts)).join(' '),
     isOverride: String(isOverride),
   };
   const { operationId } = await parts.operations.start({ kind: KIND, params, participants, actor });
@@ -119,8 +119,7 @@ export function addUpgradeRoutes(routes: RouteRegistry, parts: RouteParts): void
   const { operations, identity } = parts;
   const services = servicesOf(parts);
   const { host } = services;
-  const checks = Object.entries(UPGRADE_CHECKS).map(([name, create]) => [name, create(parts)] as const);
-  operations.register(KIND, upgradePlan(services, Object.fromEntries(checks)));
+  operations.register(KIND, upgradePlan(services, createChecks(parts)));
 
   /** The other machines may be fetching the package that an upload would replace. */
   const assertMayUpload = async (): Promise<void> => {

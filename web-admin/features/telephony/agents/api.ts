@@ -122,3 +122,7 @@ export const STAFF_API = {
     }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof STAFF_API> {}
+}

@@ -6,7 +6,6 @@ import { findAgent, findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/
 import type { Body } from '#web-admin/http/contract.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
-import { retireQualifications } from '../../workforce/qualifications/qualification-store.js';
 import { addPhoneControlRoutes } from './phone-routes.js';
 import { checkSupervisor } from './check-supervisor.js';
 
@@ -43,7 +42,7 @@ function addStaff(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('DELETE /api/staff/agents/:agentId', async ({ params: { agentId: id }, session }) => {
     const checked = await checkSupervisor(parts, session.account, id);
     const done = await change(session, { kind: 'removeAgent', id, ...seenOf(checked) }, ['agentRemoved', id]);
-    await retireQualifications(parts, id);
+    for (const { onAgentRemoved } of parts.features) await onAgentRemoved?.(parts, id);
     return done;
   });
   routes.add('POST /api/staff/seats/:seatId', ({ params: { seatId: id }, body, session }) => {

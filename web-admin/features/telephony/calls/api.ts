@@ -246,3 +246,7 @@ export const CALLS_API = {
     isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CALLS_API> {}
+}

@@ -59,3 +59,7 @@ export const CONFERENCE_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CONFERENCE_API> {}
+}

@@ -51,3 +51,7 @@ export const CONFIG_FILE_API = {
     response: Applied,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CONFIG_FILE_API> {}
+}

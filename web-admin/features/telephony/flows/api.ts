@@ -155,3 +155,7 @@ export const FLOWS_API = {
     isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof FLOWS_API> {}
+}

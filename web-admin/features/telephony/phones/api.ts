@@ -238,3 +238,7 @@ export const DEVICES_API = {
     ...provisioning,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof DEVICES_API> {}
+}

@@ -101,3 +101,7 @@ export const PROMPTS_API = {
     response: Type.Object({ base64: Type.String() }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof PROMPTS_API> {}
+}

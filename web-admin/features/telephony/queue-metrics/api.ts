@@ -65,3 +65,7 @@ export const QUEUE_METRICS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof QUEUE_METRICS_API> {}
+}

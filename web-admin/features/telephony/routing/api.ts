@@ -102,3 +102,7 @@ export const ROUTING_API = {
     isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof ROUTING_API> {}
+}

@@ -11,7 +11,7 @@ import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
 import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-types.js';
-import { DATE_FIX, FILE_FIX } from './model/fixes.js';
+import { DATE_FIX, FILE_FIX } from './model/fixes-zh.js';
 import { POLICY_EDITORS, QUALIFICATION_READERS, VERIFIERS } from './model/roles.js';
 
 const flag = Type.Boolean({ description: 'Use true or false.' });
@@ -382,3 +382,7 @@ export const QUALIFICATIONS_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof QUALIFICATIONS_API> {}
+}

@@ -14,7 +14,7 @@ import { readBack, write } from '../../patients/tickets/ticket-store.js';
 import { getAgent, listVisibleAgents, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
 import { qualificationErrors } from './errors.js';
-import { FILE_FIX } from './model/fixes.js';
+import { FILE_FIX } from './model/fixes-zh.js';
 import {
   detailsOf,
   fileOwnerOf,
@@ -75,6 +75,7 @@ async function decide(
   if (action === 'verify')
     assertSecondPerson(parts.identity, {
       decision: 'licence',
+      ownError: qualificationErrors.QUALIFICATION_SECOND_PERSON,
       approverId: accountId,
       requesterIds: [agent.isOwn ? accountId : licence.uploaded_by],
       subject: agent.agentId,

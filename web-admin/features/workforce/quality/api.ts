@@ -156,3 +156,7 @@ export const QUALITY_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof QUALITY_API> {}
+}

@@ -9,6 +9,7 @@ import {
   type Endpoint,
   type Frozen,
 } from '#web-admin/http/endpoint.js';
+import { DEPARTMENT_FIX } from '#web-admin/http/check-department.js';
 import { COUNT_NAMES, MEASURES, WAIT_CLASSES } from './model/measures.js';
 import { AGENT_TIMES, type Figures } from './model/metrics.js';
 import { REPORT_READERS } from './model/roles.js';
@@ -16,7 +17,6 @@ import { FREQUENCIES } from './model/schedule-times.js';
 import { CHANNELS, SEGMENT_KINDS } from './model/segment.js';
 
 export const DAY_FIX = 'Enter an existing date in the form 2026-12-24.';
-export const DEPARTMENT_FIX = 'Choose one of your departments.';
 export const MAIL_SERVER_FIX =
   'Choose a mail server. An operator adds one as an e-mail channel under Alerts.';
 export const CURSOR_FIX = 'Send the cursor of the previous page.';
@@ -225,3 +225,7 @@ export const REPORTS_API = {
     response: Type.Object({ problem: nullable(ProblemView) }),
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof REPORTS_API> {}
+}

@@ -2,7 +2,6 @@
 import { buffer } from 'node:stream/consumers';
 import { openSheet, type Pages } from '#cluster/tabular/sheet.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { en, zh } from '#web-admin/ui/messages.js';
 import type { Contact, Drill, Filter, Format, Report } from './api.js';
 import { contactColumns, reportSheets } from './model/sheets.js';
 import { Words } from './model/words.js';
@@ -24,8 +23,11 @@ const PAGE_ROWS = 500;
 /** A worksheet holds 1,048,576 rows. */
 const ROWS_MAX = 1_000_000;
 
-export function wordsOf({ live }: Pick<RouteParts, 'live'>, language: 'zh' | 'en'): Words {
-  const texts = { zh, en }[language];
+export function wordsOf(
+  { live, messages }: Pick<RouteParts, 'live' | 'messages'>,
+  language: 'zh' | 'en',
+): Words {
+  const texts = messages[language];
   return new Words(
     (key, params) =>
       params === undefined

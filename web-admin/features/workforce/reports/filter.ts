@@ -1,9 +1,10 @@
 /** Checks a report's filter, and turns it and the account's departments into an SQL condition. */
 import type { Statement } from '#cluster/store/store-port.js';
-import { isInScope, type CallerScope } from '#web-admin/auth/model/roles.js';
+import type { CallerScope } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { DAY_FIX, DEPARTMENT_FIX, type Filter } from './api.js';
+import { DAY_FIX, type Filter } from './api.js';
 import { addDays, isDay } from '#cluster/base/calendar.js';
+import { checkDepartment } from '#web-admin/http/check-department.js';
 
 const DAYS_MAX = 366;
 
@@ -12,15 +13,6 @@ export function badField(path: string, fix: string): Error {
     problem: `wrong: ${path}`,
     problems: [{ path, problem: 'is not valid', fix }],
   });
-}
-
-/** @throws PANEL_BAD_REQUEST */
-export function checkDepartment(
-  department: string | undefined,
-  scope: CallerScope,
-  field = 'department',
-): void {
-  if (department !== undefined && !isInScope(scope, department)) throw badField(field, DEPARTMENT_FIX);
 }
 
 /** @throws PANEL_BAD_REQUEST */

@@ -296,3 +296,7 @@ export const STAFFING_API = {
     response: SuggestionsView,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof STAFFING_API> {}
+}

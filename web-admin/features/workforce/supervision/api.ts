@@ -44,3 +44,7 @@ export const SUPERVISION_API = {
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof SUPERVISION_API> {}
+}

@@ -13,9 +13,9 @@ import { InterfaceSchema } from '#firmware-config/schema/interfaces.js';
 import { SettingsSchema } from '#firmware-config/schema/settings.js';
 import { AgentSchema, SeatSchema } from '#firmware-config/schema/telephony.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { CONTRACT } from '#web-admin/http/contract.js';
-import { fixInChinese } from '#web-admin/http/model/fixes-zh.js';
 import { assert, spec } from '#test/support/spec.js';
+import { CONTRACT } from '#web-admin/manifests.js';
+import { fixInChinese } from '#test/support/panel/panel-texts.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;

@@ -8,10 +8,10 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { BROADCAST_MANAGERS } from '../model/roles.ts';
 import { countOf, isPending } from './progress.tsx';
+import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REQUEST_HOURS = 24;
 

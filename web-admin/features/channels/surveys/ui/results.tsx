@@ -13,7 +13,7 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
-import { DaysPicker } from '../../../workforce/quality/ui/parts.tsx';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import type { SurveyFilter, SurveyResults, Tally } from '../api.ts';
 import { Responses } from './responses.tsx';
 import { useDepartmentOptions } from './settings-form.tsx';

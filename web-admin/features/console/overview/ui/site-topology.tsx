@@ -3,16 +3,7 @@ import { Card } from 'antd';
 import type { ReactNode } from 'react';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
-
-type Severity = 'good' | 'warn' | 'bad' | 'unknown';
-
-export function severityOf(node: SnapshotNode): Severity {
-  if (node.state === 'voter') return 'unknown';
-  if (node.state === 'noPanel') return 'warn';
-  if (node.state === 'silent' || !node.isControlReachable) return 'bad';
-  const hasDown = node.daemons.some(({ state }) => state === 'down');
-  return node.state !== 'fresh' || hasDown || !node.isMediaReachable ? 'warn' : 'good';
-}
+import { severityOf } from '../../../site/nodes/model/node-severity.ts';
 
 function NodeBox({
   node,

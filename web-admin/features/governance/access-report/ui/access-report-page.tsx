@@ -9,8 +9,8 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { en, zh } from '#web-admin/ui/messages.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import type { AccessReportView } from '../api.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
 
@@ -31,7 +31,7 @@ function Report({ asked, report }: Result): ReactNode {
   const { t, language } = useI18n();
   const { zone } = useSite().settings;
   const { message } = App.useApp();
-  const texts = language === 'zh' ? zh : en;
+  const texts = getInstalled().messages[language];
   const save = (format: 'pdf' | 'csv'): void => {
     const body = { ...asked, format, language };
     download('POST /api/access-report/export', { body }, `access-report.${format}`, EXPORT_TIMEOUT_MS).catch(

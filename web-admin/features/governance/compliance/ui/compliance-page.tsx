@@ -7,9 +7,9 @@ import { callApi, download } from '#web-admin/ui/api.ts';
 import { dateText, timeText } from '#web-admin/ui/clock.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { en, zh } from '#web-admin/ui/messages.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import type { Check } from '../checks.ts';
 import { describeCheck } from '../model/describe-check.ts';
 
@@ -20,7 +20,7 @@ const BADGES = { notMet: 'error', unknown: 'warning', met: 'success', notApplica
 
 function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNode {
   const t = useTexts();
-  const texts = useI18n().language === 'zh' ? zh : en;
+  const texts = getInstalled().messages[useI18n().language];
   const rows = STATES.flatMap((state) => checks.filter((check) => check.state === state)).map((check) => ({
     check,
     text: describeCheck(check, texts),

@@ -8,9 +8,9 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { SiteKeysView } from '../api.ts';
+import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 interface Props {
   readonly view: SiteKeysView;

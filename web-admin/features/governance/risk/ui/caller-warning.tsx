@@ -2,7 +2,7 @@
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
-import type { RiskWarning } from '../api.ts';
+import type { RiskWarning } from '../../../patients/screen-pop/api.ts';
 
 export function CallerWarning({
   warning: { list, note, rules },

@@ -8,7 +8,6 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import type { AgreementView } from '../api.ts';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS } from '../model/roles.ts';
@@ -16,6 +15,7 @@ import { hasEnded } from '../model/terms.ts';
 import { ConsentList } from './consent-list.tsx';
 import { TermsView } from './terms.tsx';
 import { useAction } from './use-action.ts';
+import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 interface Props {
   readonly agreement: AgreementView;

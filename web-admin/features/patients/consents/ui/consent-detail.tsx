@@ -10,7 +10,7 @@ import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { REQUESTER_ROLES } from '../../../recording/recordings/model/access-request.ts';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import type { ConsentStatus } from '../api.ts';
 import { CONSENT_OFFICERS } from '../model/roles.ts';
 import { ReasonDialog, StateTag } from './common.tsx';

@@ -7,7 +7,7 @@ import { errorText } from '#web-admin/ui/error-text.ts';
 import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useContact } from '../../../telephony/agents/ui/use-contact.ts';
+import { useContact } from './use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import type { PopView } from '../api.ts';
 import { maskName } from '../model/mask-patient.ts';

@@ -11,7 +11,7 @@ import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useSeatPart } from '../../../telephony/agents/ui/use-contact.ts';
+import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 import './speech.css';
 
 type Choice = 'escalate' | 'handled' | 'falseAlarm';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
-import { useContact } from '../../../telephony/agents/ui/use-contact.ts';
+import { useContact } from '../../screen-pop/ui/use-contact.ts';
 import { useSeatCommand } from '../../../telephony/agents/ui/use-seat-command.ts';
 import { useTranscript } from './use-transcript.ts';
 

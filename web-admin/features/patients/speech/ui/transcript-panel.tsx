@@ -4,12 +4,13 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useContact } from '../../../telephony/agents/ui/use-contact.ts';
+import { useContact } from '../../screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
-import type { TranscriptLineView } from '../api.ts';
-import { TranscriptLine } from './transcript-line.tsx';
-import { useHasSpeech } from './use-has-speech.ts';
+import { TranscriptLine } from '../../../recording/recordings/ui/transcript-line.tsx';
+import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 import { mayReadTranscripts, useTranscript } from './use-transcript.ts';
+import type { TranscriptLineView } from '../../../recording/recordings/api.ts';
+import './speech.css';
 
 /** The list follows new lines unless the agent has scrolled further up than this. */
 const FOLLOW_PX = 40;

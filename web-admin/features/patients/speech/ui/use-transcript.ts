@@ -6,7 +6,7 @@ import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { AccountView } from '../../../platform/login/api.ts';
 import type { LiveTranscriptView } from '../api.ts';
-import { useHasSpeech } from './use-has-speech.ts';
+import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 
 export function mayReadTranscripts({ roles, awaits }: AccountView): boolean {
   return roles.includes('agent') && awaits !== 'transcripts';

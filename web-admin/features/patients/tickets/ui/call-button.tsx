@@ -3,7 +3,7 @@ import { App, Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { useSeatPart } from '../../../telephony/agents/ui/use-contact.ts';
+import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 
 interface CallButtonProps {
   readonly label: string;

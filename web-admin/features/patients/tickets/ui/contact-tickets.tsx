@@ -7,7 +7,7 @@ import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useContact } from '../../../telephony/agents/ui/use-contact.ts';
+import { useContact } from '../../screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import { TicketDrawer } from './ticket-drawer.tsx';
 import { NewTicket, type NewTicketTarget } from './ticket-forms.tsx';

@@ -10,13 +10,13 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { isMasked } from '#web-admin/auth/model/mask-numbers.ts';
-import { PlayMessage } from '../../voicemail/ui/standing-grants.tsx';
 import type { TicketChange, TicketView } from '../api.ts';
 import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { CallButton } from './call-button.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
 import { Attachments, History } from './ticket-history.tsx';
 import { Due, minuteText, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
+import { PlayMessage } from './play-message.tsx';
 
 interface TicketProps {
   readonly ticket: TicketView;

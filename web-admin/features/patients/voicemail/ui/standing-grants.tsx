@@ -1,11 +1,10 @@
 /** Plays a message under its department's standing grant, and requests and revokes such grants. */
 import { useQuery } from '@tanstack/react-query';
-import { App, Button, Checkbox, Form, Modal, Popconfirm, Table, Tag } from 'antd';
-import { useEffect, useState, type ReactNode } from 'react';
+import { Button, Checkbox, Form, Modal, Popconfirm, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
-import { callApi, fetchBlob } from '#web-admin/ui/api.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -19,47 +18,6 @@ type GrantView = ApiResponse<'GET /api/voicemail-grants'>[number];
 
 export function useStandingGrants() {
   return useQuery({ queryKey: ['voicemail-grants'], queryFn: () => callApi('GET /api/voicemail-grants') });
-}
-
-/** A button that turns into a player. The audio is kept only in memory. */
-export function PlayMessage({ callId }: { readonly callId: string }): ReactNode {
-  const t = useTexts();
-  const { message } = App.useApp();
-  const [url, setUrl] = useState<string>();
-  const [isLoading, setLoading] = useState(false);
-  useEffect(
-    () => () => {
-      if (url !== undefined) URL.revokeObjectURL(url);
-    },
-    [url],
-  );
-  const load = async (): Promise<void> => {
-    setLoading(true);
-    try {
-      setUrl(
-        URL.createObjectURL(await fetchBlob('POST /api/voicemails/:callId/audio', { params: { callId } })),
-      );
-    } catch (error) {
-      void message.error(errorText(t, error));
-    }
-    setLoading(false);
-  };
-  if (url !== undefined)
-    return (
-      <audio
-        controls
-        autoPlay
-        controlsList="nodownload"
-        className="voicemail-player"
-        aria-label={t('nav.voicemail')}
-        src={url}
-      />
-    );
-  return (
-    <Button size="small" loading={isLoading} onClick={() => void load()}>
-      {t('voicemail.play')}
-    </Button>
-  );
 }
 
 function GrantForm(props: {

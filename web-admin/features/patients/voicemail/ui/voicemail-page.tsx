@@ -10,11 +10,12 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
-import { REQUESTER_ROLES } from '../../../recording/recordings/model/access-request.ts';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.ts';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import type { VoicemailView } from '../api.ts';
 import { GRANT_SIGNERS } from '../model/roles.ts';
-import { PlayMessage, StandingGrants, useStandingGrants } from './standing-grants.tsx';
+import { StandingGrants, useStandingGrants } from './standing-grants.tsx';
+import { PlayMessage } from '../../tickets/ui/play-message.tsx';
 
 const REFRESH_MS = 5000;
 const CALLBACK_COLOURS = {

@@ -5,7 +5,7 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { useHasSpeech } from '../../../patients/speech/ui/use-has-speech.ts';
+import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 
 const SEEN_RESET = 'wardline.seenReset';
 

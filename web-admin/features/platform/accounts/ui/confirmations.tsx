@@ -7,7 +7,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { AccountView } from '../../login/api.ts';
-import { useHasSpeech } from '../../../patients/speech/ui/use-has-speech.ts';
+import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 import type { WaitingAccount } from '../api.ts';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;

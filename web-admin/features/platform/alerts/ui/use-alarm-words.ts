@@ -1,13 +1,13 @@
 /** Words alarms in the page's language. */
 import type { Alarm } from '#web-admin/site-state/site-snapshot.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
-import { en, zh } from '#web-admin/ui/messages.ts';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import { describeAlarm } from '../model/alarm-text.ts';
 
 export function useAlarmWords(): (alarm: Pick<Alarm, 'code' | 'params'>) => ReturnType<typeof describeAlarm> {
   const { language } = useI18n();
   const { directory } = useSite();
-  const texts = language === 'zh' ? zh : en;
+  const texts = getInstalled().messages[language];
   return (alarm) => describeAlarm(alarm, texts, (id) => departmentName(directory, id, language));
 }

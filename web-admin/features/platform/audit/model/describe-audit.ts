@@ -1,6 +1,5 @@
 /** Describes the details of an audit entry in plain language. Pure. */
-import type { TextKey } from '#web-admin/ui/messages.js';
-import type { Translator } from '../../../telephony/calls/model/describe-call.js';
+import type { TextKey, Translator } from '#web-admin/ui/messages.js';
 
 type Detail = Readonly<Record<string, string>>;
 type AuditTranslator = Pick<Translator, 't' | 'word' | 'department'>;

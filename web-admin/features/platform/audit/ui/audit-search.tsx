@@ -8,9 +8,9 @@ import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
-import { zh } from '#web-admin/ui/messages.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import type { AuditEntryView } from '../api.ts';
 import { EntryTable, placeOf } from './entry-table.tsx';
 
@@ -23,7 +23,9 @@ interface SearchValues {
 }
 
 /** Every action that has a text can be searched for. */
-const ACTIONS = Object.keys(zh).flatMap((key) => /^audit\.(\w+)$/.exec(key)?.[1] ?? []);
+const ACTIONS = Object.keys(getInstalled().messages.zh).flatMap(
+  (key) => /^audit\.(\w+)$/.exec(key)?.[1] ?? [],
+);
 
 function SearchForm({ search }: { readonly search: (wanted: SearchValues) => void }): ReactNode {
   const t = useTexts();

@@ -7,7 +7,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
-import { enrolBrowserKey } from '../../../recording/keys/ui/browser-key.ts';
+import { enrolBrowserKey } from '#web-admin/ui/browser-key.ts';
 
 interface DemoLoginProps {
   readonly roles: readonly DemoRole[];

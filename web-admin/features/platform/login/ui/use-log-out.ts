@@ -1,6 +1,6 @@
 /** Logout, shared by all pages. */
 import { App } from 'antd';
-import { useLeavePhone } from '../../../telephony/agents/ui/own-phone.ts';
+import { useLeavePhone } from '#web-admin/ui/own-phone.ts';
 import type { SessionView } from '../api.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';

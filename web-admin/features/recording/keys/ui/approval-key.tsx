@@ -11,7 +11,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { ApprovalKeyView } from '../api.ts';
-import { enrolBrowserKey, findBrowserKey, toBase64Url, type BrowserKey } from './browser-key.ts';
+import { enrolBrowserKey, findBrowserKey, toBase64Url, type BrowserKey } from '#web-admin/ui/browser-key.ts';
 
 export interface OwnKeys {
   readonly all: readonly ApprovalKeyView[];

@@ -10,9 +10,9 @@ import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { CLASSES } from '../../retention/model/retention-rules.ts';
 import type { VaultView } from '../api.ts';
 import { ApprovalKeyTable, PinningHelp } from './approval-key-table.tsx';
+import { CLASSES } from '../model/retention-classes.ts';
 
 type Key = VaultView['keys'][number];
 

@@ -6,12 +6,6 @@ import type { Approval, Grant, GrantApproval } from '#cluster/contracts/key-vaul
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { Role } from '#firmware-config/schema/roles.js';
 
-/** These lists guard the routes and the menu. The Cedar policies (policy.ts) make the decisions. */
-export const REQUESTER_ROLES = [
-  'complianceOfficer',
-  'dutyManager',
-  'supervisor',
-] as const satisfies readonly Role[];
 export const APPROVER_ROLES = [
   'complianceOfficer',
   'dutyManager',

@@ -15,7 +15,7 @@ import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { StoredTranscript } from '../../../patients/speech/ui/stored-transcript.tsx';
+import { StoredTranscript } from './stored-transcript.tsx';
 import type { PlaybackView } from '../api.ts';
 import { usePlayback, type Waveform } from './use-playback.ts';
 

@@ -6,9 +6,10 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RequestView } from '../api.ts';
-import { REQUESTER_ROLES, type RequestState } from '../model/access-request.ts';
+import type { RequestState } from '../model/access-request.ts';
 
 const COLOURS: Readonly<Record<string, string>> = {
   unsigned: 'gold',

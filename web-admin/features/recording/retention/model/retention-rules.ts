@@ -1,19 +1,13 @@
 /** How long a recording is kept, and who may change that. Pure. */
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { Role } from '#firmware-config/schema/roles.js';
+import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { CLASSES } from '../../keys/model/retention-classes.js';
 
 export type Years = Readonly<Record<RetentionClass, number>>;
 
-export const CLASSES = ['emergency', 'outpatient', 'inpatient'] as const satisfies readonly RetentionClass[];
-
 /** The files that make up a destruction certificate. */
 export const CERTIFICATE_FILES = ['statement.json', 'statement.json.asc', 'calls.txt', 'vault.asc'] as const;
-
-/** Roles that may sign a shorter period and approve the release of a hold. Only compliance officers propose either. */
-export const RETENTION_APPROVER_ROLES = [
-  'complianceOfficer',
-  'securityAdministrator',
-] as const satisfies readonly Role[];
 
 export const RETENTION_READER_ROLES = [
   ...RETENTION_APPROVER_ROLES,

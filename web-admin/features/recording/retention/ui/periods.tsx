@@ -7,10 +7,12 @@ import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { PeriodsView } from '../api.ts';
-import { CLASSES, RETENTION_APPROVER_ROLES, type Years } from '../model/retention-rules.ts';
+import type { Years } from '../model/retention-rules.ts';
 import { DialogButton, ReasonField, type DialogProps } from './holds.tsx';
+import { CLASSES } from '../../keys/model/retention-classes.ts';
 
 const POLL_INTERVAL_MS = 5000;
 

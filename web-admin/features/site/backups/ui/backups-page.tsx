@@ -9,13 +9,13 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
 import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress, OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { BackupList } from './backup-list.tsx';
 import { KitCard, ScheduleCard } from './setup-cards.tsx';
 import { RECENT_APPROVALS } from '../../../platform/accounts/ui/approval-gate.tsx';
+import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REFRESH_MS = 5000;
 const DRAWER_WIDTH = 640;

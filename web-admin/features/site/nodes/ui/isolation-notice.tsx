@@ -6,6 +6,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
 
 const VALID_HOURS = 1;
 
@@ -46,7 +47,7 @@ export function IsolationNotice({
         description={
           <>
             <p>{t(isFenced ? 'fenced.text' : 'isolated.text')}</p>
-            {mayRequest('endIsolation', account.roles) ? button : null}
+            {mayRequest(findApprovalRule('endIsolation'), account.roles) ? button : null}
           </>
         }
         className="gap-below"

@@ -11,13 +11,13 @@ import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { severityOf } from '../../../console/overview/ui/site-topology.tsx';
 import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-impact.ts';
 import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
 import { MembershipCard } from '../../membership/ui/membership-card.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
+import { severityOf } from '../model/node-severity.ts';
 
 const MachinePage = lazyPage(() => import('../../machines/ui/machine-page.tsx'));
 

@@ -9,7 +9,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { HeldView } from '../api.ts';
-import { TwoPeople } from './two-people.tsx';
+import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
 
 type Held = HeldView['held'][number];
 

@@ -10,7 +10,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../api.ts';
 import { HeldWork } from './held-work.tsx';
-import { TwoPeople } from './two-people.tsx';
+import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
 import { TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';
 
 interface Props {

@@ -7,9 +7,9 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
-import { Approval } from '../../../platform/accounts/ui/approvals-page.tsx';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { UpgradeView } from '../api.ts';
+import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REFRESH_MS = 5000;
 const VALID_HOURS = 4;

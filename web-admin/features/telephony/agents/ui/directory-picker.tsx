@@ -4,8 +4,8 @@ import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode 
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
-import { useSeatPart } from './use-contact.ts';
 import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
+import { useSeatPart } from './use-seat.ts';
 
 interface Entry {
   readonly key: string;

@@ -12,8 +12,8 @@ import { decidePhoneState, type Line, type PhoneState } from '../model/phone-lin
 import { AgentState } from './agent-state.tsx';
 import { DestinationDialog } from './destination-dialog.tsx';
 import { ShortcutButton } from './shortcut-button.tsx';
-import { useOwnSeat, useSeatPart } from './use-contact.ts';
 import { usePhoneCommand } from './use-seat-command.ts';
+import { useOwnSeat, useSeatPart } from './use-seat.ts';
 
 export function usePhoneState(): PhoneState | undefined {
   return useSeatPart((seat, { calls }) => decidePhoneState(calls, seat));

@@ -6,7 +6,7 @@ import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
-import { findDeskSeatId, rememberDeskSeat, takeNewLogin } from './own-phone.ts';
+import { findDeskSeatId, rememberDeskSeat, takeNewLogin } from '#web-admin/ui/own-phone.ts';
 
 interface LoginValues {
   readonly seatId: string;

@@ -5,9 +5,9 @@ import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useOwnSeat } from './use-contact.ts';
 import { useSeatCommand } from './use-seat-command.ts';
 import { WorkspacePanel } from './workspace-panel.tsx';
+import { useOwnSeat } from './use-seat.ts';
 
 const SHORTCUTS_MAX = 9;
 

@@ -4,18 +4,7 @@
  */
 import type { RecordedStep, RecordedTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '../api.js';
-import type { TextKey } from '#web-admin/ui/messages.js';
-
-/** Translation functions for one language, with the display names of one site. */
-export interface Translator {
-  readonly t: (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
-  /** Translates a machine-readable code of the given family, or returns it unchanged if there is no text. */
-  readonly word: (family: string, word: string) => string;
-  readonly department: (id: string) => string;
-  /** Returns the seat's extension. */
-  readonly seat: (id: string) => string;
-  readonly agent: (id: string) => string;
-}
+import type { TextKey, Translator } from '#web-admin/ui/messages.js';
 
 const join = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(' · ');
 

@@ -9,7 +9,6 @@ import type { Cdr } from '#cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { findRecordedNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { IvrDetail } from '../../flows/ui/flow-names.tsx';
-import { REQUESTER_ROLES } from '../../../recording/recordings/model/access-request.ts';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
@@ -19,6 +18,7 @@ import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { DialledNumber } from './dialled-number.tsx';
 import { RevealNumber } from './reveal-number.tsx';
 

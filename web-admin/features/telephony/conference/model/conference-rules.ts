@@ -1,16 +1,12 @@
-/** Who may monitor a call, which doctor is on call, and what agents see of a call's guests. Pure. */
+/** Which calls a supervisor may monitor, and which doctor is on call. Pure. */
 import type { MonitorMode } from '#cluster/contracts/call-control-conference.js';
 import type { Directory } from '#web-admin/site-state/directory.js';
-import type { SnapshotCall, SnapshotParty, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
-import { SUPERVISOR_ROLES, supervises } from '#web-admin/auth/model/supervised.js';
+import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
+import { supervises } from '#web-admin/auth/model/supervised.js';
 
 export type SnapshotGuest = NonNullable<SnapshotCall['conference']>['guests'][number];
 
 export const MONITOR_MODES = ['listen', 'whisper', 'barge'] as const satisfies readonly MonitorMode[];
-
-export function mayMonitor(roles: readonly string[]): boolean {
-  return SUPERVISOR_ROLES.some((role) => roles.includes(role));
-}
 
 export function isConnectedAt({ caller, other }: SnapshotCall, seatId: string): boolean {
   return other !== null && (caller.seatId === seatId || other.seatId === seatId);
@@ -40,33 +36,4 @@ export function findOnCallDepartment(
 ): string | undefined {
   const candidates = departmentId === null ? seat.departmentIds : [departmentId, ...seat.departmentIds];
   return candidates.find((id) => departments.some((one) => one.id === id && one.hasOnCall === true));
-}
-
-/** Removes the supervisors who only listen. */
-export function withoutListeners(call: SnapshotCall): SnapshotCall {
-  const { conference, ...rest } = call;
-  if (conference === undefined) return call;
-  const guests = conference.guests.filter(({ role }) => role !== 'listen');
-  return guests.length === 0 && conference.failure === undefined
-    ? rest
-    : { ...call, conference: { ...conference, guests } };
-}
-
-interface Guests<Guest> {
-  readonly guests: readonly Guest[];
-  readonly isMixerDown: boolean;
-  readonly failure?: { readonly guest: Guest; readonly status: number };
-}
-
-/** Converts the party of every guest, including one that did not answer. */
-export function mapGuestParties<Guest extends { readonly party: unknown }>(
-  { guests, isMixerDown, failure }: Guests<Guest>,
-  convert: (party: Guest['party']) => SnapshotParty,
-): Guests<Omit<Guest, 'party'> & { readonly party: SnapshotParty }> {
-  const map = (guest: Guest) => ({ ...guest, party: convert(guest.party) });
-  return {
-    guests: guests.map(map),
-    isMixerDown,
-    ...(failure === undefined ? {} : { failure: { ...failure, guest: map(failure.guest) } }),
-  };
 }

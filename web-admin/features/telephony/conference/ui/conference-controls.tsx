@@ -10,10 +10,10 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DirectoryPicker } from '../../agents/ui/directory-picker.tsx';
 import { ShortcutButton } from '../../agents/ui/shortcut-button.tsx';
-import { useSeatPart } from '../../agents/ui/use-contact.ts';
 import { describeStep } from '../../calls/model/describe-call.ts';
 import { findOnCallDepartment, isConnectedAt, type SnapshotGuest } from '../model/conference-rules.ts';
 import { useCommand } from './use-command.ts';
+import { useSeatPart } from '../../agents/ui/use-seat.ts';
 import './conference.css';
 
 type OwnCall = Pick<SnapshotCall, 'callId' | 'conference'>;

@@ -6,12 +6,12 @@ import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.ts';
 import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.ts';
 import { saveFile } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
-import { en, zh } from '#web-admin/ui/messages.ts';
 import { readFlowsFile } from './find-problems.ts';
+import { messages } from '../messages.ts';
 
 export const EMPTY_FLOW: Flow = {
   id: 'flow-1',
-  names: { zh: zh['flows.untitled'], en: en['flows.untitled'] },
+  names: { zh: messages.zh['flows.untitled'], en: messages.en['flows.untitled'] },
   language: 'zh',
   start: 'start',
   steps: [],

@@ -1,5 +1,5 @@
 /** Summarises the dry run of a routing version, shown before the version is activated. Pure. */
-import type { Translator } from '../../calls/model/describe-call.js';
+import type { Translator } from '#web-admin/ui/messages.js';
 
 export interface DryRunSummary {
   readonly version: number;

@@ -4,12 +4,12 @@ import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '#firmware-config/schema/routing.ts';
 import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
 import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
-import { useFlowNames } from '../../flows/ui/flow-names.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
+import { useFlowNames } from './flow-name.tsx';
 
 /** Mirrors the schema (firmware-config/schema/routing.ts), so that most mistakes are shown while typing. */
 const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;

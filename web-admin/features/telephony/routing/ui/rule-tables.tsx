@@ -10,10 +10,10 @@ import {
   type Row,
   type Section,
 } from '../model/edit-routing.ts';
-import { FlowName } from '../../flows/ui/flow-names.tsx';
 import { useI18n, type Language, type Texts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { DEFAULT_RECORDING } from './department-form.tsx';
+import { FlowName } from './flow-name.tsx';
 
 interface CellContext {
   readonly t: Texts;

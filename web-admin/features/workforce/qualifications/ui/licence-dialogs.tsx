@@ -15,7 +15,7 @@ import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { ATTACHMENT_BYTES_MAX } from '../../../patients/tickets/model/attachment-types.ts';
 import type { LicenceView } from '../api.ts';
-import { FILE_FIX } from '../model/fixes.ts';
+import { FILE_FIX } from '../model/fixes-zh.ts';
 import { VERIFIERS } from '../model/roles.ts';
 import { LicenceTag, useChange } from './parts.tsx';
 

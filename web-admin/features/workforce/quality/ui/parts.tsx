@@ -1,11 +1,8 @@
 /** Small components that the quality pages share. */
-import { DatePicker, Tag, type TableColumnType } from 'antd';
-import dayjs from 'dayjs';
+import { Tag, type TableColumnType } from 'antd';
 import type { ReactNode } from 'react';
-import { lastDays, type Days } from '#cluster/base/calendar.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import type { ReviewSummary } from '../api.ts';
@@ -49,28 +46,4 @@ export function useOwnDepartments(): { value: string; label: string }[] {
   return directory.departments
     .filter(({ id }) => supervises(account, [id]))
     .map(({ id, names }) => ({ value: id, label: names[language] }));
-}
-
-/** Chooses days in the hospital's time zone. A `Form.Item` supplies the props. */
-export function DaysPicker(props: {
-  readonly value?: Days;
-  readonly onChange?: (days: Days) => void;
-}): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
-  const shown = (days: Days): [dayjs.Dayjs, dayjs.Dayjs] => [dayjs(days[0]), dayjs(days[1])];
-  return (
-    <DatePicker.RangePicker
-      allowClear={false}
-      aria-label={t('records.days')}
-      className="input-days"
-      format="YYYY-MM-DD"
-      value={props.value === undefined ? null : shown(props.value)}
-      onChange={(_, days) => props.onChange?.(days)}
-      presets={[1, 7, 30, 90].map((days) => ({
-        label: days === 1 ? t('records.today') : t('records.lastDays', { days }),
-        value: () => shown(lastDays(days, nodeNowMs(), zone)),
-      }))}
-    />
-  );
 }

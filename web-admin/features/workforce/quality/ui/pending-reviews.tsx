@@ -14,7 +14,8 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { CallsDialog } from '../../../recording/recordings/ui/request-forms.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
-import { column, DaysPicker, useCallColumns, useOwnDepartments } from './parts.tsx';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { column, useCallColumns, useOwnDepartments } from './parts.tsx';
 
 type Pending = ApiResponse<'GET /api/quality/pending'>[number];
 

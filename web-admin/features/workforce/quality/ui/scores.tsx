@@ -10,8 +10,9 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import type { AgentScores, ReviewSummary } from '../api.ts';
-import { column, DaysPicker, Score, useCallColumns } from './parts.tsx';
+import { column, Score, useCallColumns } from './parts.tsx';
 
 /** Twelve whole weeks. */
 const DEFAULT_DAYS = 84;

@@ -10,7 +10,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { DaysPicker } from '../../quality/ui/parts.tsx';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import type { Filter, Format, Report } from '../api.ts';
 import { Breakdowns, Trunks } from './breakdowns.tsx';
 import { Distributions, HeatMap, Trend } from './charts.tsx';

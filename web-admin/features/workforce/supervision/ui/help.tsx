@@ -10,6 +10,7 @@ import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import type { FrameProps } from '#web-admin/ui/feature.ts';
 
 export function HelpButton(): ReactNode {
   const t = useTexts();
@@ -45,7 +46,7 @@ export function HelpButton(): ReactNode {
   );
 }
 
-export function HelpStrip(): ReactNode {
+export function HelpStrip({ route }: FrameProps): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
   const names = useLivePart(({ snapshot }) =>
@@ -54,7 +55,7 @@ export function HelpStrip(): ReactNode {
       .map(({ agentId }) => agentName(directory, agentId))
       .join(', '),
   );
-  return names === '' ? null : (
+  return names === '' || route === 'supervisor' ? null : (
     <div className="strip strip-warn" role="alert">
       {t('help.asks', { name: names })} <a href="#/supervisor">{t('help.open')}</a>
     </div>

@@ -4,7 +4,6 @@ import { checkSoap } from '#appliance/business/patients/his/soap/check-soap.js';
 import { createSoapAdapter } from '#appliance/business/patients/his/soap/soap-adapter.js';
 import type { SoapConfig, SoapOperation } from '#appliance/business/patients/his/soap/soap-client.js';
 import { parseXml, selectText } from '#appliance/business/patients/his/soap/xml.js';
-import { fixInChinese } from '#web-admin/http/model/fixes-zh.js';
 import {
   createContext,
   createExchange,
@@ -14,6 +13,7 @@ import {
   type Reply,
 } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { fixInChinese } from '#test/support/panel/panel-texts.js';
 
 const HOSTILE = `葉珅 ]]></a><b c="'&amp; {{password}} $&\n`;
 const PATIENT = { id: 'P1', name: HOSTILE };

@@ -1,8 +1,8 @@
 /** Tests that each compliance check fails, or is unknown, when its evidence is bad or missing. */
 import { decideChecks, type SiteFacts } from '#web-admin/features/governance/compliance/checks.js';
 import { describeCheck } from '#web-admin/features/governance/compliance/model/describe-check.js';
-import { en, zh } from '#web-admin/ui/messages.js';
 import { assert, spec } from '#test/support/spec.js';
+import { en, zh } from '#test/support/panel/panel-texts.js';
 
 const DAY_MS = 86_400_000;
 const NOW = 1000 * DAY_MS;

@@ -1,6 +1,6 @@
 /** Who may read a live transcript and from which node, and what the Speech page and its alarms report. */
 import { endConfirmation } from '#cluster/store/identity/account-trust.js';
-import { splitMarks } from '#web-admin/features/patients/speech/model/split-marks.js';
+import { splitMarks } from '#web-admin/features/recording/recordings/model/split-marks.js';
 import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';

@@ -13,6 +13,7 @@ import { dataKey } from '#test/support/store/test-data-key.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import { assert, spec } from '#test/support/spec.js';
+import { MESSAGES } from '#web-admin/manifests.js';
 
 const SITE = parseSite(exampleSite());
 const TRUNKS_DOWN: FeatureAlarm = {
@@ -60,6 +61,7 @@ class Panels {
     store.state = 'unavailable';
     let own: () => readonly FeatureAlarm[] = () => [];
     const service = new AlertService({
+      messages: MESSAGES,
       commands: commandsOver(() => Promise.reject(new Error('no process'))),
       site: SITE,
       node,

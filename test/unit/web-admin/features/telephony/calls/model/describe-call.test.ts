@@ -1,6 +1,5 @@
 import type { RecordedStep, RecordedTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import type { ComplaintAnswer } from '#web-admin/features/telephony/calls/api.js';
-import { en, zh } from '#web-admin/ui/messages.js';
 import {
   visibleSteps,
   describeComplaint,
@@ -9,6 +8,7 @@ import {
 } from '#web-admin/features/telephony/calls/model/describe-call.js';
 import { createTranslator } from '#test/support/panel/create-translator.js';
 import { assert, spec } from '#test/support/spec.js';
+import { en, zh } from '#test/support/panel/panel-texts.js';
 
 const ZH = createTranslator(zh, {
   emergency: '急诊',

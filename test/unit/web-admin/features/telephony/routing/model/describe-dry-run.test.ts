@@ -1,10 +1,10 @@
-import { en } from '#web-admin/ui/messages.js';
 import {
   describeDryRun,
   type DryRunSummary,
 } from '#web-admin/features/telephony/routing/model/describe-dry-run.js';
 import { createTranslator } from '#test/support/panel/create-translator.js';
 import { assert, spec } from '#test/support/spec.js';
+import { en } from '#test/support/panel/panel-texts.js';
 
 const DONE: DryRunSummary = {
   version: 4,

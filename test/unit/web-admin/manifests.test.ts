@@ -1,0 +1,57 @@
+/** Checks what the compiler cannot: a feature's types are merged whether or not the feature is listed. */
+import type { Feature } from '#web-admin/feature.js';
+import { APPROVAL_KINDS, FEATURES } from '#web-admin/manifests.js';
+import { readProjectFiles } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+
+function keysOf({ api, errorStatus, errorFields, approvals, upgradeChecks }: Feature): string[] {
+  const endpoints = typeof api === 'function' ? api(APPROVAL_KINDS) : api;
+  return Object.entries({ endpoints, errorStatus, errorFields, approvals, upgradeChecks }).flatMap(
+    ([part, entries = {}]) => Object.keys(entries).map((key) => `${part} ${key}`),
+  );
+}
+
+spec('feature manifests', (it) => {
+  const files = readProjectFiles();
+  const read = (path: string): string => files.get(`web-admin/${path}`) ?? '';
+  const folders = new Set(
+    [...files.keys()].flatMap((path) => /^web-admin\/(features\/[^/]+\/[^/]+)\//.exec(path)?.[1] ?? []),
+  );
+
+  it('are all listed', () => {
+    assert.is(FEATURES.length, folders.size);
+    const inBrowser = [...folders]
+      .map((folder) => `${folder}/ui/feature.ts`)
+      .filter((path) => read(path) !== '');
+    assert.equal(
+      inBrowser.filter((path) => !read('ui/features.ts').includes(path)),
+      [],
+    );
+  });
+
+  it('give their messages and approval rules to both runtimes', () => {
+    for (const folder of folders)
+      for (const part of [/\/messages\.[jt]s'/, /\bapprovals: /])
+        assert.is(
+          part.test(read(`${folder}/ui/feature.ts`)),
+          part.test(read(`${folder}/feature.ts`)),
+          `${folder} ${part.source}`,
+        );
+  });
+
+  it('declare nothing twice', () => {
+    const pages = [...folders].flatMap(
+      (folder) => read(`${folder}/ui/feature.ts`).match(/route: '.*'/g) ?? [],
+    );
+    const keys = [...FEATURES.flatMap(keysOf), ...pages];
+    assert.equal(
+      keys.filter((key, index) => keys.indexOf(key) !== index),
+      [],
+    );
+  });
+
+  it('provide each hook of the screen pop once', () => {
+    for (const hook of ['findCallerWarning', 'findHandledConversation'])
+      assert.is(FEATURES.filter((feature) => hook in feature).length, 1, hook);
+  });
+});

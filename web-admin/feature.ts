@@ -1,0 +1,60 @@
+/** The manifest of a panel feature on the server. features/index.ts lists them; ui/feature.ts is the browser's part. */
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
+import type { RiskWarning } from './features/patients/screen-pop/api.js';
+import type { UpgradeCheck } from './features/site/upgrade/checks.js';
+import type { Endpoint } from './http/endpoint.js';
+import type { RouteParts, RouteRegistry } from './http/route-registry.js';
+import type { FeatureMessages } from './ui/messages.js';
+
+type Api = Readonly<Record<string, Endpoint>>;
+
+export interface Feature extends Hooks {
+  /** The endpoints, keyed by method and path. A function receives the approval kinds of all features. */
+  readonly api?: Api | ((approvalKinds: ApprovalKind[]) => Api);
+  /** Adds the route handlers, jobs, alarms, metrics and operations. Features are set up in no particular order. */
+  readonly setUp?: (routes: RouteRegistry, parts: RouteParts) => void;
+  readonly messages?: FeatureMessages;
+  /** HTTP status by error code. Unlisted codes map to 503 if they are retryable and to 400 otherwise. */
+  readonly errorStatus?: Readonly<Record<string, number>>;
+  /** The form field on which each error is shown. Unlisted errors apply to the whole form. */
+  readonly errorFields?: Readonly<Record<string, string>>;
+  /** The actions that need two-person approval. */
+  readonly approvals?: Readonly<Partial<Record<ApprovalKind, ApprovalAction>>>;
+}
+
+/** The points at which a feature takes part in the work of a feature below it. */
+interface Hooks {
+  /** Each entry needs the texts `operationStep.<name>Before` and `operationStep.<name>After`. */
+  readonly upgradeChecks?: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>>;
+  readonly onAccountChanged?: (parts: RouteParts, saved: AccountRecord, by: string) => Promise<void>;
+  readonly onAgentRemoved?: (parts: RouteParts, agentId: string) => Promise<void>;
+  /** Returns the screen pop's warning about a calling number. One feature provides it. Must not reject. */
+  readonly findCallerWarning?: (parts: RouteParts, number: string) => Promise<RiskWarning | undefined>;
+  /** Returns the conversation if the agent is handling it, which opens its screen pop. One feature provides it. */
+  readonly findHandledConversation?: (
+    parts: RouteParts,
+    conversationId: string,
+    agentId: string | undefined,
+  ) => Promise<Conversation | undefined>;
+}
+
+export interface ApprovalAction extends ApprovalRule {
+  /** Validates the subject before the request is accepted. */
+  readonly isKnown?: (parts: RouteParts, subject: string) => boolean | Promise<boolean>;
+  /**
+   * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
+   * by hand and the approval is their authorisation.
+   */
+  readonly execute?: (
+    parts: RouteParts,
+    subject: string,
+    requesterId: string,
+    approverId: string,
+  ) => Promise<unknown>;
+}
+
+/** A sample without a value is omitted. Samples with the same labels are added up. */
+export type Sample = readonly [value: number | boolean | null | undefined, labels?: Record<string, string>];
+export type Metric = readonly [name: string, help: string, samples: readonly Sample[]];

@@ -1,0 +1,20 @@
+import type { Feature } from '#web-admin/feature.js';
+import { CAMPAIGNS_API } from './api.js';
+import { messages } from './messages.js';
+import { CAMPAIGN_APPROVALS } from './model/approvals.js';
+import { addCampaignRoutes, isDraftBroadcast, startBroadcast } from './routes.js';
+
+export const campaigns: Feature = {
+  api: CAMPAIGNS_API,
+  setUp: addCampaignRoutes,
+  messages,
+  errorStatus: {
+    CAMPAIGN_NOT_APPROVED: 403,
+    CAMPAIGN_NOT_FOUND: 404,
+    CAMPAIGN_TASK_WITHDRAWN: 409,
+    CAMPAIGN_WRONG_STATE: 409,
+  },
+  approvals: {
+    broadcast: { ...CAMPAIGN_APPROVALS.broadcast, isKnown: isDraftBroadcast, execute: startBroadcast },
+  },
+};

@@ -1,0 +1,20 @@
+import { WechatOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { CHAT_VIEWERS } from '../model/roles.ts';
+
+export const chat: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'web-chat',
+      group: 'configuration',
+      position: 80,
+      title: 'nav.webChat',
+      icon: WechatOutlined,
+      component: lazyPage(() => import('./chat-page.tsx')),
+      roles: CHAT_VIEWERS,
+    },
+  ],
+};

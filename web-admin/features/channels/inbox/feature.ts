@@ -1,0 +1,21 @@
+import type { Feature } from '#web-admin/feature.js';
+import { INBOX_API } from './api.js';
+import { findConversation, isHandledBy } from './conversation-store.js';
+import { messages } from './messages.js';
+import { addInboxRoutes } from './routes.js';
+
+export const inbox: Feature = {
+  api: INBOX_API,
+  setUp: addInboxRoutes,
+  messages,
+  errorStatus: {
+    CONVERSATION_NOT_FOUND: 404,
+    CONVERSATION_CHANGED: 409,
+    CONVERSATION_NO_AGENT: 409,
+    CONVERSATION_NO_NUMBER: 409,
+  },
+  findHandledConversation: async (parts, conversationId, agentId) => {
+    const found = await findConversation(parts, conversationId);
+    return found !== undefined && isHandledBy(found, agentId, parts.clock.wallMs()) ? found : undefined;
+  },
+};

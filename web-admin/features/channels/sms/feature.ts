@@ -1,0 +1,13 @@
+import type { Feature } from '#web-admin/feature.js';
+import { SMS_API } from './api.js';
+import { messages } from './messages.js';
+import { SMS_APPROVALS } from './model/approvals.js';
+import { addSmsRoutes } from './routes.js';
+
+export const sms: Feature = {
+  api: SMS_API,
+  setUp: addSmsRoutes,
+  messages,
+  errorStatus: { SMS_NOT_FOUND: 404, SMS_SETTINGS_CHANGED: 409 },
+  approvals: SMS_APPROVALS,
+};

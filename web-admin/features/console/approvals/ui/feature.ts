@@ -1,0 +1,22 @@
+import { AuditOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { GENERAL_APPROVALS } from '../model/approvals.ts';
+import { ApprovalsBadge } from './menu-badge.tsx';
+
+export const approvals: UiFeature = {
+  approvals: GENERAL_APPROVALS,
+  pages: [
+    {
+      route: 'approvals',
+      group: 'compliance',
+      position: 20,
+      title: 'nav.approvals',
+      icon: AuditOutlined,
+      component: lazyPage(() => import('./approvals-page.tsx')),
+      roles: APPROVAL_READERS,
+      badge: ApprovalsBadge,
+    },
+  ],
+};

@@ -1,0 +1,33 @@
+/** Counts what the user can decide or review, and the unseen outcomes of the user's own requests. */
+import { Badge } from 'antd';
+import type { ReactNode } from 'react';
+import { mayDecide } from '#web-admin/auth/model/approval-actions.ts';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import type { FrameProps } from '#web-admin/ui/feature.ts';
+import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
+import { useOutcomes } from '../../../platform/accounts/ui/use-outcomes.ts';
+import {
+  APPROVER_ROLES,
+  KINDS,
+  isRecordingKind,
+} from '../../../recording/recordings/model/access-request.ts';
+
+export function ApprovalsBadge({ route }: FrameProps): ReactNode {
+  const { account } = useSite();
+  const approvals = useLivePart(({ snapshot }) => snapshot?.approvals);
+  const breakGlassCount = useLivePart(({ snapshot }) =>
+    Number(snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'] ?? 0),
+  );
+  const outcomes = useOutcomes('wardline.outcomes', (kind) => !isRecordingKind(kind), route === 'approvals');
+  // Users cannot approve their own requests.
+  const waiting = (approvals ?? []).filter(
+    ({ kind, requestedBy }) =>
+      requestedBy !== account.accountId &&
+      (kind === KINDS.request || kind === KINDS.voicemail
+        ? hasRole(account, ...APPROVER_ROLES)
+        : mayDecide(findApprovalRule(kind), account.roles)),
+  );
+  const reviews = hasRole(account, 'securityAdministrator') ? breakGlassCount : 0;
+  return <Badge count={outcomes + waiting.length + reviews} size="small" />;
+}

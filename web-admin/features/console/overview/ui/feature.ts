@@ -1,0 +1,22 @@
+import { DashboardOutlined } from '@ant-design/icons';
+import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
+import { messages } from '../messages.ts';
+import { OverviewBadge } from './menu-badge.tsx';
+import { OverviewPage } from './overview-page.tsx';
+
+export const overview: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'overview',
+      group: 'supervision',
+      position: 10,
+      menuRoles: SITE_STAFF,
+      title: 'nav.overview',
+      icon: DashboardOutlined,
+      component: OverviewPage,
+      isLive: true,
+      badge: OverviewBadge,
+    },
+  ],
+};

@@ -1,0 +1,112 @@
+/** The caller's history: the other notes of this call, and the earlier contacts of the patient or, without one, of the number. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Modal, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useContact, type Contact } from '../../../patients/screen-pop/ui/use-contact.ts';
+import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
+import { EarlierTranscript } from '../../../channels/inbox/ui/transcript.tsx';
+import type { ContactView, NoteView } from '../../../patients/screen-pop/api.ts';
+import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
+
+/** How often the history is read again after an error, or while a note waits for the HIS. */
+const POLL_MS = 5000;
+const UNDELIVERED: readonly (string | null)[] = ['waiting', 'sending'];
+
+function Notes({ notes }: { readonly notes: readonly NoteView[] }): ReactNode {
+  const t = useTexts();
+  return notes.map(({ noteId, author, text, delivery }) => (
+    <div key={noteId} className="patient-text">
+      {text}{' '}
+      <span className="hint">
+        — {author}
+        {delivery === null ? '' : ` · ${codeText(t, 'noteDelivery', delivery)}`}
+      </span>
+    </div>
+  ));
+}
+
+function EarlierContact({
+  contact,
+  callId,
+}: {
+  readonly contact: ContactView;
+  readonly callId: string;
+}): ReactNode {
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const at = useMinuteText();
+  const [isOpen, setOpen] = useState(false);
+  const { channel, wallMs, direction, department, agent, disposition, notes } = contact;
+  const facts = [
+    at(wallMs),
+    channel === 'call'
+      ? t(direction === 'inbound' ? 'patient.calledUs' : 'patient.weCalled')
+      : t(`conversationChannel.${channel}`),
+    departmentName(directory, department, language),
+    agentName(directory, agent),
+  ];
+  return (
+    <li>
+      <span className="hint">{facts.filter(Boolean).join(' · ')}</span>{' '}
+      {disposition === null ? null : (
+        <Tag>
+          {directory.dispositions.find(({ code }) => code === disposition)?.names[language] ?? disposition}
+        </Tag>
+      )}
+      {channel === 'call' ? null : (
+        <Button type="link" size="small" onClick={() => setOpen(true)}>
+          {t('inbox.read')}
+        </Button>
+      )}
+      {isOpen ? (
+        <Modal open title={t('inbox.historyTitle')} footer={null} onCancel={() => setOpen(false)}>
+          <EarlierTranscript callId={callId} conversationId={contact.callId} />
+        </Modal>
+      ) : null}
+      <Notes notes={notes} />
+    </li>
+  );
+}
+
+function History({ callId, patientRef }: Contact): ReactNode {
+  const t = useTexts();
+  const query = useQuery({
+    queryKey: ['contacts', callId, patientRef],
+    queryFn: () => callApi('GET /api/calls/:callId/contacts', { params: { callId } }),
+    refetchInterval: ({ state: { status, data } }) =>
+      (status === 'error' || data?.notes.some(({ delivery }) => UNDELIVERED.includes(delivery)) === true) &&
+      POLL_MS,
+  });
+  return (
+    <QueryResult query={query}>
+      {({ notes, earlier }) => (
+        <ul className="contact-history">
+          {notes.length === 0 ? null : (
+            <li>
+              <span className="hint">{t('callNote.ofThisCall')}</span>
+              <Notes notes={notes} />
+            </li>
+          )}
+          {earlier.map((contact) => (
+            <EarlierContact key={contact.callId} contact={contact} callId={callId} />
+          ))}
+          {earlier.length === 0 ? <li className="hint">{t('patient.noContacts')}</li> : null}
+        </ul>
+      )}
+    </QueryResult>
+  );
+}
+
+export function HistoryPanel(): ReactNode {
+  const t = useTexts();
+  const contact = useContact();
+  return (
+    <WorkspacePanel title={t('patient.contacts')} keys="Alt+Y">
+      {contact === undefined ? <p className="hint">{t('patient.contactsIdle')}</p> : <History {...contact} />}
+    </WorkspacePanel>
+  );
+}

@@ -1,0 +1,211 @@
+/** The screen pop: the patient of the call that the agent's seat is serving. */
+import { Alert, Button, Input, Skeleton } from 'antd';
+import { memo, useState, type ReactNode } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useTimeOfDay } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { useQueryError } from '#web-admin/ui/queries.tsx';
+import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
+import { CallConsents } from '../../../patients/consents/ui/call-consents.tsx';
+import { CallerWarning } from '../../../governance/risk/ui/caller-warning.tsx';
+import type { CardView, PopView } from '../../../patients/screen-pop/api.ts';
+import { PatientCard, PatientName } from '../../../patients/screen-pop/ui/patient-card.tsx';
+import {
+  AccessDialog,
+  AccessState,
+  RecordDialog,
+  ReportDialog,
+} from '../../../patients/screen-pop/ui/record-access.tsx';
+import { usePop, type Pop } from '../../../patients/screen-pop/ui/use-pop.ts';
+
+interface CallProps {
+  readonly callId: string;
+  readonly isAnswered: boolean;
+  readonly pop: Pop;
+  readonly view: PopView;
+}
+
+function Candidates({ callId, pop, view: { candidates, card } }: CallProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  return (
+    <div className="patient-candidates">
+      <p>{t('patient.several', { count: candidates.length })}</p>
+      <div className="choices">
+        {candidates.map((patient) => (
+          <Button
+            key={patient.ref}
+            aria-pressed={patient.ref === card?.patient.ref}
+            type={patient.ref === card?.patient.ref ? 'primary' : 'default'}
+            disabled={isBusy}
+            onClick={() => {
+              const input = { params: { callId }, body: { patientRef: patient.ref } };
+              send(() => callApi('POST /api/calls/:callId/patient', input), pop.show);
+            }}
+          >
+            <PatientName patient={patient} />
+          </Button>
+        ))}
+      </div>
+      {notice}
+    </div>
+  );
+}
+
+function Search({ callId, isAnswered, pop, view }: CallProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  const [isOpen, setOpen] = useState(false);
+  const [isMiss, setMiss] = useState(false);
+  if (!view.canSearch) return null;
+  if (!isAnswered)
+    return view.candidates.length === 0 ? <p className="hint">{t('patient.searchLater')}</p> : null;
+  if (!isOpen && view.candidates.length > 0)
+    return (
+      <Button type="link" size="small" onClick={() => setOpen(true)}>
+        {t('patient.someoneElse')}
+      </Button>
+    );
+  const search = (identifier: string): void => {
+    if (identifier.trim() === '' || isBusy) return;
+    setMiss(false);
+    send(
+      () => callApi('POST /api/calls/:callId/patient/search', { params: { callId }, body: { identifier } }),
+      ({ found }) => {
+        if (found === null) setMiss(true);
+        else {
+          setOpen(false);
+          pop.show(found);
+        }
+      },
+    );
+  };
+  return (
+    <div className="patient-section">
+      <Input.Search
+        aria-label={t('patient.identifier')}
+        placeholder={t('patient.identifier')}
+        maxLength={40}
+        autoComplete="off"
+        enterButton={t('records.search')}
+        loading={isBusy}
+        onSearch={search}
+      />
+      <p className={isMiss ? 'bad-text' : 'hint'} role="status">
+        {t(isMiss ? 'patient.notFound' : 'patient.searchHelp')}
+      </p>
+      {notice}
+    </div>
+  );
+}
+
+/** The card, with the dialogs behind its reports and medical record. */
+function SelectedPatient({
+  callId,
+  isAnswered,
+  pop,
+  view,
+  card,
+}: CallProps & { readonly card: CardView }): ReactNode {
+  const t = useTexts();
+  const nowMs = useTimeOfDay();
+  const [wanted, setWanted] = useState<{ readonly reportRef?: string }>();
+  const access = nowMs < card.access.untilWallMs ? card.access : { state: 'none' as const, untilWallMs: 0 };
+  const dialog = { params: { callId, patientRef: card.patient.ref }, close: () => setWanted(undefined) };
+  const onRequested = (next: CardView['access']): void => {
+    pop.show({ ...view, card: { ...card, access: next } });
+    if (next.state !== 'granted') setWanted(undefined);
+  };
+  const renderDialog = (): ReactNode => {
+    if (wanted === undefined) return null;
+    if (access.state !== 'granted') return <AccessDialog {...dialog} done={onRequested} />;
+    const { reportRef } = wanted;
+    return reportRef === undefined ? (
+      <RecordDialog {...dialog} />
+    ) : (
+      <ReportDialog {...dialog} reportRef={reportRef} />
+    );
+  };
+  return (
+    <PatientCard card={card} openReport={isAnswered ? (reportRef) => setWanted({ reportRef }) : undefined}>
+      {isAnswered ? (
+        <p className="patient-facts">
+          <Button size="small" onClick={() => setWanted({})}>
+            {t('patient.record')}
+          </Button>
+          <CallConsents params={dialog.params} />
+          <AccessState access={access} />
+        </p>
+      ) : null}
+      {renderDialog()}
+    </PatientCard>
+  );
+}
+
+function CallPatient(props: CallProps): ReactNode {
+  const t = useTexts();
+  const { pop, view } = props;
+  const { candidates, card } = view;
+  if (!view.hasInterface) return <p className="hint">{t('patient.noInterface')}</p>;
+  return (
+    <>
+      {pop.his === 'down' ? (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-below"
+          title={t(candidates.length === 0 ? 'patient.hisDownNoMatch' : 'patient.hisDown')}
+          action={
+            <Button size="small" onClick={pop.askHis}>
+              {t('common.again')}
+            </Button>
+          }
+        />
+      ) : null}
+      {candidates.length === 0 && pop.his !== 'down' ? (
+        <p role="status">
+          <b>{t(pop.his === 'asking' ? 'patient.asking' : 'patient.noMatch')}</b>
+        </p>
+      ) : null}
+      {candidates.length > 1 ? <Candidates {...props} /> : null}
+      {card === null ? null : <SelectedPatient key={card.patient.ref} {...props} card={card} />}
+      <Search {...props} />
+    </>
+  );
+}
+
+interface ScreenPopProps {
+  /** The call that the seat is serving (`findServedCall`). */
+  readonly callId: string | undefined;
+  readonly isAnswered: boolean;
+}
+
+export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenPopProps): ReactNode {
+  const t = useTexts();
+  const pop = usePop(callId);
+  const error = useQueryError(pop.query);
+  const view = pop.query.data;
+  return (
+    <WorkspacePanel title={t('patient.title')} keys="Alt+P" grow={3}>
+      {callId === undefined ? (
+        <p className="hint">{t('patient.idle')}</p>
+      ) : (
+        <div key={callId} className="screen-pop">
+          {view === undefined && error === undefined ? <Skeleton active /> : null}
+          {view?.riskWarning === undefined ? null : <CallerWarning warning={view.riskWarning} />}
+          {view === undefined ? null : (
+            <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />
+          )}
+          {view !== undefined || error === undefined ? null : (
+            <>
+              <p>{t('patient.unavailable')}</p>
+              <ErrorNotice error={error} again={() => void pop.query.refetch()} />
+            </>
+          )}
+        </div>
+      )}
+    </WorkspacePanel>
+  );
+});

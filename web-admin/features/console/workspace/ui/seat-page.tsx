@@ -1,0 +1,134 @@
+/** The agent workspace. This file is only the layout: each panel reads what it needs through use-contact.ts. */
+import { Empty, Skeleton } from 'antd';
+import { useEffect, type ReactNode } from 'react';
+import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { ShortcutHelp } from '#web-admin/ui/shortcuts.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { ConferenceControls } from '../../../telephony/conference/ui/conference-controls.tsx';
+import { ConversationPanel } from '../../../channels/inbox/ui/conversation-panel.tsx';
+import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conversation-tabs.tsx';
+import { useInbox, useReplies } from '../../../channels/inbox/ui/use-inbox.ts';
+import { KnowledgePanel } from './knowledge-panel.tsx';
+import { HistoryPanel } from './history-panel.tsx';
+import { NotesPanel } from '../../../patients/screen-pop/ui/notes-panel.tsx';
+import { ScreenPop } from './screen-pop.tsx';
+import { ContactTickets } from '../../../patients/tickets/ui/contact-tickets.tsx';
+import { CallTools } from '../../../telephony/agents/ui/call-tools.tsx';
+import { takeNewLogin } from '#web-admin/ui/own-phone.ts';
+import { PhoneBar } from '../../../telephony/agents/ui/phone-bar.tsx';
+import { SeatLogin } from '../../../telephony/agents/ui/seat-login.tsx';
+import { HelpButton } from '../../../workforce/supervision/ui/help.tsx';
+import { OwnKeywordAlert } from '../../../patients/speech/ui/keyword-alert.tsx';
+import { SuggestedDisposition } from '../../../patients/speech/ui/suggested-disposition.tsx';
+import { TranscriptPanel } from '../../../patients/speech/ui/transcript-panel.tsx';
+import { ShownConversationId, useServedCall } from '../../../patients/screen-pop/ui/use-contact.ts';
+import { WrapUpPanel } from '../../../telephony/agents/ui/wrap-up-panel.tsx';
+import './workspace.css';
+
+const RENEW_INTERVAL_MS = 60_000;
+
+/**
+ * Keeps the session alive while the agent is logged in at a phone. The page may be idle for a whole night, and the next
+ * call may be an emergency.
+ */
+function useKeepSessionAlive(isAtPhone: boolean): void {
+  useEffect(() => {
+    if (!isAtPhone) return undefined;
+    const timer = window.setInterval(() => {
+      // Ignore failures: an ended session is detected through the stream.
+      callApi('POST /api/session/renew').catch(() => undefined);
+    }, RENEW_INTERVAL_MS);
+    return () => {
+      window.clearInterval(timer);
+    };
+  }, [isAtPhone]);
+}
+
+function Workspace(): ReactNode {
+  const call = useServedCall();
+  const inbox = useInbox();
+  const replies = useReplies();
+  const selection = useSelection(inbox, call?.callId, replies);
+  const { shown } = selection;
+  return (
+    <div className={shown === undefined ? 'workspace' : 'workspace workspace-conversation'}>
+      <PhoneBar />
+      <div className="workspace-tools">
+        <CallTools />
+        <ConferenceControls />
+
+        <HelpButton />
+
+        <ShortcutHelp />
+      </div>
+      <div className="workspace-alerts">
+        <OwnKeywordAlert />
+        {inbox === undefined ? null : (
+          <ConversationTabs
+            {...selection}
+            inbox={inbox}
+            isOnCall={call !== undefined && call.phase !== 'wrapUp'}
+          />
+        )}
+      </div>
+      <ShownConversationId value={shown?.conversationId}>
+        <div className="workspace-column">
+          <ScreenPop
+            callId={shown?.conversationId ?? call?.callId}
+            isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
+          />
+          <HistoryPanel />
+        </div>
+        {shown === undefined ? (
+          <div className="workspace-column">
+            <TranscriptPanel />
+
+            <NotesPanel />
+
+            <WrapUpPanel>
+              <SuggestedDisposition />
+            </WrapUpPanel>
+          </div>
+        ) : (
+          <div key={shown.conversationId} className="workspace-column">
+            <ConversationPanel conversation={shown} replies={replies} />
+          </div>
+        )}
+        <div className="workspace-column">
+          <KnowledgePanel conversation={shown} />
+
+          <ContactTickets />
+        </div>
+      </ShownConversationId>
+    </div>
+  );
+}
+
+export default function SeatPage(): ReactNode {
+  const t = useTexts();
+  const { account, directory } = useSite();
+  const isLinked = useLivePart(({ link }) => link === 'open');
+  const isLoggedIn = useLivePart(
+    ({ snapshot }) => snapshot && findOwnSeat(directory, snapshot, account.name) !== undefined,
+  );
+  useKeepSessionAlive(isLinked && isLoggedIn === true);
+  useEffect(() => {
+    if (isLoggedIn === true) takeNewLogin();
+  }, [isLoggedIn]);
+  if (isLoggedIn === undefined) return <Skeleton active />;
+  return (
+    <>
+      <h1 className={isLoggedIn ? 'only-heard' : undefined}>{t('nav.seat')}</h1>
+      {findAgent(directory, account.name) === undefined ? (
+        <Empty description={t('seatPage.noAgent')} />
+      ) : isLoggedIn ? (
+        <Workspace />
+      ) : (
+        <SeatLogin />
+      )}
+    </>
+  );
+}

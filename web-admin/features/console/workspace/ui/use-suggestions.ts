@@ -1,0 +1,44 @@
+/** Suggests articles for the caller's intent and latest words. */
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { callApi } from '#web-admin/ui/api.ts';
+import { useLivePart } from '#web-admin/ui/live.ts';
+import { useContact } from '../../../patients/screen-pop/ui/use-contact.ts';
+import { useMessages } from '../../../channels/inbox/ui/transcript.tsx';
+import { useTranscript } from '../../../patients/speech/ui/use-transcript.ts';
+import type { ArticleSummary } from '../../../patients/knowledge/api.ts';
+import type { ConversationSummary } from '../../../channels/inbox/api.ts';
+
+const TEXT_MAX = 500;
+const LINES_USED = 3;
+
+/** The last suggestions stay until the conversation brings up another subject, or the contact ends. */
+export function useSuggestions(conversation: ConversationSummary | undefined): readonly ArticleSummary[] {
+  const contact = useContact();
+  const callId = contact?.callId;
+  const isSpoken = conversation === undefined && contact?.phase !== 'ringing';
+  const lines = useTranscript(isSpoken ? callId : undefined).data?.lines ?? [];
+  const messages = useMessages(conversation).data?.messages ?? [];
+  const said = [
+    ...lines.filter(({ speaker }) => speaker === 'caller'),
+    ...messages.filter(({ sender }) => sender === 'patient'),
+  ].slice(-LINES_USED);
+  const intent = useLivePart(({ snapshot }) => {
+    const call = snapshot?.calls.find((one) => one.callId === callId);
+    return [call?.intent?.phrase, call?.keywordAlert?.phrase].join('\n');
+  });
+  const text = [...said.map((line) => line.text), intent].join('\n').trim().slice(-TEXT_MAX);
+  // A failure needs no message, because the agent can still search.
+  const { data } = useQuery({
+    queryKey: ['articleSuggestions', callId, text],
+    queryFn: () => callApi('POST /api/articles/suggestions', { body: { text } }),
+    enabled: text !== '',
+  });
+  const [last, setLast] = useState<{
+    readonly callId: string | undefined;
+    readonly articles: readonly ArticleSummary[];
+  }>();
+  if (data !== undefined && data.articles.length > 0 && data.articles !== last?.articles)
+    setLast({ callId, articles: data.articles });
+  return last !== undefined && last.callId === callId ? last.articles : [];
+}

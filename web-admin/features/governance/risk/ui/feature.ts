@@ -1,0 +1,20 @@
+import { AlertOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { RISK_VIEWERS } from '../model/roles.ts';
+
+export const risk: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'risk',
+      group: 'compliance',
+      position: 70,
+      title: 'nav.risk',
+      icon: AlertOutlined,
+      component: lazyPage(() => import('./risk-page.tsx')),
+      roles: RISK_VIEWERS,
+    },
+  ],
+};

@@ -1,0 +1,16 @@
+import type { Feature } from '#web-admin/feature.js';
+import { isUnsigned, signApproved } from './agreements.js';
+import { SHARING_API } from './api.js';
+import { messages } from './messages.js';
+import { SHARING_APPROVALS } from './model/approvals.js';
+import { addSharingRoutes } from './routes.js';
+
+export const sharing: Feature = {
+  api: SHARING_API,
+  setUp: addSharingRoutes,
+  messages,
+  errorStatus: { SHARING_AGREEMENT_ENDED: 409, SHARING_PARTNER_IN_USE: 409 },
+  approvals: {
+    sharingAgreement: { ...SHARING_APPROVALS.sharingAgreement, isKnown: isUnsigned, execute: signApproved },
+  },
+};

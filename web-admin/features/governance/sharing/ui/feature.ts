@@ -1,0 +1,22 @@
+import { ShareAltOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { SHARING_APPROVALS } from '../model/approvals.ts';
+import { SHARING_READERS } from '../model/roles.ts';
+
+export const sharing: UiFeature = {
+  messages,
+  approvals: SHARING_APPROVALS,
+  pages: [
+    {
+      route: 'sharing',
+      group: 'compliance',
+      position: 60,
+      title: 'nav.sharing',
+      icon: ShareAltOutlined,
+      component: lazyPage(() => import('./sharing-page.tsx')),
+      roles: SHARING_READERS,
+    },
+  ],
+};

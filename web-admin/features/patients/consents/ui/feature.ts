@@ -1,0 +1,20 @@
+import { SignatureOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { CONSENT_VIEWERS } from '../model/roles.ts';
+
+export const consents: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'consents',
+      group: 'compliance',
+      position: 10,
+      title: 'nav.consents',
+      icon: SignatureOutlined,
+      component: lazyPage(() => import('./consents-page.tsx')),
+      roles: CONSENT_VIEWERS,
+    },
+  ],
+};

@@ -1,0 +1,11 @@
+import type { Feature } from '#web-admin/feature.js';
+import { TICKETS_API } from './api.js';
+import { messages } from './messages.js';
+import { addTicketRoutes } from './routes.js';
+
+export const tickets: Feature = {
+  api: TICKETS_API,
+  setUp: addTicketRoutes,
+  messages,
+  errorStatus: { TICKET_CHANGED: 409, TICKET_NOT_FOUND: 404 },
+};

@@ -1,0 +1,11 @@
+import type { Feature } from '#web-admin/feature.js';
+import { VOICEMAIL_API } from './api.js';
+import { messages } from './messages.js';
+import { addVoicemailRoutes } from './routes.js';
+
+export const voicemail: Feature = {
+  api: VOICEMAIL_API,
+  setUp: addVoicemailRoutes,
+  messages,
+  errorStatus: { VOICEMAIL_NO_AUDIO: 404, VOICEMAIL_NO_GRANT: 403 },
+};

@@ -1,0 +1,23 @@
+import { TeamOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { ACCOUNT_APPROVALS } from '../model/approvals.ts';
+import { AccountStrips } from './account-strips.tsx';
+
+export const accounts: UiFeature = {
+  messages,
+  approvals: ACCOUNT_APPROVALS,
+  pages: [
+    {
+      route: 'accounts',
+      group: 'system',
+      position: 80,
+      title: 'nav.accounts',
+      icon: TeamOutlined,
+      component: lazyPage(() => import('./accounts-page.tsx')),
+      roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+    },
+  ],
+  strips: [AccountStrips],
+};

@@ -1,0 +1,29 @@
+/** Presents a request for two-person approval. */
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import { approvalStateOf } from '#web-admin/auth/approval-state.js';
+import type { Identity } from '#web-admin/auth/identity.js';
+import { isUsable, subjectOf } from '#web-admin/auth/approvals.js';
+import type { ApprovalView } from './api.js';
+
+export function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
+  const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;
+  const { decidedBy, decidedWallMs, decisionNote } = record;
+  const { cache } = identity.options;
+  return {
+    approvalId,
+    revision,
+    kind,
+    reason,
+    requestedBy,
+    requestedWallMs,
+    expiresWallMs,
+    decidedBy,
+    decidedWallMs,
+    decisionNote,
+    state: approvalStateOf(record, nowWallMs),
+    isUsable: isUsable(identity, record),
+    subject: subjectOf(identity, record),
+    requestedByName: cache.nameOf(requestedBy),
+    decidedByName: decidedBy === null ? null : cache.nameOf(decidedBy),
+  };
+}

@@ -1,0 +1,19 @@
+import { BellOutlined } from '@ant-design/icons';
+import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+
+export const alerts: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'alerts',
+      group: 'system',
+      position: 20,
+      menuRoles: SITE_STAFF,
+      title: 'nav.alerts',
+      icon: BellOutlined,
+      component: lazyPage(() => import('./alerts-page.tsx')),
+    },
+  ],
+};

@@ -1,0 +1,13 @@
+/** Names the actors of audit entries, which are accounts or data-sharing partners. */
+import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+
+export const PARTNER_ACTOR_PREFIX = 'partner:';
+export function isPartnerActor(actor: string): boolean {
+  return actor.startsWith(PARTNER_ACTOR_PREFIX);
+}
+
+/** Returns the display name of an audit entry's account or partner. */
+export function actorNameOf({ identity }: RouteParts, { actor, detail }: AuditEntry): string {
+  return isPartnerActor(actor) ? (detail['name'] ?? actor) : identity.options.cache.nameOf(actor);
+}

@@ -1,0 +1,20 @@
+import { FileProtectOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { AUDIT_READERS } from '#web-admin/auth/model/roles.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+
+export const audit: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'audit',
+      group: 'compliance',
+      position: 40,
+      title: 'auditPage.title',
+      icon: FileProtectOutlined,
+      component: lazyPage(() => import('./audit-page.tsx')),
+      roles: AUDIT_READERS,
+    },
+  ],
+};

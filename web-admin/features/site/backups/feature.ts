@@ -1,0 +1,17 @@
+import type { Feature } from '#web-admin/feature.js';
+import { BACKUPS_API } from './api.js';
+import { messages } from './messages.js';
+import { BACKUP_APPROVALS } from './model/approvals.js';
+import { addBackupRoutes, hasBackup, startRestore } from './routes.js';
+
+export const backups: Feature = {
+  api: BACKUPS_API,
+  setUp: addBackupRoutes,
+  messages,
+  errorFields: { KIT_DAMAGED: 'kit', KIT_WEAK_PASSPHRASE: 'passphrase', KIT_WRONG_PASSPHRASE: 'passphrase' },
+  approvals: {
+    restore: { ...BACKUP_APPROVALS.restore, isKnown: hasBackup, execute: startRestore },
+    downloadBackup: { ...BACKUP_APPROVALS.downloadBackup, isKnown: hasBackup },
+    saveKit: BACKUP_APPROVALS.saveKit,
+  },
+};

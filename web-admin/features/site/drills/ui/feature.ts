@@ -1,0 +1,20 @@
+import { ExperimentOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
+import { messages } from '../messages.ts';
+
+export const drills: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'drills',
+      group: 'system',
+      position: 30,
+      title: 'nav.drills',
+      icon: ExperimentOutlined,
+      component: lazyPage(() => import('./drills-page.tsx')),
+      roles: OPERATION_READERS,
+    },
+  ],
+};

@@ -1,0 +1,25 @@
+import type { Feature } from '#web-admin/feature.js';
+import { SITE_API } from './api.js';
+import { messages } from './messages.js';
+import { NODE_APPROVALS } from './model/approvals.js';
+import { addSiteRoutes } from './routes.js';
+
+export const nodes: Feature = {
+  api: SITE_API,
+  setUp: addSiteRoutes,
+  messages,
+  errorStatus: {
+    NODE_UNKNOWN_ADDRESS: 404,
+    NODE_MOVE_NOT_POSSIBLE: 409,
+    NODE_NOT_IDLE: 409,
+    NODE_RESTART_UNSAFE: 409,
+  },
+  approvals: {
+    endIsolation: {
+      ...NODE_APPROVALS.endIsolation,
+      isKnown: ({ live }, id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
+      execute: ({ commands, peers, settings }, id) =>
+        id === settings.node ? commands.ask('node', 'confirm') : peers.command(id, 'node', 'confirm', {}),
+    },
+  },
+};

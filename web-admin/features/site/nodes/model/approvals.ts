@@ -1,0 +1,14 @@
+import type { ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+
+export const NODE_APPROVALS = {
+  /**
+   * Two users confirm that the DR site is not serving the hospital, which ends a node's isolation (continuity rule 6).
+   */
+  endIsolation: {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'node',
+    summary: (node) => `end the isolation of node ${node}: the DR site is not active`,
+  },
+} satisfies ApprovalRules;

@@ -1,0 +1,22 @@
+import { ClusterOutlined } from '@ant-design/icons';
+import { type UiFeature, SITE_OPERATORS } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { NODE_APPROVALS } from '../model/approvals.ts';
+
+export const nodes: UiFeature = {
+  messages,
+  approvals: NODE_APPROVALS,
+  pages: [
+    {
+      route: 'nodes',
+      group: 'system',
+      position: 10,
+      menuRoles: SITE_OPERATORS,
+      title: 'nav.nodes',
+      icon: ClusterOutlined,
+      component: lazyPage(() => import('./nodes-page.tsx')),
+      isLive: true,
+    },
+  ],
+};

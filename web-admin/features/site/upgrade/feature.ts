@@ -1,0 +1,20 @@
+import type { Feature } from '#web-admin/feature.js';
+import { UPGRADE_API } from './api.js';
+import { messages } from './messages.js';
+import { UPGRADE_APPROVALS } from './model/approvals.js';
+import { addUpgradeRoutes, startApprovedUpgrade } from './routes.js';
+
+export const upgrade: Feature = {
+  api: UPGRADE_API,
+  setUp: addUpgradeRoutes,
+  messages,
+  errorStatus: {
+    UPGRADE_HOST_DOWN: 409,
+    UPGRADE_MIXED_RELEASES: 409,
+    UPGRADE_SITE_UNHEALTHY: 409,
+    UPGRADE_NO_DRILL: 409,
+  },
+  approvals: {
+    upgradeOverride: { ...UPGRADE_APPROVALS.upgradeOverride, execute: startApprovedUpgrade },
+  },
+};

@@ -1,0 +1,11 @@
+import type { ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+
+export const UPGRADE_APPROVALS = {
+  upgradeOverride: {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'release',
+    summary: (version) => `upgrade to ${version} although its checks have failed`,
+  },
+} satisfies ApprovalRules;

@@ -1,0 +1,22 @@
+import { CloudUploadOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { UPGRADE_APPROVALS } from '../model/approvals.ts';
+
+export const upgrade: UiFeature = {
+  messages,
+  approvals: UPGRADE_APPROVALS,
+  pages: [
+    {
+      route: 'upgrade',
+      group: 'system',
+      position: 70,
+      title: 'nav.upgrade',
+      icon: CloudUploadOutlined,
+      component: lazyPage(() => import('./upgrade-page.tsx')),
+      roles: OPERATOR_ROLES,
+    },
+  ],
+};

@@ -1,0 +1,11 @@
+import type { Feature } from '#web-admin/feature.js';
+import { CALLS_API } from './api.js';
+import { messages } from './messages.js';
+import { addCallRoutes } from './routes.js';
+
+export const calls: Feature = {
+  api: CALLS_API,
+  setUp: addCallRoutes,
+  messages,
+  errorStatus: { CALLS_NO_SUCH_CALL: 404, CALLS_TEST_IN_PROGRESS: 409 },
+};

@@ -1,0 +1,19 @@
+import { SoundOutlined } from '@ant-design/icons';
+import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+
+export const prompts: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'prompts',
+      group: 'configuration',
+      position: 40,
+      menuRoles: CALL_MANAGERS,
+      title: 'nav.prompts',
+      icon: SoundOutlined,
+      component: lazyPage(() => import('./prompts-page.tsx')),
+    },
+  ],
+};

@@ -1,0 +1,13 @@
+import type { Feature } from '#web-admin/feature.js';
+import { QUALIFICATIONS_API } from './api.js';
+import { messages } from './messages.js';
+import { retireQualifications } from './qualification-store.js';
+import { addQualificationRoutes } from './routes.js';
+
+export const qualifications: Feature = {
+  api: QUALIFICATIONS_API,
+  setUp: addQualificationRoutes,
+  messages,
+  errorStatus: { QUALIFICATION_SECOND_PERSON: 403, QUIZ_ATTEMPTS_USED: 429 },
+  onAgentRemoved: retireQualifications,
+};

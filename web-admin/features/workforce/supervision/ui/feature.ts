@@ -1,0 +1,24 @@
+import { FundViewOutlined } from '@ant-design/icons';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { HelpStrip } from './help.tsx';
+import { KeywordAlerts } from './keyword-alerts.tsx';
+
+export const supervision: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'supervisor',
+      group: 'supervision',
+      position: 20,
+      title: 'nav.supervisor',
+      icon: FundViewOutlined,
+      component: lazyPage(() => import('./console-page.tsx')),
+      roles: SUPERVISOR_ROLES,
+      isLive: true,
+    },
+  ],
+  strips: [HelpStrip, KeywordAlerts],
+};

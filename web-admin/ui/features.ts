@@ -1,0 +1,67 @@
+/** The panel's features in the browser. */
+export { login } from '../features/platform/login/ui/feature.ts';
+export { accounts } from '../features/platform/accounts/ui/feature.ts';
+export { configVersions } from '../features/platform/config-versions/ui/feature.ts';
+export { alerts } from '../features/platform/alerts/ui/feature.ts';
+export { operations } from '../features/platform/operations/ui/feature.ts';
+export { audit } from '../features/platform/audit/ui/feature.ts';
+export { seals } from '../features/platform/seals/ui/feature.ts';
+
+export { drStatus } from '../features/site/dr-status/ui/feature.ts';
+export { drills } from '../features/site/drills/ui/feature.ts';
+export { machines } from '../features/site/machines/ui/feature.ts';
+export { membership } from '../features/site/membership/ui/feature.ts';
+export { promotion } from '../features/site/promotion/ui/feature.ts';
+export { backups } from '../features/site/backups/ui/feature.ts';
+export { upgrade } from '../features/site/upgrade/ui/feature.ts';
+export { nodes } from '../features/site/nodes/ui/feature.ts';
+
+export { prompts } from '../features/telephony/prompts/ui/feature.ts';
+export { phones } from '../features/telephony/phones/ui/feature.ts';
+export { trunks } from '../features/telephony/trunks/ui/feature.ts';
+export { configFile } from '../features/telephony/config-file/ui/feature.ts';
+export { routing } from '../features/telephony/routing/ui/feature.ts';
+export { flows } from '../features/telephony/flows/ui/feature.ts';
+export { calls } from '../features/telephony/calls/ui/feature.ts';
+export { queueMetrics } from '../features/telephony/queue-metrics/ui/feature.ts';
+export { agents } from '../features/telephony/agents/ui/feature.ts';
+export { conference } from '../features/telephony/conference/ui/feature.ts';
+
+export { keys } from '../features/recording/keys/ui/feature.ts';
+export { recordingStorage } from '../features/recording/recording-storage/ui/feature.ts';
+export { retention } from '../features/recording/retention/ui/feature.ts';
+export { recordings } from '../features/recording/recordings/ui/feature.ts';
+
+export { his } from '../features/patients/his/ui/feature.ts';
+export { screenPop } from '../features/patients/screen-pop/ui/feature.ts';
+export { speech } from '../features/patients/speech/ui/feature.ts';
+export { consents } from '../features/patients/consents/ui/feature.ts';
+export { knowledge } from '../features/patients/knowledge/ui/feature.ts';
+export { tickets } from '../features/patients/tickets/ui/feature.ts';
+export { voicemail } from '../features/patients/voicemail/ui/feature.ts';
+
+export { sms } from '../features/channels/sms/ui/feature.ts';
+export { chat } from '../features/channels/chat/ui/feature.ts';
+export { inbox } from '../features/channels/inbox/ui/feature.ts';
+export { campaigns } from '../features/channels/campaigns/ui/feature.ts';
+export { surveys } from '../features/channels/surveys/ui/feature.ts';
+export { surge } from '../features/channels/surge/ui/feature.ts';
+
+export { qualifications } from '../features/workforce/qualifications/ui/feature.ts';
+export { supervision } from '../features/workforce/supervision/ui/feature.ts';
+export { quality } from '../features/workforce/quality/ui/feature.ts';
+export { reports } from '../features/workforce/reports/ui/feature.ts';
+export { staffing } from '../features/workforce/staffing/ui/feature.ts';
+
+export { risk } from '../features/governance/risk/ui/feature.ts';
+export { sharing } from '../features/governance/sharing/ui/feature.ts';
+export { accessReport } from '../features/governance/access-report/ui/feature.ts';
+export { cryptoProfile } from '../features/governance/crypto-profile/ui/feature.ts';
+export { keyRotation } from '../features/governance/key-rotation/ui/feature.ts';
+export { compliance } from '../features/governance/compliance/ui/feature.ts';
+
+export { overview } from '../features/console/overview/ui/feature.ts';
+export { settings } from '../features/console/settings/ui/feature.ts';
+export { setup } from '../features/console/setup/ui/feature.ts';
+export { workspace } from '../features/console/workspace/ui/feature.ts';
+export { approvals } from '../features/console/approvals/ui/feature.ts';
