@@ -1,6 +1,7 @@
 /** The manifest of a panel feature on the server. features/index.ts lists them; ui/feature.ts is the browser's part. */
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
 import type { RiskWarning } from './features/patients/screen-pop/api.js';
 import type { UpgradeCheck } from './features/site/upgrade/checks.js';
@@ -30,6 +31,8 @@ interface Hooks {
   readonly upgradeChecks?: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>>;
   readonly onAccountChanged?: (parts: RouteParts, saved: AccountRecord, by: string) => Promise<void>;
   readonly onAgentRemoved?: (parts: RouteParts, agentId: string) => Promise<void>;
+  /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */
+  readonly onGrantApproved?: (parts: RouteParts, grant: Grant, request: ApprovalRecord) => Promise<void>;
   /** Returns the screen pop's warning about a calling number. One feature provides it. Must not reject. */
   readonly findCallerWarning?: (parts: RouteParts, number: string) => Promise<RiskWarning | undefined>;
   /** Returns the conversation if the agent is handling it, which opens its screen pop. One feature provides it. */

@@ -6,7 +6,6 @@ import { panelErrors } from '#web-admin/errors.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { auditRefusal } from '../keys/audit-refusal.js';
-import { addStandingGrant } from '../../patients/voicemail/grant-store.js';
 import { badField, enforce, findRequest } from './access-rules.js';
 import { combineSignatures, requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 
@@ -172,7 +171,8 @@ export async function decideRequest(
     const record = planDecision(request, actor, body, nowWallMs);
     checkState(request, actor, body, nowWallMs);
     // If the store fails, the request stays pending and can be approved again.
-    if (isApproval && grant.kind === 'voicemail') await addStandingGrant(parts, grant, record);
+    if (isApproval)
+      for (const { onGrantApproved } of parts.features) await onGrantApproved?.(parts, grant, record);
     return saveRequest(parts, record, actor, action, note);
   });
 }

@@ -24,7 +24,6 @@ export const SHARING_FIXES: Readonly<Record<string, string>> = {
   'Choose at least one.': '请至少选择一项。',
   'Use an ID from the list.': '请使用列表中的 ID。',
   'Enter a name of at most 100 characters.': '请填写不超过 100 个字符的名称。',
-  'Enter a reason of at most 500 characters.': '请填写不超过 500 个字符的原因。',
   'Enter a Cedar expression of at most 200 characters, or leave it empty.':
     '请填写不超过 200 个字符的 Cedar 表达式，或留空。',
   'Say where the evidence is kept, in at most 200 characters.': '请用不超过 200 个字符说明凭证的出处。',

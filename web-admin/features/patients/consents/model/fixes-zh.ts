@@ -30,7 +30,6 @@ export const CONSENT_FIXES: Readonly<Record<string, string>> = {
   "Enter the patient's name as the HIS has it.": '请填写 HIS 中登记的患者姓名。',
   'Choose a state of a consent form.': '请选择签署状态。',
   'Give the time of the last form of the previous page.': '请提供上一页最后一份文书的时间。',
-  'Enter a reason of at most 500 characters.': '请填写原因，最多 500 个字符。',
   'Enter the six digits from your authenticator.': '请输入身份验证器中的 6 位数字。',
   'Give the response of your passkey.': '请提供通行密钥的应答。',
   'Choose a PDF file of at most 2 MB.': '请选择不超过 2 MB 的 PDF 文件。',
