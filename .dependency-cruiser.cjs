@@ -59,7 +59,7 @@ const BUSINESS_FOLDERS = ['base', 'patients', 'channels', 'workforce', 'governan
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
-const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations)[.]ts$';
+const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations|json|lists)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
 const FEATURES = '^web-admin/features/';
 /** The panel's features as `<domain>/<feature>`, lowest first. */
@@ -81,7 +81,7 @@ const PANEL_IMPORTS = [
   '^cluster/store/(cdr/call-numbers|identity/account-trust|retry-during-election)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/(jobs/|store/changes[.]ts$)',
-  '^cluster/(conversations|outbound|pdf|qualifications|risk|tabular|tickets)/',
+  '^cluster/(conversations|files|outbound|pdf|qualifications|risk|tabular|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
@@ -163,6 +163,8 @@ const PACKAGE_ROOMS = [
     names: 'fflate',
     room: '^cluster/tabular/|/consents/evidence-bundle[.]ts$',
   },
+  { package: 'otpauth', names: 'otpauth', room: '^web-admin/auth/totp[.]ts$' },
+  { package: 'tar-stream', names: 'tar-stream', room: RECORDINGS },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },
   { package: 'openid-client', names: 'openid-client', room: '^web-admin/auth/oidc-sign-in[.]ts$' },

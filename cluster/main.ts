@@ -9,7 +9,7 @@
 import { access, readFile, statfs } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
 import { salvagePorts } from './base/epoch-ports.js';
-import { describeErrorChain, isOperatingError } from './base/errors.js';
+import { exitOnError } from './base/exit-on-error.js';
 import { createIdSource } from './base/ids.js';
 import { serveRpc } from './base/local-rpc.js';
 import { openLog, type Log } from './base/log.js';
@@ -622,8 +622,4 @@ async function main(): Promise<void> {
   });
 }
 
-main().catch((error: unknown) => {
-  const action = isOperatingError(error) ? `\n${error.action}` : '';
-  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

@@ -12,7 +12,7 @@ import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog, type Log } from '#cluster/base/log.js';
@@ -230,20 +230,13 @@ function openPrompts(
   peers: HttpsPeers,
 ): PromptStore {
   const others = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full').map(({ id }) => id);
-  const fetch = async (sha256: string): Promise<Buffer | undefined> => {
-    for (const id of others) {
-      const found = await peers.recording(id, sha256).catch(() => undefined);
-      if (found !== undefined) return found;
-    }
-    return undefined;
-  };
   const builtIn = `${node.paths.wardline}/artefacts/prompts`;
   return new PromptStore({
     builtIn: new PromptFolder(builtIn),
     speak: (language, text) => speakText(builtIn, language, text, clock),
     folder: new RecordingFolder(panelFiles(node)),
     configVersions: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
-    fetch,
+    peers: { nodeIds: () => others, fetch: (nodeId, sha256) => peers.recording(nodeId, sha256) },
     clock,
     log: log.child({ part: 'prompts' }),
   });
@@ -575,8 +568,4 @@ async function main(): Promise<void> {
   });
 }
 
-main().catch((error: unknown) => {
-  const summary = isOperatingError(error) ? `${error.message}\n${error.action}` : describeErrorChain(error);
-  process.stderr.write(`${summary}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

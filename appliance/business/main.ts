@@ -6,7 +6,7 @@
  * Invariant: no call waits for this process, and it keeps no state outside the store.
  */
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
@@ -87,13 +87,7 @@ async function main(): Promise<void> {
     await Promise.race([business.stop(), clock.sleep(STOP_MS)]);
     await Promise.all(servers.map((server) => server.close()));
   };
-  process.once('SIGTERM', () => void stop().then(() => process.exit(0), fail));
+  process.once('SIGTERM', () => void stop().then(() => process.exit(0), exitOnError));
 }
 
-function fail(error: unknown): never {
-  const action = isOperatingError(error) ? `\n${error.action}` : '';
-  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
-  process.exit(1);
-}
-
-main().catch(fail);
+main().catch(exitOnError);

@@ -9,8 +9,8 @@
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { SteadyClock } from '#cluster/base/steady-clock.js';
-import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog, type Log } from '#cluster/base/log.js';
@@ -618,8 +618,4 @@ async function main(): Promise<void> {
   );
 }
 
-main().catch((error: unknown) => {
-  const action = isOperatingError(error) ? `\n${error.action}` : '';
-  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

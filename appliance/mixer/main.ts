@@ -6,7 +6,7 @@
  * Invariant: caller and agent stay connected without this process. It has no keys, no files and no store access.
  */
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
@@ -29,7 +29,4 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => process.exit(0));
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${describeErrorChain(error)}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

@@ -10,6 +10,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { findRtpAudio } from '#cluster/base/rtp-packet.js';
 import { implement } from '#cluster/base/contract.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { MIXER_ADDRESS, MIXER_CONTRACT, type MixerConference } from '#cluster/contracts/mixer.js';
 import { mixerErrors } from './errors.js';
 import { JitterBuffer } from './jitter-buffer.js';
@@ -55,7 +56,7 @@ export class Mixer {
   #outputs = new Map<string, Output>();
   /** Keyed by conference ID. */
   readonly #recordingSockets = new Map<string, Socket>();
-  #syncing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   #activeAtMs = 0;
   #frameNumber = 0;
   #timer: Timer | undefined;
@@ -65,9 +66,7 @@ export class Mixer {
     {
       sync: ({ conferences }) => {
         // One at a time, so that an older request cannot undo a newer one.
-        const synced = this.#syncing.then(() => this.#sync(conferences));
-        this.#syncing = synced.catch(() => undefined);
-        return synced;
+        return this.#inTurn(() => this.#sync(conferences));
       },
     },
     (invalid) => mixerErrors.MIXER_BAD_COMMAND({ ...invalid }),

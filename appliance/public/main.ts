@@ -8,7 +8,7 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import type { PublicContract } from '#cluster/contracts/chat.js';
@@ -54,7 +54,4 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => process.exit(0));
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${describeErrorChain(error)}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import { findJson, isObject } from '#cluster/base/json.js';
 import type { Log } from '#cluster/base/log.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { PublicContract, PublicSettings } from '#cluster/contracts/chat.js';
@@ -104,12 +105,8 @@ function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
 
 /** The business process validates the fields. */
 function parseObject(body: Buffer): object {
-  try {
-    const value: unknown = JSON.parse(body.toString());
-    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
-  } catch {
-    // Reported below.
-  }
+  const value = findJson(body.toString());
+  if (isObject(value)) return value;
   throw publicErrors.PUBLIC_BAD_REQUEST({ problem: 'the body is not a JSON object' });
 }
 

@@ -8,7 +8,8 @@
  * plaintext transcripts never do.
  */
 import { RealClock, type Clock } from '#cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog, type Log } from '#cluster/base/log.js';
@@ -234,13 +235,7 @@ async function main(): Promise<void> {
     await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);
     await archive.stop();
   };
-  process.once('SIGTERM', () => void stop().then(() => process.exit(0), fail));
+  process.once('SIGTERM', () => void stop().then(() => process.exit(0), exitOnError));
 }
 
-function fail(error: unknown): never {
-  const action = isOperatingError(error) ? `\n${error.action}` : '';
-  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
-  process.exit(1);
-}
-
-main().catch(fail);
+main().catch(exitOnError);

@@ -3,7 +3,7 @@
  * restarted engine authenticates phones and routes emergency calls even if no application ever connects.
  */
 import { readFileSync } from 'node:fs';
-import { open, rename } from 'node:fs/promises';
+import { replaceFile } from '#cluster/base/durable-file.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
@@ -37,8 +37,6 @@ export class RuntimePeers {
   readonly #apply: (peers: Peers) => void;
   readonly #log: Log;
   #revision: string | undefined;
-  /** Serialises writes of the file. */
-  #saving: Promise<unknown> = Promise.resolve();
 
   constructor(file: string | undefined, apply: (peers: Peers) => void, log: Log) {
     this.#file = file;
@@ -73,21 +71,7 @@ export class RuntimePeers {
   async set(request: PeersRequest): Promise<void> {
     this.#apply(parsePeers(request));
     this.#revision = undefined;
-    const saved = this.#saving.then(() => this.#save(request));
-    this.#saving = saved.catch(() => undefined);
-    await saved;
+    if (this.#file !== undefined) await replaceFile(this.#file, JSON.stringify(request));
     this.#revision = request.revision;
-  }
-
-  async #save(request: PeersRequest): Promise<void> {
-    if (this.#file === undefined) return;
-    const file = await open(`${this.#file}.new`, 'w', 0o600);
-    try {
-      await file.writeFile(JSON.stringify(request));
-      await file.datasync();
-    } finally {
-      await file.close();
-    }
-    await rename(`${this.#file}.new`, this.#file);
   }
 }

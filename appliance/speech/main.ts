@@ -12,7 +12,7 @@ import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
@@ -70,7 +70,4 @@ async function serve(args: readonly string[]): Promise<void> {
 }
 
 const args = process.argv.slice(2);
-(args[0] === '--check' ? check(args.slice(1)) : serve(args)).catch((error: unknown) => {
-  process.stderr.write(`${describeErrorChain(error)}\n`);
-  process.exit(1);
-});
+(args[0] === '--check' ? check(args.slice(1)) : serve(args)).catch(exitOnError);

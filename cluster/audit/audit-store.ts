@@ -2,12 +2,12 @@
  * The copies of all logs in the store. Anyone with write access to the store can change them, so this class promises
  * only the types of what it returns. Reads use the local replica unless stated otherwise.
  */
+import { findJson } from '../base/json.js';
 import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { AuditFilter } from './audit-port.js';
 import type { SignedHead, StoredEntry } from './audit-types.js';
-import { findJson } from './verify-log.js';
 import { signedHeadSchema } from './verify-proof.js';
 
 const DEADLINE_MS = 5000;

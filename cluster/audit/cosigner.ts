@@ -3,6 +3,7 @@ import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
 import type { Log } from '../base/log.js';
 import { withoutRetiredCas } from '../base/ca-file.js';
+import { createSerialQueue } from '../base/serial-queue.js';
 import type { Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';
 import type { SignedHead, TreeHead } from './audit-types.js';
@@ -53,7 +54,7 @@ export class Cosigner {
   /** When each log last offered a conflicting head. */
   readonly #conflictWallMs = new Map<string, number>();
   #logs: Promise<readonly RememberedLog[]> | undefined;
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   #diskProblem: string | undefined;
 
   constructor(options: CosignerOptions) {
@@ -82,9 +83,7 @@ export class Cosigner {
 
   /** @throws PKI_FORBIDDEN unless the log's node has signed the head. */
   cosign(request: CosignRequest): Promise<CosignAnswer> {
-    const answer = this.#queue.then(() => this.#cosign(request));
-    this.#queue = answer.catch(() => undefined);
-    return answer;
+    return this.#inTurn(() => this.#cosign(request));
   }
 
   async #cosign(request: CosignRequest): Promise<CosignAnswer> {

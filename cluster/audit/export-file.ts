@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { canonicalize } from 'json-canonicalize';
 import { describeErrorChain } from '../base/errors.js';
+import { findJson } from '../base/json.js';
 import {
   anyValue,
   array,
@@ -22,7 +23,6 @@ import type { AuditStore } from './audit-store.js';
 import type { Evidence, StoredEntry } from './audit-types.js';
 import type { CollectedEvidence } from './collect-evidence.js';
 import { auditErrors } from './errors.js';
-import { findJson } from './verify-log.js';
 import { signatureSchema, signedHeadSchema } from './verify-proof.js';
 import { splitLines } from './split-lines.js';
 

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { findFileText, replaceFile } from '../base/durable-file.js';
 import { Frontier, HASH_BYTES, hashLeaf, type ReadSubtree } from './merkle.js';
 import { splitLines } from './split-lines.js';
-import { findJson } from './verify-log.js';
+import { findJson } from '../base/json.js';
 
 /** The most entries in one write. A power loss can damage only the last write. */
 export const BATCH_MAX = 256;

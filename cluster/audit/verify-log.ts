@@ -1,4 +1,5 @@
 /** Verifies a stream of entries against signed heads, and locates the first problem. The panel and the CLI share it. Pure. */
+import { findJson } from '../base/json.js';
 import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { AuditReport, FoundEntry, LogProblem, LogReport } from './audit-port.js';
@@ -214,14 +215,6 @@ export function summarise({ wallMs, unreachable }: Evidence, logs: readonly LogR
 /** Returns whether the verification has shown that the entry at this index is authentic. */
 export function isVerified({ verifiedHead, problem }: LogReport, index: number): boolean {
   return index < Math.min(verifiedHead?.size ?? 0, problem?.index ?? Infinity);
-}
-
-export function findJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Parses an entry for display. A row that holds no entry gets the action `unreadableEntry`. */

@@ -1,6 +1,6 @@
 /** Base32, for codes that people type. Pure. */
 
-export const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
+const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
 /** Encodes base32 without padding (RFC 4648 section 6). */
 export function encodeBase32(bytes: Uint8Array): string {

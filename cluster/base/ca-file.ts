@@ -3,6 +3,8 @@
  * second one is trusted too. Retired CAs have a PEM label that TLS libraries skip, so they admit no connection and only
  * verify stored signatures (docs/adr/0072). Pure.
  */
+import { X509Certificate } from 'node:crypto';
+
 const TRUSTED = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /** Returns the certificates, as PEM, that may vouch for a peer now. */
@@ -27,4 +29,12 @@ export function retireCas(caFile: string): string {
 /** Returns the content with which to verify a signature that was made just now. */
 export function withoutRetiredCas(caFile: string): string {
   return trustedCasOf(caFile).join('');
+}
+
+export function isCertificate(pem: string): boolean {
+  try {
+    return new X509Certificate(pem).raw.length > 0;
+  } catch {
+    return false;
+  }
 }

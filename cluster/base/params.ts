@@ -5,6 +5,7 @@
  * about 370 ms of CPU and its validator about 490 ms (measured, unbundled), and callers wait for that time whenever the
  * SIP engine, call control or the node service restarts. A test compares this checker with typebox's.
  */
+import { isObject } from './json.js';
 
 /** The subset of JSON Schema that `findInvalidParam` understands. */
 export interface Schema<T = unknown> {
@@ -86,10 +87,6 @@ export interface InvalidParam {
   readonly field: string;
   /** What the field must be, such as "an integer of at least 1". */
   readonly expected: string;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isWithin(value: number, min = -Infinity, max = Infinity): boolean {

@@ -132,7 +132,7 @@ export function ageRangeOf(birthDate: string, today: string): readonly [number, 
 }
 
 /** ISO 7064 MOD 11-2, as GB 11643 requires. */
-function withCheckCharacter(digits: string): string {
+export function withCheckCharacter(digits: string): string {
   const sum = Array.from(digits).reduce((total, digit) => ((total + Number(digit)) * 2) % 11, 0);
   return digits + '10X98765432'.charAt(sum);
 }

@@ -51,7 +51,7 @@ export class EpochFile {
       const state = change(this.#state);
       if (state === this.#state) return;
       const text = `${renderLaunch(state, this.#topology)}\n${JSON.stringify(state)}\n`;
-      await replaceFile(this.#path, text, MODE).catch((error: unknown) => {
+      await replaceFile(this.#path, text, { mode: MODE }).catch((error: unknown) => {
         throw drErrors.DR_EPOCH_FILE({ what: 'write', path: this.#path, problem: String(error) }, error);
       });
       this.#state = state;

@@ -2,12 +2,13 @@
  * The certificate with which a service authenticates to other hosts and signs its records. The cluster CA issues one
  * for each service on each host, with the common name `<service>.<host ID>`.
  */
-import { createHash, createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
+import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import type { Clock } from '../base/clock.js';
+import { sha256Of } from '../base/sha256.js';
 import { pkiErrors } from './errors.js';
 
 export interface ServiceName {
@@ -44,9 +45,7 @@ export interface Credentials {
 }
 
 export function fingerprintOf(publicKey: KeyObject): string {
-  return createHash('sha256')
-    .update(publicKey.export({ format: 'der', type: 'spki' }))
-    .digest('hex');
+  return sha256Of(publicKey.export({ format: 'der', type: 'spki' }));
 }
 
 /** Returns the TLS option `checkServerIdentity` that also requires the server's pinned key. */

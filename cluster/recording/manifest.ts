@@ -1,5 +1,5 @@
 /** Signs and verifies the manifest of a recording part. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '../base/sha256.js';
 import type { PartManifest, SegmentEntry, StoredPart } from '../contracts/recorder.js';
 import type { Credentials } from '../pki/credentials.js';
 import { findSigner, signValue, type Signature } from '../pki/signature.js';
@@ -22,10 +22,6 @@ export function findManifestSigner(
 ): string | undefined {
   const signer = signature === undefined ? undefined : findSigner(ca, PURPOSE, manifest, signature);
   return signer?.service === 'recorder' ? signer.hostId : undefined;
-}
-
-export function sha256Of(data: Uint8Array | string): string {
-  return createHash('sha256').update(data).digest('hex');
 }
 
 /** Returns whether `data` is the segment that a manifest entry describes. */

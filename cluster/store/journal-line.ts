@@ -2,7 +2,7 @@
  * The journal line format: `<16 hex digits of SHA-256> <JSON>\n`. The checksum reveals a truncated or corrupted line.
  * JSON contains no raw newline, so the following lines can still be found. Pure.
  */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '../base/sha256.js';
 
 /**
  * A keyed value that must survive a crash, even after its entry has left the journal. An undefined value deletes the
@@ -55,7 +55,7 @@ const SUM_LENGTH = 16;
 const NEWLINE = 0x0a;
 
 function sumOf(json: string | Buffer): string {
-  return createHash('sha256').update(json).digest('hex').slice(0, SUM_LENGTH);
+  return sha256Of(json).slice(0, SUM_LENGTH);
 }
 
 function encode(line: object): Buffer {

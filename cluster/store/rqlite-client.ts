@@ -9,6 +9,7 @@ import { Agent } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
 import type { Clock, Timer } from '../base/clock.js';
+import { fieldsOf, type Fields } from '../base/json.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { QueryBatcher } from './query-batcher.js';
@@ -45,12 +46,6 @@ export interface RqliteClientOptions {
   /** `plain` is only for a private rqlited on loopback. */
   readonly access: StoreAccess | 'plain';
   readonly clock: Clock;
-}
-
-type Fields = Readonly<Record<string, unknown>>;
-
-function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
 function textOf(value: unknown): string {

@@ -2,13 +2,13 @@
 import {
   createCipheriv,
   createDecipheriv,
-  createHash,
   createPrivateKey,
   createPublicKey,
   diffieHellman,
   generateKeyPairSync,
   hkdfSync,
 } from 'node:crypto';
+import { sha256Of } from '../base/sha256.js';
 import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
 
 export const COMMENT_LENGTH_MAX = 500;
@@ -21,7 +21,7 @@ export interface FetchedAnswers {
 }
 
 export function hashToken(token: string): string {
-  return createHash('sha256').update(token).digest('hex');
+  return sha256Of(token);
 }
 
 /**

@@ -6,6 +6,7 @@
  * - Agents: 1001 to 1012, with PINs 4001 to 4012.
  */
 import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Layout } from '#cluster/base/site-layout.js';
 import { hashPin, makeHa1, type ScryptCost } from '../secrets/telephony-secrets.js';
 
@@ -114,7 +115,7 @@ export function exampleTelephony(layout: Layout = 'pair+dr', lan = '10.77.0'): u
     version: 1,
     realm: REALM,
     // As public as the demo passwords.
-    sharedSecret: createHash('sha256').update(REALM).digest('hex'),
+    sharedSecret: sha256Of(REALM),
     seats: Object.keys(SEATS).map((extension, index) => makeSeat(extension, index, layout)),
     // The simulated phones, and real phones on an attached LAN. The HIS host, 10.77.0.30, is in neither network.
     phoneNetworks: [`${lan}.96/27`, `${lan}.128/26`],

@@ -1,5 +1,5 @@
 /** The devices config as a part of the telephony config. Pure. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { DeviceOptions, Devices } from '../schema/devices.js';
 import type { Telephony } from '../schema/telephony.js';
 import { mediaNetworksOf } from './media-networks.js';
@@ -48,7 +48,7 @@ export function deviceRevisionOf(one: object): string {
   const hidden = ['ha1', 'password', 'provisioningKey', 'departments', 'skills', 'takesEmergencies'];
   const fields = Object.entries(one).filter(([key]) => !hidden.includes(key));
   const text = JSON.stringify(fields.sort(([a], [b]) => (a < b ? -1 : 1)));
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+  return sha256Of(text).slice(0, 16);
 }
 
 /** Lists the media networks that `after` no longer has, together with those removed within the last day. */

@@ -2,7 +2,7 @@
  * The staff config: the agents and the duties of each seat. This part of the telephony config can be changed at run
  * time. Pure.
  */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { configErrors } from '../errors.js';
 import type { SeatDuties, StaffChange, Telephony, TelephonyAgent } from '../schema/telephony.js';
 
@@ -17,7 +17,7 @@ export interface Staff {
  */
 export function revisionOf(one: TelephonyAgent | SeatDuties): string {
   const fields = Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1));
-  return createHash('sha256').update(JSON.stringify(fields)).digest('hex').slice(0, 16);
+  return sha256Of(JSON.stringify(fields)).slice(0, 16);
 }
 
 export function staffOf({ agents, seats }: Telephony): Staff {

@@ -2,12 +2,13 @@
  * Parses a routing config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
+import { deepFreeze } from '#cluster/base/json.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { RECORDING_DECLINE_KEY } from '#cluster/base/recording-policy.js';
 import { RESERVED_KEYS } from '../flows/model/flow-steps.js';
 import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
-import { deepFreeze, invalidConfig, type Problem } from '../schema/problems.js';
+import { invalidConfig, type Problem } from '../schema/problems.js';
 import { RoutingConfigSchema, type Routing } from '../schema/routing.js';
 
 interface Reference {

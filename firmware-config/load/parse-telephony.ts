@@ -2,9 +2,10 @@
  * Parses a telephony config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
+import { deepFreeze } from '#cluster/base/json.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { deepFreeze, invalidConfig } from '../schema/problems.js';
+import { invalidConfig } from '../schema/problems.js';
 import { TelephonyConfigSchema, type Telephony } from '../schema/telephony.js';
 
 /**

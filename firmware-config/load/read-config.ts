@@ -5,10 +5,11 @@
  */
 import { readFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
+import { deepFreeze } from '#cluster/base/json.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { configErrors } from '../errors.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
-import { deepFreeze, invalidConfig, type ConfigKind } from '../schema/problems.js';
+import { invalidConfig, type ConfigKind } from '../schema/problems.js';
 import { openSealed } from './sealed-config.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';

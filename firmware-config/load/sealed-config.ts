@@ -5,7 +5,7 @@
  *
  *     { "seal": "<sha256 in hex>", "config": { ... } }
  */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConfigKind } from '../schema/problems.js';
 
 /**
@@ -16,7 +16,7 @@ export const SCHEMA_RELEASE = 26;
 
 function digest(kind: ConfigKind, config: unknown): string {
   const text = `${kind} ${String(SCHEMA_RELEASE)} ${JSON.stringify(config)}`;
-  return createHash('sha256').update(text).digest('hex');
+  return sha256Of(text);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The file that enables speech recognition on a node. `wardline speech` writes it. */
-import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { replaceFile } from '#cluster/base/durable-file.js';
 
 /** The files of each kind of model, as sherpa-onnx loads them. */
 export const MODEL_FILES = {
@@ -38,10 +39,7 @@ export async function readSetting(file: string): Promise<RecogniserSetting> {
 
 /** Replaces the file atomically. It holds no secret, and two other users' processes read it. */
 export async function writeSetting(file: string, setting: RecogniserSetting): Promise<void> {
-  const draft = `${file}.new`;
   await mkdir(dirname(file), { recursive: true });
   await chmod(dirname(file), 0o755);
-  await writeFile(draft, `${JSON.stringify(setting, undefined, 2)}\n`, { flush: true });
-  await chmod(draft, 0o644);
-  await rename(draft, file);
+  await replaceFile(file, `${JSON.stringify(setting, undefined, 2)}\n`, { mode: 0o644 });
 }

@@ -5,6 +5,7 @@ import { waitAtMost, type Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Client } from '#cluster/base/contract.js';
+import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
 import { digestFile, type BackupFolder } from './backup-folder.js';
 import type { BackupHost } from './backup-host.js';
 import type { BackupContract, BackupInfo, ListedBackup, NodeBackups } from './contract.js';
@@ -28,6 +29,7 @@ const BUSY_ANSWER_TIMEOUT_MS = 12_000;
 
 export class BackupCopies {
   readonly #options: BackupCopiesOptions;
+  readonly #files: Collection<ListedBackup>;
   #known: readonly ListedBackup[] = [];
   #problem: string | null = null;
   #last = Promise.resolve();
@@ -35,6 +37,14 @@ export class BackupCopies {
 
   constructor(options: BackupCopiesOptions) {
     this.#options = options;
+    this.#files = {
+      sourcesOf: ({ nodeIds }) => nodeIds.filter((id) => id !== options.host.nodeId),
+      copy: (backup, nodeId) => this.#copy(backup, nodeId),
+      remove: async ({ backupId }) => {
+        await options.folder.remove(backupId);
+        options.log.info({ backupId }, 'deleted an expired backup');
+      },
+    };
   }
 
   /** The result of the last `list`. */
@@ -119,7 +129,8 @@ export class BackupCopies {
     await this.list();
     const backup = await this.get(backupId);
     const own = await digestFile(path).catch(() => undefined);
-    if (own?.sha256 !== backup.sha256) await this.#fetch(backup);
+    if (own?.sha256 !== backup.sha256 && !(await pullFile(this.#files, backup)))
+      throw backupErrors.BACKUP_NOT_FOUND({ backupId });
     return path;
   }
 
@@ -156,40 +167,35 @@ export class BackupCopies {
   }
 
   async #sync(): Promise<string | null> {
-    const { host, folder, findRetention, clock, log } = this.#options;
+    const { host, folder, findRetention, clock } = this.#options;
     await folder.removeLeftovers(clock.wallMs());
     const [all, retention] = [await this.list(), await findRetention()];
     const kept = retention === undefined ? all : decideKept(all, retention);
     const isHere = ({ nodeIds }: ListedBackup): boolean => nodeIds.includes(host.nodeId);
-    for (const { backupId } of all.filter((one) => isHere(one) && !kept.includes(one))) {
-      await folder.remove(backupId);
-      log.info({ backupId }, 'deleted an expired backup');
-    }
-    let problem: string | null = null;
-    for (const backup of kept.filter((one) => !isHere(one)))
-      await this.#fetch(backup).catch((error: unknown) => (problem ??= describeErrorChain(error)));
-    return problem;
+    const [failure] = await syncFiles(this.#files, {
+      missing: kept.filter((one) => !isHere(one)),
+      obsolete: all.filter((one) => isHere(one) && !kept.includes(one)),
+    });
+    if (failure === undefined) return null;
+    return describeErrorChain(
+      failure.error ?? backupErrors.BACKUP_NOT_FOUND({ backupId: failure.file.backupId }),
+    );
   }
 
-  async #fetch(backup: ListedBackup): Promise<void> {
-    const { host, folder, log } = this.#options;
-    const { nodeIds, ...info } = backup;
+  async #copy({ nodeIds: _nodeIds, ...info }: ListedBackup, nodeId: string): Promise<boolean> {
+    const { folder, log } = this.#options;
     await folder.assertSpace(info.bytes);
     const work = await folder.createWork();
     const file = `${work}/copy`;
     try {
-      for (const nodeId of nodeIds.filter((id) => id !== host.nodeId)) {
-        try {
-          const chunks = this.read({ ...info, nodeIds: [nodeId] });
-          await pipeline(chunks, createWriteStream(file, { mode: 0o600, flush: true }));
-          if ((await digestFile(file)).sha256 !== info.sha256) throw new Error('its checksum is wrong');
-          await folder.add(file, info);
-          return;
-        } catch (error) {
-          log.warn({ err: error, nodeId, backupId: info.backupId }, 'cannot copy a backup from this node');
-        }
-      }
-      throw backupErrors.BACKUP_NOT_FOUND({ backupId: info.backupId });
+      const chunks = this.read({ ...info, nodeIds: [nodeId] });
+      await pipeline(chunks, createWriteStream(file, { mode: 0o600, flush: true }));
+      if ((await digestFile(file)).sha256 !== info.sha256) throw new Error('its checksum is wrong');
+      await folder.add(file, info);
+      return true;
+    } catch (error) {
+      log.warn({ err: error, nodeId, backupId: info.backupId }, 'cannot copy a backup from this node');
+      return false;
     } finally {
       await folder.removeWork(work);
     }

@@ -3,16 +3,16 @@
  * `manifest.json`, `sealed-rows.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
  */
 import { spawn } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, createWriteStream } from 'node:fs';
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { buffer, text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { findJson } from '#cluster/audit/verify-log.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, errorChain, isOperatingError } from '#cluster/base/errors.js';
+import { findJson } from '#cluster/base/json.js';
 import * as schema from '#cluster/base/params.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { allCasOf } from '#cluster/base/ca-file.js';
 import { downloadDatabase } from '#cluster/store/database-file.js';
@@ -79,7 +79,6 @@ export const STORE_COPIES = 3;
 const SMALL_MEMBER_BYTES_MAX = 4 * 1024 * 1024;
 const QUERY_TIMEOUT_MS = 3_600_000;
 
-const sha256Of = (content: Buffer | string): string => createHash('sha256').update(content).digest('hex');
 const damaged = (problem: string, cause?: unknown): Error => backupErrors.BACKUP_DAMAGED({ problem }, cause);
 
 /** Yields what tar prints. Archives are only read this way, so that a forged one cannot create files. */

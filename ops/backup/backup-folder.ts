@@ -2,11 +2,11 @@
  * The backups on this node's disk. Each is `<ID>.tar.gz.gpg` with its description in `<ID>.json`, so the list needs no
  * store. Only verified files are added. Uploads and decrypted files are in the subfolder `staging`.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { randomUUID } from 'node:crypto';
 import { mkdir, open, readdir, readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { replaceFile } from '#cluster/base/durable-file.js';
+import { hashFile } from '#cluster/base/sha256.js';
 import { CHUNK_BYTES, type BackupInfo } from './contract.js';
 import { backupErrors } from './errors.js';
 
@@ -27,9 +27,7 @@ export function assertSpace(node: string, freeBytes: number, neededBytes: number
 }
 
 export async function digestFile(path: string): Promise<Pick<BackupInfo, 'bytes' | 'sha256'>> {
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
-  return { bytes: (await stat(path)).size, sha256: hash.digest('hex') };
+  return { bytes: (await stat(path)).size, sha256: await hashFile(path) };
 }
 
 function checked(backupId: string): string {

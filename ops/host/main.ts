@@ -9,7 +9,7 @@
  * Invariant: no call depends on this process.
  */
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
@@ -63,8 +63,4 @@ async function main(): Promise<void> {
   });
 }
 
-main().catch((error: unknown) => {
-  const action = isOperatingError(error) ? `\n${error.action}` : '';
-  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
-  process.exit(1);
-});
+main().catch(exitOnError);

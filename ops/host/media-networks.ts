@@ -1,6 +1,7 @@
 /** The method that keeps the firewall's media networks in step with the phones and trunks in the panel. */
-import { open, rename } from 'node:fs/promises';
+import { replaceFile } from '#cluster/base/durable-file.js';
 import { runCommand } from '#cluster/base/run-command.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { mediaSourcesPath, renderMediaSources } from '#firmware-config/render/nftables.js';
 import { hostErrors } from './errors.js';
 import type { HostContext, HostHandlers } from './host-context.js';
@@ -14,21 +15,14 @@ export function mediaNetworks({
 }: Pick<HostContext, 'node' | 'clock' | 'log'>): HostHandlers<'setMediaNetworks'> {
   const path = mediaSourcesPath(node);
   let applied: string | undefined;
-  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = createSerialQueue();
   const apply = async (networks: readonly string[]): Promise<null> => {
     const commands = renderMediaSources(networks);
     if (commands === applied || node.loopbackAddress !== undefined) return null;
     applied = undefined;
     // The firewall includes the file, so save only what nft has accepted, and never a part of it.
     await runCommand(['nft', '-f', '-'], { clock, input: commands });
-    const file = await open(`${path}.new`, 'w', 0o600);
-    try {
-      await file.writeFile(commands);
-      await file.datasync();
-    } finally {
-      await file.close();
-    }
-    await rename(`${path}.new`, path);
+    await replaceFile(path, commands);
     applied = commands;
     log.info({ networks }, 'media networks applied');
     return null;
@@ -40,9 +34,7 @@ export function mediaNetworks({
           field: 'networks',
           problem: 'expected IPv4 addresses or networks',
         });
-      const done = last.then(() => apply(networks));
-      last = done.catch(() => undefined);
-      return done;
+      return inTurn(() => apply(networks));
     },
   };
 }

@@ -5,10 +5,6 @@ import type { CeremonyRecord, ConsoleStatus, JournalReport } from '#cluster/cont
 
 const DETAIL_LENGTH_MAX = 400;
 
-function dateOf(wallMs: number): string {
-  return utcDayOf(wallMs);
-}
-
 /** Replaces control characters, with which an account name from the panel could forge a line on the terminal. */
 function table(rows: readonly (readonly string[])[]): string {
   const clean = rows.map((row) => row.map((cell) => cell.replace(/\p{C}/gu, '?')));
@@ -37,10 +33,10 @@ export function formatKeys(keys: readonly VaultKey[]): string {
       key.retentionClass,
       key.period,
       key.fingerprint.toUpperCase(),
-      dateOf(key.expiresWallMs),
+      utcDayOf(key.expiresWallMs),
       key.destroyedWallMs === null
-        ? dateOf(key.destroyableWallMs)
-        : `destroyed ${dateOf(key.destroyedWallMs)}`,
+        ? utcDayOf(key.destroyableWallMs)
+        : `destroyed ${utcDayOf(key.destroyedWallMs)}`,
     ]),
   ]);
 }

@@ -7,10 +7,10 @@ import { createServer } from 'node:https';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { readJson } from '#cluster/pki/mtls-rpc.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { membershipErrors } from '../membership/errors.js';
-import { sha256 } from '../membership/state-files.js';
 import type { SetupDefaults, SetupResult } from './answers.js';
 
 export interface WizardOptions {
@@ -63,7 +63,7 @@ export async function runWizard(options: WizardOptions): Promise<SetupResult> {
   const result = new Promise<SetupResult>((resolve, reject) => {
     const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
       if (request.method !== 'POST') return sendPage(options.pages, request.url ?? '', response);
-      if (sha256(normaliseCode(String(request.headers['x-setup-code']))) !== sha256(normaliseCode(code)))
+      if (sha256Of(normaliseCode(String(request.headers['x-setup-code']))) !== sha256Of(normaliseCode(code)))
         throw membershipErrors.SETUP_WRONG_CODE();
       if (request.url !== '/setup/install') {
         sendJson(response, 200, options.defaults);

@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { findFileText } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { InvitationRequest, InvitationStatus } from '#cluster/contracts/membership.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
@@ -17,7 +18,6 @@ import {
   fingerprintOfPem,
   getFullState,
   mapKeys,
-  sha256,
   StateFile,
   stateFile,
   stateFor,
@@ -101,7 +101,7 @@ export class Invitations {
       expiresWallMs: Math.floor(clock.wallMs()) + VALID_MS,
       words: '',
       request,
-      secretHash: sha256(secret),
+      secretHash: sha256Of(secret),
     };
     await this.#save(invitation);
     const own = getHost(site, node.nodeId);
@@ -218,7 +218,7 @@ export class Invitations {
     applicant: Applicant,
   ): Promise<{ invitation: Invitation; state: FullState; publicKeys: HostKeys }> {
     const { node, clock } = this.#options;
-    const secretHash = sha256(applicant.secret);
+    const secretHash = sha256Of(applicant.secret);
     const invitation = (await this.#read()).find((one) => one.secretHash === secretHash);
     if (invitation === undefined)
       throw membershipErrors.JOIN_TOKEN_INVALID({ problem: 'it is unknown or was withdrawn' });

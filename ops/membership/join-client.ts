@@ -3,13 +3,14 @@ import { request } from 'node:https';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Client } from '#cluster/base/contract.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
 import { mtlsClient, readJson } from '#cluster/pki/mtls-rpc.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { Admission, JoinContract, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { signClaim } from './join-key.js';
-import { sha256, type HostKeys } from './state-files.js';
+import type { HostKeys } from './state-files.js';
 import { parseToken, pinOf, verificationWords, type JoinToken, type SponsorIdentity } from './token.js';
 
 export interface JoinOptions<Checked> {
@@ -98,7 +99,7 @@ export async function requestAdmission<Checked>(
   const { hostId, site } = await sponsor('preview', applicant());
   const checked = await options.check(site, hostId);
   let admission = await sponsor('join', applicant());
-  options.onWaiting(hostId, verificationWords(sha256(token.secret), publicKeys));
+  options.onWaiting(hostId, verificationWords(sha256Of(token.secret), publicKeys));
   let answeredMs = clock.monotonicMs();
   while (admission === null) {
     await clock.sleep(POLL_INTERVAL_MS);

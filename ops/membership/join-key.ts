@@ -4,7 +4,8 @@
  */
 import { createPrivateKey, createPublicKey, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
-import { sha256, type HostKeys } from './state-files.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import type { HostKeys } from './state-files.js';
 
 /** What a proof is valid for: one token of one node, and the keys of one machine. */
 export interface JoinClaim {
@@ -17,7 +18,7 @@ export interface JoinClaim {
 const ED25519_PREFIX = '302e020100300506032b657004220420';
 
 function privateKeyOf(joinKey: string): KeyObject {
-  const key = Buffer.from(ED25519_PREFIX + sha256(normaliseCode(joinKey)), 'hex');
+  const key = Buffer.from(ED25519_PREFIX + sha256Of(normaliseCode(joinKey)), 'hex');
   return createPrivateKey({ key, format: 'der', type: 'pkcs8' });
 }
 

@@ -8,6 +8,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
 import { implement, type Client, type Handlers } from '#cluster/base/contract.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type {
   MembershipContract,
   MembershipStatus,
@@ -76,7 +77,7 @@ export class MembershipService {
   readonly #options: MembershipOptions;
   readonly #invitations: Invitations;
   readonly #clients = new Map<string, Client<PeerContract & UpgradePeerContract>>();
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   #retriedMs = -Infinity;
 
   constructor(options: MembershipOptions) {
@@ -173,12 +174,6 @@ export class MembershipService {
     log.info('every node is upgraded; restarting the business process with its own store login');
     await mustBorrowFile(node).write(false);
     await startApply();
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(work);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   async #status(): Promise<MembershipStatus> {

@@ -1,5 +1,6 @@
 /** Computes the revisions of the site state that replace the site's keys (docs/adr/0072). */
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import {
   ROTATION_PHASES,
   type RotationPhase,
@@ -9,7 +10,7 @@ import {
 import { hostsOf } from '#firmware-config/derive/site-nodes.js';
 import { createNextCa } from '#firmware-config/secrets/cluster-ca.js';
 import { membershipErrors } from './errors.js';
-import { sha256, type FullState, type SiteSecrets, type SiteState } from './state-files.js';
+import type { FullState, SiteSecrets, SiteState } from './state-files.js';
 
 /** Only one node generates keys, so that two panels cannot start two different rotations. */
 export function leaderOf({ site }: SiteState): string {
@@ -30,7 +31,7 @@ export function describeRotation(state: SiteState | undefined): RotationStatus {
 
 /** Equal on hosts that agree about the members and the rotation. */
 export function digestOf({ revision, publicKeys, rotation }: SiteState): string {
-  return sha256(JSON.stringify([revision, publicKeys, rotation]));
+  return sha256Of(JSON.stringify([revision, publicKeys, rotation]));
 }
 
 /** Each phase restarts a host's rqlited, so a host gets it only in its turn, and the store keeps its quorum. */

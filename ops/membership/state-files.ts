@@ -1,7 +1,8 @@
 /** The membership of a site made by `wardline init`, as each of its hosts keeps it on disk. Only root can read it. */
-import { createHash, createPublicKey, X509Certificate } from 'node:crypto';
+import { createPublicKey, X509Certificate } from 'node:crypto';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { RotationPhase } from '#cluster/contracts/membership.js';
 import { fingerprintOf, type Members } from '#cluster/pki/credentials.js';
 import { hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
@@ -115,10 +116,6 @@ export async function getFullState(node: NodeConfig): Promise<FullState> {
   return { ...state, secrets: state.secrets };
 }
 
-export function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
-}
-
 export function createPrivatePem(): string {
   return createKey().export({ format: 'pem', type: 'pkcs8' }).toString();
 }
@@ -154,7 +151,9 @@ export function issueFiles(state: FullState, hostId: string, nowWallMs: number):
   const names = files.map(({ path }) => path);
   const cas = [secrets.ca.certificate, secrets.otherCa?.certificate];
   return {
-    stamp: sha256(JSON.stringify([isVaultHost ? '' : secrets.storeKey, publicKeys, names, secretFiles, cas])),
+    stamp: sha256Of(
+      JSON.stringify([isVaultHost ? '' : secrets.storeKey, publicKeys, names, secretFiles, cas]),
+    ),
     files,
   };
 }

@@ -1,6 +1,7 @@
 /** Join tokens and verification words. Pure. */
+import { sha256Of } from '#cluster/base/sha256.js';
 import { membershipErrors } from './errors.js';
-import { sha256, type HostKeys } from './state-files.js';
+import type { HostKeys } from './state-files.js';
 
 export interface JoinToken {
   /** The host service that created the token. */
@@ -31,7 +32,7 @@ const WORD_COUNT = 5;
 
 /** The pin covers the host's own key as well as the CA, because a replaced node's disk holds the CA's key. */
 export function pinOf({ hostId, ca, fingerprint }: SponsorIdentity): string {
-  return sha256(JSON.stringify([hostId, ca, fingerprint])).slice(0, 32);
+  return sha256Of(JSON.stringify([hostId, ca, fingerprint])).slice(0, 32);
 }
 
 export function formatToken({ address, port, secret, pin }: JoinToken): string {
@@ -54,6 +55,6 @@ export function parseToken(text: string): JoinToken {
 
 /** The console and the panel each compute the words, so they match only if both sides see the same keys. */
 export function verificationWords(secretHash: string, publicKeys: HostKeys): string {
-  const digest = Buffer.from(sha256(JSON.stringify([secretHash, publicKeys])), 'hex');
+  const digest = Buffer.from(sha256Of(JSON.stringify([secretHash, publicKeys])), 'hex');
   return Array.from(digest.subarray(0, WORD_COUNT), (byte) => WORDS[byte % WORDS.length]).join(' ');
 }

@@ -1,10 +1,10 @@
 /** Adds Node and rqlited to a release, and decides whether they make it lab-only. */
-import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { copyFile, cp, mkdir, readdir, readFile } from 'node:fs/promises';
+import { copyFile, cp, mkdir, readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
+import { hashFile } from '#cluster/base/sha256.js';
 import { FAULTY_RQLITED } from '#cluster/base/snapshot-fault.js';
 import { findRqlited } from './find-rqlited.js';
 import { packageErrors } from './errors.js';
@@ -48,14 +48,8 @@ export function decideLabOnlyReasons(node: Runtime, rqlited: Runtime, nowWallMs:
   ];
 }
 
-async function sha256Of(path: string): Promise<string> {
-  return createHash('sha256')
-    .update(await readFile(path))
-    .digest('hex');
-}
-
 async function assertChecksum(option: string, { path, sha256 }: PinnedArchive): Promise<void> {
-  const found = await sha256Of(path).catch((error: unknown) => {
+  const found = await hashFile(path).catch((error: unknown) => {
     throw packageErrors.PACKAGE_BAD_INPUT({ option, problem: `cannot read ${path}` }, error);
   });
   if (found !== sha256.toLowerCase())
@@ -98,7 +92,7 @@ async function install(
   const [version = ''] = (await runCommand(['sh', '-c', '"$0" "$1" 2>&1', target, flag], options)).split(
     '\n',
   );
-  return { version, sha256: await sha256Of(target), isPinned };
+  return { version, sha256: await hashFile(target), isPinned };
 }
 
 /**

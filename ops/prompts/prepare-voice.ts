@@ -5,6 +5,7 @@
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
+import { batchesOf } from '#cluster/base/lists.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { WAV_RATE } from '#firmware-config/speech/a-law-wav.js';
 import { ENGLISH_WORDS } from '#firmware-config/speech/model/value-words.js';
@@ -60,8 +61,7 @@ async function readSyllables(clock: Clock): Promise<Map<string, Float32Array>> {
     .filter((file) => file.endsWith(SPEAKER))
     .sort();
   const syllables = new Map<string, Float32Array>();
-  for (let from = 0; from < files.length; from += FILES_PER_RUN) {
-    const batch = files.slice(from, from + FILES_PER_RUN);
+  for (const batch of batchesOf(files, FILES_PER_RUN)) {
     const clips = await decode(
       batch.map((file) => `${RECORDINGS}/${file}`),
       clock,

@@ -3,7 +3,7 @@
  * followed by the signer's certificate and the signature, both in base64 and joined by a dot. The signature covers the
  * certificate and the SHA-256 of the file without those two.
  */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Credentials, ServiceName } from '#cluster/pki/credentials.js';
 import { findSigner, signValue } from '#cluster/pki/signature.js';
 
@@ -11,7 +11,7 @@ export const MARK = 'wardline-signature:';
 const PURPOSE = 'operation report';
 
 function signedValue(unsigned: Buffer, certificate: string): object {
-  return { sha256: createHash('sha256').update(unsigned).digest('hex'), certificate };
+  return { sha256: sha256Of(unsigned), certificate };
 }
 
 /** Inserts the signature after the last `MARK`. */

@@ -6,7 +6,7 @@
  * Invariant: this process and its children have no network but their own loopback interface, and none of the site's keys.
  */
 import { RealClock } from '#cluster/base/clock.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
@@ -42,12 +42,7 @@ async function main(): Promise<void> {
   await serveRpc(shadowFiles(node).socket, methods, 0o660);
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log }).ready();
-  process.once('SIGTERM', () => void service.remove().then(() => process.exit(0), fail));
+  process.once('SIGTERM', () => void service.remove().then(() => process.exit(0), exitOnError));
 }
 
-function fail(error: unknown): never {
-  process.stderr.write(`${describeErrorChain(error)}\n`);
-  process.exit(1);
-}
-
-main().catch(fail);
+main().catch(exitOnError);

@@ -1,5 +1,5 @@
 /** The figures by which a restored copy is compared with production, which keeps changing meanwhile. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Findings } from '../runner/plan.js';
 
@@ -25,7 +25,7 @@ export async function readSummary(store: Pick<StorePort, 'query'>, sinceWallMs: 
   ]);
   return {
     ...Object.fromEntries(Object.keys(COUNTED).map((name) => [name, Number(row[name])])),
-    configDigest: createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 16),
+    configDigest: sha256Of(JSON.stringify(lines)).slice(0, 16),
   };
 }
 

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { chmod, copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
-import { hashFile } from '#firmware-config/speech/hash-file.js';
+import { hashFile } from '#cluster/base/sha256.js';
 import {
   MODEL_FILES,
   readSetting,

@@ -2,9 +2,9 @@
  * The part of an upgrade that changes a machine. It runs as root in wardline-upgrade.service, because it stops the host
  * service and writes outside its sandbox. Each phase is on disk before its work starts.
  */
-import { open, readdir, rename, rm, symlink } from 'node:fs/promises';
+import { readdir, rename, rm, symlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { findFileText } from '#cluster/base/durable-file.js';
+import { findFileText, syncPath } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
@@ -52,8 +52,7 @@ async function replaceLink(path: string, target: string): Promise<void> {
   await rm(`${path}.new`, { force: true });
   await symlink(target, `${path}.new`);
   await rename(`${path}.new`, path);
-  const folder = await open(dirname(path), 'r');
-  await folder.sync().finally(() => folder.close());
+  await syncPath(dirname(path));
 }
 
 export class UpgradeJob {

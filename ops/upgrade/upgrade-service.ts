@@ -8,6 +8,7 @@ import { buffer } from 'node:stream/consumers';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { method, type Client, type Handlers } from '#cluster/base/contract.js';
 import { integer } from '#cluster/base/params.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import {
   UPGRADE_CONTRACT,
   type UpgradeContract,
@@ -46,7 +47,8 @@ const CHUNK_BYTES = 512 * 1024;
 export class UpgradeService {
   readonly #options: UpgradeServiceOptions;
   readonly #partPath: string;
-  #queue: Promise<unknown> = Promise.resolve();
+  /** No chunk may be written between the verification of a file and its move. */
+  readonly #inTurn = createSerialQueue();
   #download: { error?: Error } | undefined;
 
   constructor(options: UpgradeServiceOptions) {
@@ -83,13 +85,6 @@ export class UpgradeService {
         return { base64: chunk.toString('base64') };
       },
     };
-  }
-
-  /** No chunk may be written between the verification of a file and its move. */
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(work);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   /** Runs `work` on the incomplete file, and deletes that if it fails. */

@@ -3,8 +3,8 @@
  * to an account whose only role is `integration`. It is shown once and stored as a digest in the account, so every node
  * can verify it without a quorum. It has 256 random bits and so needs no slow hash.
  */
-import { createHash } from 'node:crypto';
 import type { Rng } from '#cluster/base/rng.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { IdentityCache } from './identity-cache.js';
 import type { Session } from './identity.js';
 import { isApiClient } from './model/roles.js';
@@ -19,7 +19,7 @@ export function generateApiKey(rng: Rng): string {
 }
 
 export function hashApiKey(key: string): string {
-  return createHash('sha256').update(key).digest('hex');
+  return sha256Of(key);
 }
 
 /**

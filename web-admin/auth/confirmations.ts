@@ -1,6 +1,6 @@
 /** Confirmation of an account by two other people, who vouch that its owner holds its password and factors. */
-import { createHash } from 'node:crypto';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import {
   assignedRolesOf,
   confirm,
@@ -53,9 +53,7 @@ function digestOf(account: AccountRecord): string {
     reset?.wallMs,
     passkeys.map(({ publicKey }) => publicKey),
   ];
-  return createHash('sha256')
-    .update(JSON.stringify([accountId, displayName, rights, credentials]))
-    .digest('hex');
+  return sha256Of(JSON.stringify([accountId, displayName, rights, credentials]));
 }
 
 /** Only the account's own sessions see this code. A confirmer who hears it from the owner knows who has enrolled. */

@@ -2,8 +2,8 @@
  * One-time codes with which a person takes possession of an account: a founder's code creates one, and an enrolment code
  * opens a new or reset one. A code has 100 random bits, so a fast hash is enough.
  */
-import { createHash } from 'node:crypto';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { CONFIRMED, endConfirmation, trustOf } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord, OneTimeCode } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
@@ -26,7 +26,7 @@ export interface IssuedCode {
 }
 
 function hashCode(text: string): string {
-  return createHash('sha256').update(normaliseCode(text)).digest('hex');
+  return sha256Of(normaliseCode(text));
 }
 
 export function issueCode({ options: { rng, clock } }: Identity): IssuedCode {

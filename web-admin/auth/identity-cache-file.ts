@@ -1,11 +1,11 @@
 /** Stores the cached identity data in a file that only the panel can read. The file is replaced atomically. */
-import { open, readFile, rename } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
+import { replaceFile } from '#cluster/base/durable-file.js';
 import type { IdentitySnapshot } from '#cluster/store/identity/identity-port.js';
 import type { CacheFilePort } from './identity-cache.js';
 
 export class IdentityCacheFile implements CacheFilePort {
   readonly #path: string;
-  #last: Promise<unknown> = Promise.resolve();
 
   constructor(path: string) {
     this.#path = path;
@@ -26,21 +26,7 @@ export class IdentityCacheFile implements CacheFilePort {
     return snapshot === undefined || 'hasSeals' in snapshot ? undefined : snapshot;
   }
 
-  /** Writes are serialised because they share one temporary file. */
   write(snapshot: IdentitySnapshot): Promise<void> {
-    const next = this.#last.then(() => this.#replace(JSON.stringify({ ...snapshot, hasSeals: true })));
-    this.#last = next.catch(() => undefined);
-    return next;
-  }
-
-  async #replace(text: string): Promise<void> {
-    const file = await open(`${this.#path}.new`, 'w', 0o600);
-    try {
-      await file.writeFile(text);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await rename(`${this.#path}.new`, this.#path);
+    return replaceFile(this.#path, JSON.stringify({ ...snapshot, hasSeals: true }));
   }
 }

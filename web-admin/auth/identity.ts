@@ -37,7 +37,7 @@ import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';
 import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
 import { encodeBase32 } from '#cluster/base/base32.js';
-import { decodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
+import { findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { assignedRolesOf, needsConfirmation } from '#cluster/store/identity/account-trust.js';
 import type { ApprovalRule } from './model/approval-actions.js';
@@ -626,7 +626,6 @@ export class Identity {
   }
 
   #isCodeRight(accountId: string, key: string, code: string): boolean {
-    decodeBase32(key);
     const step = findTotpStep(key, code, this.options.clock.wallMs());
     const factor = `${accountId} ${key}`;
     if (step === undefined || step <= (this.#usedSteps.get(factor) ?? -1)) return false;

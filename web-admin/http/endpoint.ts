@@ -70,6 +70,14 @@ export const LIVE_VIEWERS = [...VIEWERS_AND_API_CLIENTS, 'wallBoard'] as const s
 export const text = (lengthMax: number, description: string, lengthMin = 1) =>
   Type.String({ minLength: lengthMin, maxLength: lengthMax, description });
 
+/** Text that is not only white space. */
+export const filled = (lengthMax: number, description: string) =>
+  Type.String({ pattern: '\\S', maxLength: lengthMax, description });
+
+export const flag = Type.Boolean({ description: 'Use true or false.' });
+
+export const IdParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
+
 export const nullable = <T extends TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
 
 /** Deeply read-only version of a type, used for responses. */

@@ -4,11 +4,11 @@
  * unavailable (continuity rule 21). A version that is incompatible with the node's other configuration is rejected, and
  * the previous version stays active.
  */
-import { createHash } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SignedFile } from '#cluster/store/config/signed-file.js';
 import type { ConfigKind } from '#firmware-config/schema/problems.js';
@@ -132,7 +132,7 @@ export class ActiveConfig<T extends object> {
 
   status(): ConfigStatus<T> {
     const { version, json, acceptedWallMs } = this.#accepted;
-    const sha256 = createHash('sha256').update(json).digest('hex');
+    const sha256 = sha256Of(json);
     return {
       version,
       sha256,

@@ -3,9 +3,10 @@
  * incompatible with the others is rejected. After several changes, none may be compatible with the versions that a node
  * was set up or restarted with; the newest versions of all four are then accepted together or not at all.
  */
+import { deepFreeze } from '#cluster/base/json.js';
 import type { ChangedConfigs } from '#firmware-config/validate/check-together.js';
 import type { Staff } from '#firmware-config/derive/staff.js';
-import { deepFreeze, type ConfigKind } from '#firmware-config/schema/problems.js';
+import type { ConfigKind } from '#firmware-config/schema/problems.js';
 import type { Devices } from '#firmware-config/schema/devices.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';

@@ -1,8 +1,8 @@
 /** Keeps the SIP engine's users, trunk sources and emergency fallback in step with the active configuration. */
-import { createHash } from 'node:crypto';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Client, ParamsOf } from '#cluster/base/contract.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 
 type Request = ParamsOf<SipEngineContract['setPeers']>;
@@ -51,7 +51,7 @@ export class EnginePeers {
   /** Sends the current peers. Call it at start-up and after each change. */
   start(): void {
     const peers = this.#options.peers();
-    this.#wanted = { ...peers, revision: createHash('sha256').update(JSON.stringify(peers)).digest('hex') };
+    this.#wanted = { ...peers, revision: sha256Of(JSON.stringify(peers)) };
     this.#enqueue();
   }
 

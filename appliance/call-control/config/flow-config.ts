@@ -1,5 +1,5 @@
 /** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConfigVersion } from '#cluster/store/config/config-versions-port.js';
 import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
 import { toConfigProblem } from '#firmware-config/flows/flow-problems.js';
@@ -30,7 +30,7 @@ const VERSIONS_KEPT = 5;
 const REVISION_CHARACTERS = 16;
 
 function revisionOf(flow: Flow): string {
-  return createHash('sha256').update(JSON.stringify(flow)).digest('hex').slice(0, REVISION_CHARACTERS);
+  return sha256Of(JSON.stringify(flow)).slice(0, REVISION_CHARACTERS);
 }
 
 export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {

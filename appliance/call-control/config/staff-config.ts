@@ -2,6 +2,7 @@
  * The staff configuration, which can change at run time: agents with their PINs, departments and skills, and the role
  * of each seat. Like the routing, it is kept in the store and in a local file (active-config.ts).
  */
+import { deepFreeze } from '#cluster/base/json.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { getDevice } from '#firmware-config/derive/change-devices.js';
 import {
@@ -11,7 +12,6 @@ import {
   withStaff,
   type Staff,
 } from '#firmware-config/derive/staff.js';
-import { deepFreeze } from '#firmware-config/schema/problems.js';
 import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
 import type { StaffChange, Telephony } from '#firmware-config/schema/telephony.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';

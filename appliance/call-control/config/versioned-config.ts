@@ -2,9 +2,9 @@
  * Manages the versions of a configuration in the store, which users propose, activate and roll back, and the
  * version that is active on this node (active-config.ts).
  */
+import { deepFreeze } from '#cluster/base/json.js';
 import type { ConfigVersionsPort, ConfigVersion } from '#cluster/store/config/config-versions-port.js';
 import { configErrors } from '#firmware-config/errors.js';
-import { deepFreeze } from '#firmware-config/schema/problems.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
 import { ActiveConfig, type ActiveConfigOptions, type ConfigStatus } from './active-config.js';
 

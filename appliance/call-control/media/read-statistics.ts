@@ -1,14 +1,9 @@
 /** Parses per-leg statistics from rtpengine's `query` response. Pure. */
+import { fieldsOf, type Fields } from '#cluster/base/json.js';
 import type { LegQuality, MediaStatistics } from '../ports/media-port.js';
 
-type Fields = Readonly<Record<string, unknown>>;
-
-function fields(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
-}
-
 function list(value: unknown): readonly Fields[] {
-  return Array.isArray(value) ? value.map(fields) : [];
+  return Array.isArray(value) ? value.map(fieldsOf) : [];
 }
 
 function count(value: unknown): number {
@@ -17,7 +12,7 @@ function count(value: unknown): number {
 
 /** rtpengine reports MOS multiplied by ten, jitter in milliseconds and round-trip time in microseconds. */
 function qualityOf(ssrc: unknown): LegQuality | undefined {
-  const average = fields(fields(ssrc)['average MOS']);
+  const average = fieldsOf(fieldsOf(ssrc)['average MOS']);
   const { MOS, jitter, 'round-trip time': roundTrip, 'packet loss': loss } = average;
   if (typeof MOS !== 'number') return undefined;
   return {
@@ -29,12 +24,12 @@ function qualityOf(ssrc: unknown): LegQuality | undefined {
 }
 
 export function readStatistics(answer: Fields): MediaStatistics {
-  const bySsrc = fields(answer['SSRC']);
-  const legs = Object.entries(fields(answer['tags'])).map(([tag, tagInfo]) => {
-    const streams = list(fields(tagInfo)['medias']).flatMap((media) => list(media['streams']));
+  const bySsrc = fieldsOf(answer['SSRC']);
+  const legs = Object.entries(fieldsOf(answer['tags'])).map(([tag, tagInfo]) => {
+    const streams = list(fieldsOf(tagInfo)['medias']).flatMap((media) => list(media['streams']));
     const packets = streams
       .filter((stream) => Array.isArray(stream['flags']) && stream['flags'].includes('RTP'))
-      .reduce((sum, stream) => sum + count(fields(stream['stats'])['packets']), 0);
+      .reduce((sum, stream) => sum + count(fieldsOf(stream['stats'])['packets']), 0);
     // rtpengine 10.5 names a stream's current SSRC; 12.5 lists the recent ones.
     const ssrcs = streams.flatMap((stream) => [stream, ...list(stream['ingress SSRCs'])]);
     const qualities = ssrcs.map((one) => qualityOf(bySsrc[String(one['SSRC'])]));
@@ -47,25 +42,25 @@ export function readStatistics(answer: Fields): MediaStatistics {
 export function readSubscribers(
   answer: Fields,
 ): readonly { readonly tag: string; readonly isAnswered: boolean }[] {
-  return Object.entries(fields(answer['tags'])).flatMap(([tag, tagInfo]) => {
-    const { subscriptions, medias } = fields(tagInfo);
+  return Object.entries(fieldsOf(answer['tags'])).flatMap(([tag, tagInfo]) => {
+    const { subscriptions, medias } = fieldsOf(tagInfo);
     if (!list(subscriptions).some(({ type }) => type === 'pub/sub')) return [];
     const [stream] = list(list(medias)[0]?.['streams']);
-    return { tag, isAnswered: count(fields(stream?.['endpoint'])['port']) > 0 };
+    return { tag, isAnswered: count(fieldsOf(stream?.['endpoint'])['port']) > 0 };
   });
 }
 
 /** Returns the endpoint of a leg's RTP stream as `address:port`. */
 export function readSource(answer: Fields, legTag: string): string | undefined {
-  const [media] = list(fields(fields(answer['tags'])[legTag])['medias']);
-  const { address, port } = fields(list(media?.['streams'])[0]?.['endpoint']);
+  const [media] = list(fieldsOf(fieldsOf(answer['tags'])[legTag])['medias']);
+  const { address, port } = fieldsOf(list(media?.['streams'])[0]?.['endpoint']);
   return typeof address === 'string' ? `${address}:${String(count(port))}` : undefined;
 }
 
 /** Tells rtpengine 12.5 from 10.5 by the response to a query for a call that has had an offer. */
 export function isVersion12(answer: Fields): boolean {
-  return Object.values(fields(answer['tags'])).some((tagInfo) =>
-    list(fields(tagInfo)['medias']).some((media) =>
+  return Object.values(fieldsOf(answer['tags'])).some((tagInfo) =>
+    list(fieldsOf(tagInfo)['medias']).some((media) =>
       list(media['streams']).some((stream) => 'ingress SSRCs' in stream),
     ),
   );

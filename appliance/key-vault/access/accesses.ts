@@ -4,6 +4,7 @@ import { canonicalize } from 'json-canonicalize';
 import type { Clock } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Approval, Grant, KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
 import {
   deriveSegmentKey,
@@ -12,7 +13,7 @@ import {
   type SegmentHeader,
 } from '#cluster/openpgp/open-segment.js';
 import { refusal, vaultErrors } from '../errors.js';
-import { sha256, type Journal } from '../journal/journal.js';
+import type { Journal } from '../journal/journal.js';
 import type { Keyring } from '../keys/keyring.js';
 import type { Approvers } from './approvers.js';
 import type { AuditWitness } from './audit-witness.js';
@@ -107,7 +108,7 @@ export class Accesses {
     const { grantId, isBreakGlass } = grant;
     const signatures = approval.cosignature === undefined ? [approval] : [approval, approval.cosignature];
     const signerIds = [...new Set(signatures.map((signature) => this.#getSignerId(grant, signature)))];
-    const grantSha256 = sha256(canonicalize(grant));
+    const grantSha256 = sha256Of(canonicalize(grant));
     // Break-glass is reviewed by grant ID, so an access under a reviewed ID would raise no alarm.
     if ((this.#digests.get(grantId) ?? grantSha256) !== grantSha256)
       throw refusal('the grant ID has already been used for other terms');
@@ -174,7 +175,7 @@ export class Accesses {
         type: 'keyUnwrapped',
         accessId,
         fingerprint,
-        packetSha256: sha256(Buffer.from(packet, 'base64')),
+        packetSha256: sha256Of(Buffer.from(packet, 'base64')),
       });
       key = keyring.findSessionKey(keyPacket);
     }

@@ -4,7 +4,6 @@
  * Writes are synchronous. A check, its journal entry and the use of the token therefore happen in one turn of the event
  * loop, and two requests cannot both spend the last use of a grant.
  */
-import { createHash } from 'node:crypto';
 import {
   closeSync,
   constants,
@@ -20,6 +19,7 @@ import { dirname } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { JournalHead, JournalReport } from '#cluster/contracts/vault-console.js';
 import { vaultErrors } from '../errors.js';
 import type { VaultEvent } from './events.js';
@@ -34,13 +34,9 @@ type Listener = (event: VaultEvent, wallMs: number) => void;
 
 const EMPTY: JournalHead = { seq: 0, hash: '0'.repeat(64) };
 
-export function sha256(data: string | Uint8Array): string {
-  return createHash('sha256').update(data).digest('hex');
-}
-
 function entryAfter(head: JournalHead, wallMs: number, event: VaultEvent): Entry {
   const content = { seq: head.seq + 1, wallMs, previous: head.hash, event };
-  return { ...content, hash: sha256(JSON.stringify(content)) };
+  return { ...content, hash: sha256Of(JSON.stringify(content)) };
 }
 
 function findEntryAfter(head: JournalHead, line: string): Entry | undefined {

@@ -7,15 +7,17 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
+import { ifMissing, replaceFile } from '#cluster/base/durable-file.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { idTimeMs } from '#cluster/base/ids.js';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { CallRecord, ClosedPart } from '#cluster/contracts/recorder-replication.js';
 import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
-import { matchesEntry, sha256Of } from '#cluster/recording/manifest.js';
+import { matchesEntry } from '#cluster/recording/manifest.js';
 import type { ChangeLog, Totals } from './change-log.js';
 import { archiveErrors } from './errors.js';
-import { ensureFolder, ifMissing, readAt, replaceFile } from './files.js';
+import { ensureFolder, readAt } from './files.js';
 import { bytesOf } from './merge-parts.js';
 import type { Progress } from './progress.js';
 import { KeyedMutex } from './tasks.js';
@@ -175,9 +177,9 @@ export class CallStore {
       const path = this.#recordPath(callId);
       await ensureFolder(dirname(path));
       // The log is written first, so that a crash cannot hide a change from its readers. They wait for the lock.
-      await replaceFile(path, `${json}\n${sha256Of(json)}\n`, () =>
-        changes.append(callId, clock.wallMs(), deltaOf(before, after)),
-      );
+      await replaceFile(path, `${json}\n${sha256Of(json)}\n`, {
+        beforeCommit: () => changes.append(callId, clock.wallMs(), deltaOf(before, after)),
+      });
       return after;
     });
   }

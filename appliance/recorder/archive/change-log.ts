@@ -5,7 +5,8 @@
  */
 import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { ifMissing, readAt, syncPath, writeAt } from './files.js';
+import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
+import { readAt, writeAt } from './files.js';
 import { KeyedMutex } from './tasks.js';
 
 export interface Totals {

@@ -1,12 +1,13 @@
 /** Copies the closed parts of one call from another recorder, for replication and for repair. */
 import { dirname } from 'node:path';
 import type { Client } from '#cluster/base/contract.js';
+import { syncPath } from '#cluster/base/durable-file.js';
 import type { ClosedPart, ReplicationContract } from '#cluster/contracts/recorder-replication.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import { findManifestSigner } from '#cluster/recording/manifest.js';
 import { findPart, findSegments, rangesOf, type CallStore } from './call-store.js';
 import type { DiskSpace } from './disk-space.js';
-import { ensureFolder, syncPath, writeAt } from './files.js';
+import { ensureFolder, writeAt } from './files.js';
 import { extendsManifest, mergePart, outranks } from './merge-parts.js';
 
 export interface Peer {

@@ -1,14 +1,9 @@
 /** File operations of the archive. None of them blocks the event loop. */
-import { constants, mkdir, open, readFile, rename, type FileHandle } from 'node:fs/promises';
+import { constants, mkdir, open, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
 
 const FILE_MODE = 0o600;
-
-/** Turns a missing file into undefined: `await readFile(path).catch(ifMissing)`. */
-export function ifMissing(error: unknown): undefined {
-  if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-  throw error;
-}
 
 async function withFile<T>(path: string, flags: number, use: (file: FileHandle) => Promise<T>): Promise<T> {
   const file = await open(path, flags, FILE_MODE);
@@ -17,11 +12,6 @@ async function withFile<T>(path: string, flags: number, use: (file: FileHandle) 
   } finally {
     await file.close();
   }
-}
-
-/** Flushes a file, or the entries of a folder, to the disk. */
-export function syncPath(path: string): Promise<void> {
-  return withFile(path, constants.O_RDONLY, (file) => file.sync());
 }
 
 /** Creates a folder and its parents so that they survive a power cut. */
@@ -50,34 +40,4 @@ export async function readAt(path: string, offset: number, length: number): Prom
     return buffer.subarray(0, bytesRead);
   };
   return (await withFile(path, constants.O_RDONLY, read).catch(ifMissing)) ?? Buffer.alloc(0);
-}
-
-/**
- * Replaces a file atomically and durably. Calls for the same path must not overlap.
- * @param beforeCommit Runs when the new content is on disk but not yet visible.
- */
-export async function replaceFile(
-  path: string,
-  text: string,
-  beforeCommit?: () => Promise<void>,
-): Promise<void> {
-  const flags = constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC | constants.O_DSYNC;
-  await withFile(`${path}.new`, flags, (file) => writeFully(file, Buffer.from(text), 0));
-  await beforeCommit?.();
-  await rename(`${path}.new`, path);
-  await syncPath(dirname(path));
-}
-
-/** Returns undefined if the text is not JSON. */
-export function findJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Returns undefined if the file is missing or is not JSON. */
-export async function findJsonFile(path: string): Promise<unknown> {
-  return findJson((await readFile(path, 'utf8').catch(ifMissing)) ?? '');
 }

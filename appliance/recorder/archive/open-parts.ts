@@ -5,13 +5,15 @@
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
+import { findJson } from '#cluster/base/json.js';
 import type { Log } from '#cluster/base/log.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
 import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { signManifest } from '#cluster/recording/manifest.js';
 import { findPart, rangeOf, type CallStore } from './call-store.js';
-import { ensureFolder, findJson, ifMissing, syncPath, writeAt } from './files.js';
+import { ensureFolder, writeAt } from './files.js';
 import { bytesOf, mergeKeyPackets, mergePart } from './merge-parts.js';
 
 export interface OpenPart {

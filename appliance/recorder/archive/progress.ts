@@ -2,8 +2,8 @@
  * How far each reader has got in a change log, and which calls wait for repair. Saving is lazy, because every reader
  * can repeat its work.
  */
+import { findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
 import type { ChangeLog } from './change-log.js';
-import { findJsonFile, replaceFile } from './files.js';
 
 export interface Cursor {
   readonly logId: string;

@@ -1,8 +1,8 @@
 /** Keeps the searchable index in the store up to date with this node's call records. Every statement is idempotent. */
 import { canonicalize } from 'json-canonicalize';
 import { idTimeMs } from '#cluster/base/ids.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { CallRecord, ClosedPart } from '#cluster/contracts/recorder-replication.js';
-import { sha256Of } from '#cluster/recording/manifest.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { CallStore } from './call-store.js';
 import { bytesOf } from './merge-parts.js';

@@ -1,23 +1,15 @@
 /** This node's S3 settings. They contain a secret, so they are kept in the recorder's folder and not in the store. */
-import { X509Certificate } from 'node:crypto';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
 import type { DatedS3Settings } from '#cluster/contracts/recorder-replication.js';
 import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { archiveErrors } from './errors.js';
-import { findJsonFile, replaceFile } from './files.js';
 import type { BucketSettings } from './s3-bucket.js';
 import { KeyedMutex } from './tasks.js';
 
 function isEndpoint(text: string): boolean {
   return /^https?:\/\/[^/?#@\s]+\/?$/.test(text) && URL.canParse(text);
-}
-
-function isCertificate(pem: string): boolean {
-  try {
-    return new X509Certificate(pem).raw.length > 0;
-  } catch {
-    return false;
-  }
 }
 
 export class S3Config {

@@ -1,6 +1,7 @@
 /** Keeps the vaults' public keys, and session keys that are already encrypted to them. */
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
+import { replaceFile } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
@@ -187,10 +188,7 @@ export class KeySupply {
 
   async #cache(name: string, text: string): Promise<void> {
     if (this.#cached.get(name) === text) return;
-    const file = this.#fileOf(name);
-    await mkdir(this.#options.folder, { recursive: true });
-    await writeFile(`${file}.new`, text, { flush: true });
-    await rename(`${file}.new`, file);
+    await replaceFile(this.#fileOf(name), text);
     this.#cached.set(name, text);
   }
 

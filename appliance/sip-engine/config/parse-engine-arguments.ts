@@ -3,6 +3,7 @@
  * File access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
  */
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { deepFreeze } from '#cluster/base/json.js';
 import { ConfigProblems } from './config-problems.js';
 import type { EngineConfig } from './engine-config.js';
 import { parseCommandLine } from './parse-command-line.js';
@@ -80,14 +81,6 @@ function merge(file: JsonObject, command: JsonObject): JsonObject {
   return merged;
 }
 
-function freezeDeep<T>(value: T): T {
-  if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
-    Object.freeze(value);
-    for (const member of Object.values(value)) freezeDeep(member);
-  }
-  return value;
-}
-
 /**
  * Parses and validates the engine's configuration. Conflicts between fields are checked once every field is valid.
  * @param argv Arguments without the Node executable and script name.
@@ -115,5 +108,5 @@ export function parseEngineArguments(
   const valid = validateConfig({ ...merge(fileFields, command.fields), secret }, problems);
   const config = problems.count === 0 ? resolveConfig(valid as ValidConfig, problems) : undefined;
   if (config === undefined || problems.count > 0) throw problems.toError();
-  return freezeDeep(config);
+  return deepFreeze(config);
 }

@@ -1,7 +1,7 @@
 /** Runs a model on this node's CPU with sherpa-onnx. */
 import { availableParallelism } from 'node:os';
 import { Converter } from 'opencc-js/t2cn';
-import { hashFile } from '#firmware-config/speech/hash-file.js';
+import { hashFile } from '#cluster/base/sha256.js';
 import type { LocalSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { removeRepetitions } from '../model/clean-text.js';
 import { RECOGNISER_RATE } from '../model/signal.js';

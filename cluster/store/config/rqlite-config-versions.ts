@@ -1,7 +1,7 @@
 /** Stores versioned configs in rqlite. Every write is idempotent. */
-import { createHash } from 'node:crypto';
 import type { Clock } from '../../base/clock.js';
 import { isOperatingError } from '../../base/errors.js';
+import { sha256Of } from '../../base/sha256.js';
 import { clusterErrors } from '../../errors.js';
 import type { ConfigVersionsPort, ConfigVersion, StoredConfig } from './config-versions-port.js';
 import { retryDuringElection } from '../retry-during-election.js';
@@ -232,10 +232,6 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   #wallMs(): number {
     return Math.floor(this.#options.clock.wallMs());
   }
-}
-
-function sha256Of(json: string): string {
-  return createHash('sha256').update(json).digest('hex');
 }
 
 function noSuchConfig(kind: string, version: string): Error {

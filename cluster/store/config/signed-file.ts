@@ -13,8 +13,9 @@ import {
   verify,
   type KeyObject,
 } from 'node:crypto';
-import { mkdir, open, readFile, rename } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { replaceFile } from '../../base/durable-file.js';
 
 export class SignedFile {
   readonly #path: string;
@@ -37,7 +38,7 @@ export class SignedFile {
       if (!isMissing(error)) throw error;
     }
     const { privateKey } = generateKeyPairSync('ed25519');
-    await writeAtomically(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
+    await replaceFile(keyPath, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
     return new SignedFile(path, privateKey);
   }
 
@@ -68,7 +69,7 @@ export class SignedFile {
   async write(value: unknown): Promise<void> {
     const content = JSON.stringify(value);
     const signature = sign(null, Buffer.from(content), this.#key).toString('base64');
-    await writeAtomically(this.#path, JSON.stringify({ signature, content }));
+    await replaceFile(this.#path, JSON.stringify({ signature, content }));
   }
 }
 
@@ -87,22 +88,4 @@ function readEnvelope(text: string): { readonly signature: string; readonly cont
   if (typeof signature !== 'string' || typeof content !== 'string')
     throw new RangeError('the file has no signature or no content');
   return { signature, content };
-}
-
-async function writeAtomically(path: string, text: string): Promise<void> {
-  const fresh = `${path}.new`;
-  const file = await open(fresh, 'w', 0o600);
-  try {
-    await file.writeFile(text);
-    await file.datasync();
-  } finally {
-    await file.close();
-  }
-  await rename(fresh, path);
-  const folder = await open(dirname(path), 'r');
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
 }

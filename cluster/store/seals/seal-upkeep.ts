@@ -1,5 +1,6 @@
 /** Work on all sealed rows: checking and repairing them, sealing those of release 1.0, and replacing keys. */
 import { isOperatingError } from '../../base/errors.js';
+import { batchesOf } from '../../base/lists.js';
 import { clusterErrors } from '../../errors.js';
 import { CIPHERTEXT, type EncryptedField } from '../data-key-port.js';
 import type { Row, Statement, StorePort } from '../store-port.js';
@@ -35,8 +36,7 @@ const CLOCK_MARGIN_MS = 3_600_000;
 const unsealedAt = (wallMs: number): Counters => ({ '1.0': Math.floor(wallMs) });
 
 async function execute({ options }: Seals, plans: readonly (readonly Statement[])[]): Promise<void> {
-  for (let start = 0; start < plans.length; start += BATCH_ROWS)
-    await options.store.execute(plans.slice(start, start + BATCH_ROWS).flat(), DEADLINE_MS);
+  for (const batch of batchesOf(plans, BATCH_ROWS)) await options.store.execute(batch.flat(), DEADLINE_MS);
 }
 
 function planDropSeals({ table, id, seals }: RowState): Statement {

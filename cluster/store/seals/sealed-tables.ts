@@ -1,5 +1,6 @@
 /** The tables whose rows grant authority, and how two versions of a row are merged. Pure. */
 import { DAY_MS } from '../../base/durations.js';
+import { fieldsOf, findJson } from '../../base/json.js';
 import type { EncryptedField } from '../data-key-port.js';
 import { OVERRIDE_ID_PREFIX, type AccountRecord } from '../identity/identity-port.js';
 import { trustOf } from '../identity/account-trust.js';
@@ -84,11 +85,7 @@ function greatest(rankOf: (row: Row) => readonly unknown[]): NonNullable<SealRul
 const endedBy = (column: string) => greatest((row) => [Number(row[column] !== null)]);
 
 function findJsonField(json: unknown, name: string): unknown {
-  try {
-    return (JSON.parse(String(json)) as Row)[name];
-  } catch {
-    return undefined;
-  }
+  return fieldsOf(findJson(String(json)))[name];
 }
 
 const RULES = {

@@ -1,5 +1,6 @@
 /** One MLLP link from the demo HIS to the site. It sends a message at a time, and repeats it until it is answered. */
 import type { Clock } from '#cluster/base/clock.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { readAcknowledgement, type Acknowledgement } from '#cluster/hl7/acknowledgement.js';
 import { decodeMessage, encodeText } from '#cluster/hl7/charset.js';
 import { MllpConnection } from '#cluster/hl7/mllp-client.js';
@@ -17,7 +18,7 @@ export class DemoFeed {
   #failures = 0;
   #link = new AbortController();
   #connection: MllpConnection | undefined;
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   /** @param targets After a failure, the next one is tried. */
   constructor(targets: readonly Target[], clock: Clock, stop: AbortSignal) {
@@ -34,9 +35,7 @@ export class DemoFeed {
    * @throws If the demo HIS is stopped first.
    */
   send(text: string): Promise<Acknowledgement> {
-    const result = this.#last.then(() => this.#deliver(encodeText(text, DEMO_CHARSET)));
-    this.#last = result.catch(() => undefined);
-    return result;
+    return this.#inTurn(() => this.#deliver(encodeText(text, DEMO_CHARSET)));
   }
 
   disconnect(): void {

@@ -2,6 +2,7 @@
  * The invented patients of the demo HIS. Each is computed from its index, so a benchmark can have any number of them.
  * Patient N owns the number that simulated caller N calls from. Pure.
  */
+import { withCheckCharacter } from '#cluster/base/written-text.js';
 
 export interface DemoPatient {
   readonly index: number;
@@ -47,12 +48,6 @@ function numberOf(index: number): string {
   return `139${String(index % 10 === 7 ? index - 1 : index).padStart(8, '0')}`;
 }
 
-/** Appends the check character of GB 11643. */
-function withCheckDigit(digits: string): string {
-  const sum = Array.from(digits).reduce((total, digit) => ((total + Number(digit)) * 2) % 11, 0);
-  return digits + '10X98765432'.charAt(sum);
-}
-
 export function demoPatient(index: number): DemoPatient {
   const born = new Date(
     Date.UTC(1980 - ((index * 7) % 45) + (index % 3) * 10, 4 + (index % 7), 17 - (index % 16)),
@@ -68,7 +63,7 @@ export function demoPatient(index: number): DemoPatient {
     given: name.slice(1),
     sex: index % 2 === 0 ? 'F' : 'M',
     birthDate,
-    idNumber: withCheckDigit(`990000${birthDate}${String(100 + (index % 900))}`),
+    idNumber: withCheckCharacter(`990000${birthDate}${String(100 + (index % 900))}`),
     regionCode: DISTRICTS[index % DISTRICTS.length] ?? '',
     phones: index === 0 ? [OWN_NUMBER, numberOf(0)] : [numberOf(index)],
   };

@@ -1,7 +1,7 @@
 /** Tests how the archives of several nodes converge after dead nodes, outages, empty disks and damaged files. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { sha256Of } from '#cluster/recording/manifest.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import {
   assertAudio,
   hasSegments,

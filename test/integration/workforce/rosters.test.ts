@@ -1,5 +1,6 @@
 /** Tests the API of forecasts, rosters and suggestions with two in-memory panels on a real rqlited. */
 import { FakeClock } from '#cluster/base/clock.js';
+import { sum } from '#cluster/base/lists.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type {
   AdherenceView,
@@ -8,7 +9,6 @@ import type {
   RosterView,
   SuggestionsView,
 } from '#web-admin/features/workforce/staffing/api.js';
-import { sum } from '#web-admin/features/workforce/staffing/model/week.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';

@@ -5,7 +5,7 @@ import { chromium, type Browser, type Page, type Response } from 'playwright-cor
 import type { Box } from '#ops/lab/box.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import { inNamespace } from '#ops/lab/shell.js';
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
@@ -163,7 +163,7 @@ export class PanelBrowser {
       deadlineMs: STEP_MS + 5000,
     });
     this.#usedStep = totpStepOf(Date.now());
-    return totpCode(decodeBase32(key), this.#usedStep);
+    return totpCode(key, this.#usedStep);
   }
 
   /**

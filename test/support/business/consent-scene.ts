@@ -4,7 +4,7 @@ import { CONSENTS_CONTRACT } from '#cluster/contracts/consents.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
@@ -25,7 +25,7 @@ export interface ConsentScene extends ChatScene {
 /** Returns a code that the accounts of `panel.logIn` have not used yet. */
 export async function nextTotp({ clock }: { readonly clock: FakeClock }): Promise<string> {
   await clock.advance(30_000);
-  return totpCode(decodeBase32('GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'), totpStepOf(clock.wallMs()));
+  return totpCode('GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ', totpStepOf(clock.wallMs()));
 }
 
 export async function openConsentScene(t: TestContext, store: StorePort): Promise<ConsentScene> {

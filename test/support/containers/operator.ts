@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFile, rename } from 'node:fs/promises';
 import type { Operation } from '#ops/runner/plan.js';
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_ADDRESS, clock, type BuiltPackage, type ContainerSite } from './container-site.js';
@@ -95,7 +95,7 @@ export class Operator {
     await this.call('POST /api/session', { name, password });
     const { key } = await this.call('POST /api/session/totp/enrol', {});
     await this.call('POST /api/session/totp', {
-      code: totpCode(decodeBase32(key), totpStepOf(clock.wallMs())),
+      code: totpCode(key, totpStepOf(clock.wallMs())),
     });
   }
 

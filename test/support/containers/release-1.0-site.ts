@@ -1,5 +1,5 @@
 /** A pair that release 1.0 has installed, with accounts made through its API, and what must hold after an upgrade. */
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { MAKE_TARGETS, OBSERVE_TARGETS, plantLinks } from '../planted-links.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
@@ -41,7 +41,7 @@ const WRITE_AS_BUSINESS = `cd /etc/wardline/pki; setpriv --reuid=wardline-busine
     https.request("https://10.77.0.2:4001/db/execute", options, (response) => console.log(response.resume().statusCode))
       .end(JSON.stringify(["DELETE FROM calls WHERE 0"]));'`;
 
-const codeOf = (totpKey: string): string => totpCode(decodeBase32(totpKey), totpStepOf(clock.wallMs()));
+const codeOf = (totpKey: string): string => totpCode(totpKey, totpStepOf(clock.wallMs()));
 
 async function enrol(session: Operator, name: string, password: string): Promise<Person> {
   await session.call('POST /api/session', { name, password });

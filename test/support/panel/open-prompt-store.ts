@@ -22,7 +22,7 @@ export function openPromptStore(t: TestContext): {
     speak: (language, text) => speakText(BUILT_IN_PROMPTS, language, text, clock),
     folder: new RecordingFolder({ recordings, recordingsIndex: `${recordings}/index.json` }),
     configVersions,
-    fetch: () => Promise.resolve(undefined),
+    peers: { nodeIds: () => [], fetch: () => Promise.resolve(undefined) },
     clock,
     log: openLog({ name: 'test', level: 'silent' }),
   });

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { Box } from '#ops/lab/box.js';
 import { WAV_RATE } from '#ops/prompts/wav.js';
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from './totp-code.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '../box/test-box.js';
 import { PASSWORD, readFirstCode } from '../browser/panel-browser.js';
 import { writePcmWav } from '../pcm-wav.js';
@@ -27,7 +27,7 @@ export class PanelClient {
     const first = { code: await readFirstCode(box, node), name: 'li.na', displayName: '李娜' };
     await panel.post('session/first', { ...first, password: PASSWORD });
     const { key } = JSON.parse(await panel.post('session/totp/enrol', {})) as { readonly key: string };
-    await panel.post('session/totp', { code: totpCode(decodeBase32(key), totpStepOf(clock.wallMs())) });
+    await panel.post('session/totp', { code: totpCode(key, totpStepOf(clock.wallMs())) });
     panel.totpKey = key;
     return panel;
   }
@@ -36,7 +36,7 @@ export class PanelClient {
   static async logIn(box: Box, node: SiteNodeId, totpKey: string): Promise<PanelClient> {
     const panel = new PanelClient(box, node);
     await panel.post('session', { name: 'li.na', password: PASSWORD });
-    await panel.post('session/totp', { code: totpCode(decodeBase32(totpKey), totpStepOf(clock.wallMs())) });
+    await panel.post('session/totp', { code: totpCode(totpKey, totpStepOf(clock.wallMs())) });
     return panel;
   }
 

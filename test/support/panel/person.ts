@@ -1,7 +1,7 @@
 /** A person with a browser and an authenticator app, who uses only the public API of a panel outside demo mode. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Box } from '#ops/lab/box.js';
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from './totp-code.js';
 import type { AccountView, SessionView } from '#web-admin/features/platform/login/api.js';
 import type { OpenedPanel } from './open-panel.js';
 
@@ -105,7 +105,7 @@ export class Person {
     if (isNew) this.#totpKey = (await this.call<{ key: string }>('session/totp/enrol', {})).key;
     // Each time step is accepted once, and so is the next one.
     const step = totpStepOf(this.#browser.wallMs()) + (isNew ? 0 : 1);
-    await this.call('session/totp', { code: totpCode(decodeBase32(this.#totpKey), step) });
+    await this.call('session/totp', { code: totpCode(this.#totpKey, step) });
     return this;
   }
 

@@ -1,5 +1,5 @@
 /** Sends requests to an in-memory panel and keeps cookies as a browser would. */
-import { decodeBase32, totpCode, totpStepOf } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from './totp-code.js';
 import type { OpenedPanel } from './open-panel.js';
 
 export interface PanelResponse {
@@ -55,4 +55,4 @@ export async function post(
 }
 
 export const totpCodeOf = (key: string, panel: OpenedPanel): string =>
-  totpCode(decodeBase32(key), totpStepOf(panel.clock.wallMs()));
+  totpCode(key, totpStepOf(panel.clock.wallMs()));

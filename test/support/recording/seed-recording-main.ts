@@ -7,12 +7,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { segmentsName } from '#appliance/recorder/archive/call-store.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { toneFrame } from '#cluster/base/tone.js';
 import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
 import type { SegmentEntry } from '#cluster/contracts/recorder.js';
 import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
-import { sha256Of } from '#cluster/recording/manifest.js';
 import { CARRIER_HZ, SEAT_HZ } from '../box/hearing.js';
 
 const SEGMENT_MS = 2000;

@@ -1,5 +1,6 @@
 /** Keeps reminders in step with the appointments of the HIS, and passes the patients' answers back. */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { batchesOf } from '#cluster/base/lists.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
@@ -56,10 +57,10 @@ export class AppointmentReminders {
     const endWallMs = (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS;
     const isInPeriod = ({ startWallMs }: Appointment): boolean =>
       startWallMs > fromWallMs && startWallMs < endWallMs;
-    for (let start = 0; start < refs.length; start += PATIENTS_AT_ONCE) {
+    for (const batch of batchesOf(refs, PATIENTS_AT_ONCE)) {
       if (!isWorking()) return;
       const contacts: Contact[] = [];
-      for (const ref of refs.slice(start, start + PATIENTS_AT_ONCE)) {
+      for (const ref of batch) {
         const schedule = await his.findSchedule(ref);
         if (schedule !== undefined)
           contacts.push(...(await this.#listContacts(campaign, schedule, isInPeriod)));

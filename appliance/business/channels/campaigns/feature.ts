@@ -1,6 +1,7 @@
 /** Reminders and broadcasts (docs/developer/campaigns.md). */
 import { randomBytes } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { batchesOf } from '#cluster/base/lists.js';
 import {
   CAMPAIGNS_CONTRACT,
   type CampaignDetail,
@@ -249,8 +250,8 @@ export class CampaignsFeature implements Feature {
       void this.#selector.run();
       return id;
     }
-    for (let start = 0; start < contacts.length; start += IMPORT_BATCH)
-      await store.write([recipients.planAdd(id, channels, contacts.slice(start, start + IMPORT_BATCH))]);
+    for (const batch of batchesOf(contacts, IMPORT_BATCH))
+      await store.write([recipients.planAdd(id, channels, batch)]);
     await store.write([campaigns.planPrepared(id, true)]);
     return id;
   }

@@ -1,5 +1,5 @@
 /** What a patient's browser does with its conversation. Nothing is kept in memory, so any node serves any request. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ChatView, PublicContract, SendOutcome } from '#cluster/contracts/chat.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
@@ -62,7 +62,7 @@ const OPEN_CHATS = `SELECT COUNT(*) AS count FROM conversations
   WHERE state IN ('bot', 'queued', 'active') AND channel = 'chat'`;
 
 export function conversationIdOf(token: string): string {
-  return createHash('sha256').update(`chat ${token}`).digest('hex').slice(0, 32);
+  return sha256Of(`chat ${token}`).slice(0, 32);
 }
 
 export class PatientChats {

@@ -3,8 +3,8 @@
  * to call control only by the process that has read its own claim back from the leader. A claim that expires makes the
  * outcome unknown; it never makes the call wait again.
  */
-import { createHash } from 'node:crypto';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import {
   DIALER_CONTRACT,
   OUTBOUND_PURPOSES,
@@ -65,7 +65,7 @@ const SURGE_PRIORITY = OUTBOUND_PURPOSES.indexOf('surge');
 
 /** Returns the ID of the call with this idempotency key. */
 export function outboundIdOf(key: string): string {
-  return createHash('sha256').update(key).digest('hex').slice(0, 32);
+  return sha256Of(key).slice(0, 32);
 }
 
 /** @throws BUSINESS_BAD_PARAM */

@@ -1,5 +1,6 @@
 /** Sends one-time codes by SMS, but only to patients' registered numbers and within limits. */
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { BusinessContract } from '#cluster/contracts/business.js';
 import type { Handlers } from '#cluster/base/contract.js';
@@ -30,7 +31,7 @@ export class OneTimeCodes implements CodesPort {
   readonly #findPatients: FindPatients;
   readonly #numberPlan: NumberPlanSource;
   #hisQueries = 0;
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
 
   constructor(context: FeatureContext, sms: SmsFeature, findPatients: FindPatients) {
     this.#context = context;
@@ -73,9 +74,7 @@ export class OneTimeCodes implements CodesPort {
    */
   queue(request: CodeRequest, limits = SIGNING_LIMITS): Promise<boolean> {
     // One at a time, so that parallel requests cannot pass the limits together.
-    const queued = this.#last.then(() => this.#queue(request, limits));
-    this.#last = queued.catch(() => undefined);
-    return queued;
+    return this.#inTurn(() => this.#queue(request, limits));
   }
 
   async #readState(key: string): Promise<string> {

@@ -1,5 +1,6 @@
 /** Stores replies, receipts and opt-outs. */
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
@@ -29,7 +30,7 @@ const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out,
 const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
   WHERE number_hash IN (SELECT value FROM json_each(?)) AND +state = 'waiting' AND priority >= ?`;
 
-export const idOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 32);
+export const idOf = (key: string): string => sha256Of(key).slice(0, 32);
 
 export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;

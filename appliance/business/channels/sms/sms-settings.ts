@@ -1,5 +1,6 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
-import { randomBytes, X509Certificate } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import { listVariables } from '#firmware-config/sms/model/sms-text.js';
 import type { SmsSettingsView } from '#cluster/contracts/sms.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
@@ -63,14 +64,6 @@ function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
 function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
   const { hasCountryCode, successText, ...receiver } = gateway;
   return { ...receiver, reportPortal: reportPortal?.url };
-}
-
-function isCertificate(pem: string): boolean {
-  try {
-    return new X509Certificate(pem).raw.length > 0;
-  } catch {
-    return false;
-  }
 }
 
 /** Checks what the schema cannot express. Settings that are disabled may be incomplete. */

@@ -1,5 +1,5 @@
 /** Keeps the survey settings, which are versioned and encrypted in the store, and follows changes to them. */
-import { X509Certificate } from 'node:crypto';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import type { SurveySettingsView } from '#cluster/contracts/surveys.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
@@ -19,14 +19,6 @@ export interface ActiveSurveySettings {
   readonly settings: SurveySettings;
   /** Created when the settings are first saved. */
   readonly answerKeys?: AnswerKeys;
-}
-
-function isCertificate(pem: string): boolean {
-  try {
-    return new X509Certificate(pem).raw.length > 0;
-  } catch {
-    return false;
-  }
 }
 
 function isRepeated<Item>(items: readonly Item[], at: number, keyOf: (item: Item) => string): boolean {

@@ -2,8 +2,8 @@
  * Applies the risk rules to new records, opens cases and deletes old data (docs/developer/risk.md). Every serving node
  * does all of it. Each write is conditional, so it takes effect once.
  */
-import { createHash } from 'node:crypto';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import { detect, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
 import { numberKeys } from '#cluster/risk/numbers.js';
@@ -170,7 +170,7 @@ export class RiskFeature implements Feature {
     return [
       ADD_EVENT,
       ...identity,
-      createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, 24),
+      sha256Of(JSON.stringify(identity)).slice(0, 24),
       JSON.stringify(rule),
       number && (numberKeys(dataKey, number)[0] ?? null),
       number && dataKey.encrypt('risk_events.number', number),

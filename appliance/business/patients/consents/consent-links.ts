@@ -2,8 +2,9 @@
  * The links that patients get by SMS, and the one-time codes that open them. A signing link serves one decision. The
  * receipt link, which follows the signature, serves the PDF and the withdrawal. The table has only hashes.
  */
-import { createHash, randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { HOUR_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Consent } from '#cluster/contracts/consents.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
@@ -32,8 +33,7 @@ const ENTER_CODE = `UPDATE consent_links SET failures = iif(code_hash = ?1, 0, f
     code_expires_wall_ms = iif(code_hash = ?1, 0, code_expires_wall_ms)
   WHERE token_hash = ?4 AND failures < ?5 AND code_expires_wall_ms > ?3`;
 
-const hashOf = (...parts: readonly string[]): string =>
-  createHash('sha256').update(parts.join(' ')).digest('hex');
+const hashOf = (...parts: readonly string[]): string => sha256Of(parts.join(' '));
 const createSecret = (): string => randomBytes(16).toString('base64url');
 
 export class ConsentLinks {

@@ -5,6 +5,7 @@
  * Invariant: a connected call stays connected. A call in an unknown state is treated as connected if it has two
  * parties, and is discarded only if it has no caller.
  */
+import { fieldsOf } from '#cluster/base/json.js';
 import type { Binding } from '../../agents/model/bindings.js';
 import { openSeat, type AgentState, type AgentStateName } from '../../agents/model/agent-state.js';
 import { NO_ATTEMPTS, type PinAttempts } from '../../agents/model/pin-attempts.js';
@@ -19,16 +20,10 @@ import type {
 import { openEntry, type NewEntry, type QueueEntry } from '../../acd/model/queue-entry.js';
 import type { PersistedSeat } from '../../agents/model/stored-seat.js';
 
-type Fields = Readonly<Record<string, unknown>>;
-
 const CALL_STATES: readonly CallStateName[] = ['waiting', 'connecting', 'talking', 'ended'];
 const SEAT_STATES: readonly AgentStateName[] = ['loggedOut', 'ready', 'notReady', 'talking', 'wrapUp'];
 /** Higher than any real leg count, so that a new leg never reuses an existing ID. */
 const LEGS_MADE = 1000;
-
-function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
-}
 
 /** A party of an unknown kind is treated as external. */
 function readParty(value: unknown): Party {

@@ -75,8 +75,8 @@ function listRootModules(): Map<string, string> {
   for (const path of paths) {
     const source = read(path).replace(/^import type [^;]*;/gm, '');
     sources.set(path, source);
-    for (const [, name = ''] of source.matchAll(/(?:from |import\()'(\.[^']*)\.js'/g))
-      paths.add(join(dirname(path), `${name}.ts`));
+    for (const [, name = ''] of source.matchAll(/(?:from |import\()'([.#][^']*)\.js'/g))
+      paths.add(name.startsWith('#') ? `${name.slice(1)}.ts` : join(dirname(path), `${name}.ts`));
   }
   return sources;
 }

@@ -1,8 +1,9 @@
 import { encodeBase32 } from '#cluster/base/base32.js';
-import { decodeBase32, findTotpStep, totpCode, totpStepOf, totpUri } from '#web-admin/auth/totp.js';
+import { totpCode, totpStepOf } from '#test/support/panel/totp-code.js';
+import { findTotpStep, totpUri } from '#web-admin/auth/totp.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const KEY = Buffer.from('12345678901234567890');
+const KEY = encodeBase32(Buffer.from('12345678901234567890'));
 
 spec('TOTP', (it) => {
   it('matches the test vectors of RFC 6238 appendix B', () => {
@@ -14,19 +15,19 @@ spec('TOTP', (it) => {
       [2_000_000_000, '69279037'],
       [20_000_000_000, '65353130'],
     ] as const;
-    for (const [seconds, code] of vectors) assert.is(totpCode(KEY, totpStepOf(seconds * 1000), 8), code);
+    for (const [seconds, code] of vectors)
+      assert.is(findTotpStep(KEY, code.slice(-6), seconds * 1000), Math.floor(seconds / 30));
   });
 
   it('matches the counter-based test vectors of RFC 4226 appendix D', () => {
     const codes = ['755224', '287082', '359152', '969429', '338314'];
     assert.equal(
-      codes.map((_, counter) => totpCode(KEY, counter)),
-      codes,
+      codes.map((code, counter) => findTotpStep(KEY, code, counter * 30_000)),
+      [0, 1, 2, 3, 4],
     );
   });
 
   it('accepts a drift of one time step and no more', () => {
-    const key = encodeBase32(KEY);
     const atMs = 1_800_000_000_000;
     const step = totpStepOf(atMs);
     for (const [drift, found] of [
@@ -36,20 +37,18 @@ spec('TOTP', (it) => {
       [1, step + 1],
       [2, undefined],
     ] as const)
-      assert.is(findTotpStep(key, totpCode(KEY, step + drift), atMs), found);
-    assert.is(findTotpStep(key, '12345', atMs), undefined);
+      assert.is(findTotpStep(KEY, totpCode(KEY, step + drift), atMs), found);
+    assert.is(findTotpStep(KEY, '12345', atMs), undefined);
   });
 
   it('encodes secrets in base32 as in RFC 4648 section 10', () => {
     assert.is(encodeBase32(Buffer.from('foobar')), 'MZXW6YTBOI');
-    assert.is(Buffer.from(decodeBase32('mzxw6ytboi')).toString(), 'foobar');
-    assert.throws(() => decodeBase32('a1'), /A-Z and 2-7/);
   });
 
   it('builds an otpauth URI for authenticator apps', () => {
-    const uri = new URL(totpUri('ABC', 'wang.fang', 'Wardline box'));
+    const uri = new URL(totpUri(KEY, 'wang.fang', 'Wardline box'));
     assert.is(uri.protocol, 'otpauth:');
-    assert.is(uri.searchParams.get('secret'), 'ABC');
+    assert.is(uri.searchParams.get('secret'), KEY);
     assert.is(uri.searchParams.get('issuer'), 'Wardline box');
     assert.match(uri.href, /Wardline%20box:wang\.fang/);
   });

@@ -11,7 +11,7 @@ import {
   RECIPIENT_STATES,
 } from '#firmware-config/schema/campaign-states.js';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, frozen, IdParams, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from './model/roles.js';
 
 /** A file of 2 MiB. */
@@ -65,7 +65,6 @@ const SETTINGS = {
   seenWithinDays: Type.Optional(count(1, 400)),
 };
 
-const Id = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 const Channel = Type.Enum(CAMPAIGN_CHANNELS);
 const State = Type.Enum(RECIPIENT_STATES, { description: "Choose a recipient's state." });
 const Result = Type.Enum(RECIPIENT_RESULTS, { description: 'Choose a result from the list.' });
@@ -130,12 +129,12 @@ export const CAMPAIGNS_API = {
       { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, 'Choose a CSV file of at most 2 MB.')) },
       strict,
     ),
-    response: Id,
+    response: IdParams,
   },
   'GET /api/campaigns/:id': {
     summary: 'Get a campaign with its progress and a preview of its messages',
     access: CAMPAIGN_VIEWERS,
-    params: Id,
+    params: IdParams,
     response: frozen(
       Type.Object({
         ...PROGRESS,
@@ -149,7 +148,7 @@ export const CAMPAIGNS_API = {
     summary:
       "Change a reminder campaign's name, texts, quiet hours, retries and agents; other fields are ignored",
     access: REMINDER_MANAGERS,
-    params: Id,
+    params: IdParams,
     body: Type.Object(SETTINGS, strict),
     response: Done,
   },
@@ -157,7 +156,7 @@ export const CAMPAIGNS_API = {
     summary:
       'Start, pause, resume or stop a campaign; a broadcast is started by an approval of the kind "broadcast"',
     access: REMINDER_MANAGERS,
-    params: Id,
+    params: IdParams,
     body: Type.Object(
       {
         action: Type.Enum(['start', 'pause', 'resume', 'stop'], {
@@ -171,7 +170,7 @@ export const CAMPAIGNS_API = {
   'POST /api/campaigns/:id/recipients': {
     summary: 'List up to 200 recipients, latest first; audited',
     access: CAMPAIGN_VIEWERS,
-    params: Id,
+    params: IdParams,
     body: Type.Object(
       {
         state: Type.Optional(State),
@@ -188,7 +187,7 @@ export const CAMPAIGNS_API = {
   'GET /api/campaigns/:id/report': {
     summary: 'Export the delivery report of up to 100,000 recipients as CSV; audited',
     access: CAMPAIGN_VIEWERS,
-    params: Id,
+    params: IdParams,
     response: Type.String(),
     produces: 'text/csv',
   },
@@ -213,19 +212,19 @@ export const CAMPAIGNS_API = {
   'POST /api/call-lists/:id/next': {
     summary: 'Reserve the next patient of a call list for 30 minutes',
     access: AGENT_ROLES,
-    params: Id,
+    params: IdParams,
     response: Type.Object({ task: Task }),
   },
   'POST /api/call-tasks/:id/call': {
     summary: "Call the reserved patient from the user's desk phone",
     access: AGENT_ROLES,
-    params: Id,
+    params: IdParams,
     response: Type.Object({ outcome: Type.String() }),
   },
   'POST /api/call-tasks/:id/result': {
     summary: 'Record the result of the call; without one, the patient returns to the list',
     access: AGENT_ROLES,
-    params: Id,
+    params: IdParams,
     body: Type.Object(
       { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: 'Choose a result from the list.' })) },
       strict,

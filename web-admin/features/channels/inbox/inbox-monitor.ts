@@ -2,6 +2,7 @@
  * Keeps the queued, active and recently ended conversations in memory, so that a new message costs this node one query,
  * however many pages are open.
  */
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -34,7 +35,8 @@ export class InboxMonitor {
   #limits: ReadonlyMap<string, Revised<number>> = new Map();
   #revision = 0;
   #reloadedMs = -Infinity;
-  #lastRead: Promise<unknown> = Promise.resolve();
+  /** Reads run one at a time, so that an older result never replaces a newer one. */
+  readonly #inTurn = createSerialQueue();
   #isFollowing = false;
 
   constructor(parts: RouteParts) {
@@ -157,12 +159,5 @@ export class InboxMonitor {
         this.#conversations.set(id, conversation);
     }
     for (const finish of [...this.#waiters]) finish();
-  }
-
-  /** Reads run one at a time, so that an older result never replaces a newer one. */
-  #inTurn(read: () => Promise<void>): Promise<void> {
-    const done = this.#lastRead.then(read);
-    this.#lastRead = done.catch(() => undefined);
-    return done;
   }
 }

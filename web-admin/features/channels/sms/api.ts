@@ -7,6 +7,7 @@ import {
   CONFIG_BYTES_MAX,
   Done,
   frozen,
+  IdParams,
   nullable,
   strict,
   text,
@@ -16,7 +17,6 @@ import { SMS_READERS, SMS_SENDERS, SMS_VIEWERS } from './model/roles.js';
 
 const number = text(40, 'Enter a whole mobile number.');
 const State = Type.Enum(SMS_STATES, { description: 'Choose a message state.' });
-const MessageParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 
 const DRAFT = {
   number,
@@ -133,13 +133,13 @@ export const SMS_API = {
   'GET /api/sms/messages/:id': {
     summary: 'Read the text of a message; audited',
     access: SMS_READERS,
-    params: MessageParams,
+    params: IdParams,
     response: Type.Object({ text: Type.String() }),
   },
   'DELETE /api/sms/messages/:id': {
     summary: 'Cancel a message if it is still waiting',
     access: SMS_SENDERS,
-    params: MessageParams,
+    params: IdParams,
     response: Done,
   },
   'POST /api/sms/opt-outs/search': {

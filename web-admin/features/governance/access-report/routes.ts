@@ -1,7 +1,7 @@
 /** Routes for the patient access report and its exports. */
-import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { dateTimeText } from '#cluster/base/calendar.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import type { Body } from '#web-admin/http/contract.js';
@@ -84,7 +84,7 @@ export function addAccessReportRoutes(routes: RouteRegistry, parts: RouteParts):
   routes.add('POST /api/access-report/export', async ({ body, session: { account }, reply }) => {
     const card = await getPatient(parts, body.identifier);
     const file = await renderReport(parts, await findAccesses(parts, card, body), body);
-    const fileDigest = createHash('sha256').update(file).digest('hex');
+    const fileDigest = sha256Of(file);
     identity.audit(account.accountId, 'accessReportExported', '', 'done', { patient: card.ref, fileDigest });
     return reply.type('application/octet-stream').send(file);
   });

@@ -1,8 +1,8 @@
 /** Routes for the technical compliance checks. The facts come from this node, so the page needs no store leader. */
-import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { dateTimeText } from '#cluster/base/calendar.js';
 import { runCommand } from '#cluster/base/run-command.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { describeSetting, findSetting } from '../crypto-profile/setting.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
@@ -103,7 +103,7 @@ export function addComplianceRoutes(routes: RouteRegistry, parts: RouteParts): v
   routes.add('GET /api/compliance/report.pdf', async ({ query, session: { account }, reply }) => {
     const checks = decideChecks(await readFacts(parts));
     const file = await renderReport(parts, checks, query.language, account.name);
-    const fileDigest = createHash('sha256').update(file).digest('hex');
+    const fileDigest = sha256Of(file);
     parts.identity.audit(account.accountId, 'complianceExported', '', 'done', { fileDigest });
     return reply.type('application/pdf').send(file);
   });

@@ -10,6 +10,7 @@ import {
 } from '#firmware-config/schema/risk.js';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -24,7 +25,6 @@ export const PACK_BYTES_MAX = 1024 * 1024;
 const CSV_BYTES_MAX = 8 * 1024 * 1024;
 
 const id = text(64, 'Use an ID from the list.');
-const flag = Type.Boolean({ description: 'Use true or false.' });
 const list = Type.Enum([...RISK_LISTS], { description: 'Use block, watch or allow.' });
 const ENTRY = {
   number: text(32, NUMBER_FIX),

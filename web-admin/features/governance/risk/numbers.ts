@@ -1,5 +1,6 @@
 /** The block, watch and allow lists, and the warning that an agent sees. */
 import { endOfDay, isDay } from '#cluster/base/calendar.js';
+import { batchesOf } from '#cluster/base/lists.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import {
@@ -115,9 +116,9 @@ export async function saveEntries(
   const added = entries.filter(({ list }) => list !== 'none').length;
   if (added > 0 && Number(listed?.['count']) + added > ENTRIES_MAX)
     throw riskErrors.RISK_LISTS_FULL({ count: ENTRIES_MAX });
-  for (let start = 0; start < entries.length; start += BATCH) {
+  for (const batch of batchesOf(entries, BATCH)) {
     const removed: string[] = [];
-    const rows = entries.slice(start, start + BATCH).flatMap(({ number, list, note, expiresWallMs }) => {
+    const rows = batch.flatMap(({ number, list, note, expiresWallMs }) => {
       // An entry under an earlier data key must not outlive its replacement.
       const keys = numberKeys(dataKey, number);
       removed.push(...keys.slice(list === 'none' ? 0 : 1));

@@ -1,7 +1,7 @@
 /** Receives rule packs from an upload or the feed, and lists them. */
-import { createHash } from 'node:crypto';
 import { endOfDay } from '#cluster/base/calendar.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { isSuccess, sendHttp } from '#cluster/outbound/http.js';
 import { ACTIVE_PACK_ID } from '#cluster/risk/packs.js';
@@ -91,10 +91,7 @@ export function planSetting<Name extends keyof Settings>(
 
 /** A notice that a later pack repeats unchanged gets no second task. */
 function ticketIdOf({ id, title, text, reviewBy }: RegulatoryNotice): string {
-  return `notice-${createHash('sha256')
-    .update(JSON.stringify([id, title, text, reviewBy]))
-    .digest('hex')
-    .slice(0, 24)}`;
+  return `notice-${sha256Of(JSON.stringify([id, title, text, reviewBy])).slice(0, 24)}`;
 }
 
 function planReviewTask(parts: RouteParts, notice: RegulatoryNotice): Statement {

@@ -1,6 +1,7 @@
 /** Agreements: their documents, both parties' signatures, and the state that follows from them. */
-import { createHash, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import { isDay, periodOf } from '#cluster/base/calendar.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
@@ -52,10 +53,6 @@ const PURPOSE = 'data-sharing agreement';
 
 /** Results of `isIntact`, keyed by a hash of everything that it reads. Parsing the keys takes several milliseconds. */
 const intact = new Map<string, boolean>();
-
-export function sha256Of(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
-}
 
 /** Whether the signatures that are present are valid, and the partner still has the keys that the document names. */
 function isIntact(agreement: Omit<Agreement, 'state'>, ca: string): boolean {

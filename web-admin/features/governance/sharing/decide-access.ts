@@ -1,10 +1,11 @@
 /** Decides a partner's request for patient data, and writes the decision to the audit log before it takes effect. */
 import { localTimeOf } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findPatients } from './patients.js';
-import { findAgreement, sha256Of, type Agreement } from './agreements.js';
+import { findAgreement, type Agreement } from './agreements.js';
 import { findValidConsent, type Consent } from './consents.js';
 import { sharingErrors } from './errors.js';
 import { PURPOSES, type SharingAction } from './model/terms.js';

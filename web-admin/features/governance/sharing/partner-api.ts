@@ -1,4 +1,5 @@
 /** The operations of the partner API (docs/integrator/partner-api.md). */
+import { findJson } from '#cluster/base/json.js';
 import { findInvalidParam, integer, object, text } from '#cluster/base/params.js';
 import { isSignedBy, witnessTextOf, type WitnessedHead } from '#ops/witness/partner-signature.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -153,14 +154,6 @@ async function proveLog({ audit }: RouteParts, { partner, url }: PartnerRequest)
   const { signedHead, consistency, included } = await audit.proveLog(fromSize, index);
   const isOwn = included?.entry.actor === actorOf(partner) && included.entry.outcome === 'done';
   return { signedHead, consistency, ...(isOwn ? { included } : {}) };
-}
-
-function findJson(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return undefined;
-  }
 }
 
 /** The co-signature becomes an entry of the log, so the partner cannot deny later what it has seen. */

@@ -1,6 +1,6 @@
 /** Validates and evaluates the Cedar policies of data-sharing agreements. */
-import { createHash } from 'node:crypto';
 import type * as Cedar from '@cedar-policy/cedar-wasm/nodejs';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConsentMethod, Policies, SharingAction } from './model/terms.js';
 
 const SCHEMA = `entity Partner;
@@ -88,7 +88,7 @@ export class SharingPolicy {
   }
 
   #findParsed(policies: Policies): string | undefined {
-    const setId = createHash('sha256').update(JSON.stringify(policies)).digest('hex');
+    const setId = sha256Of(JSON.stringify(policies));
     if (!this.#problems.has(setId)) {
       const problem = this.findProblem(policies) ?? null;
       if (problem === null) this.#cedar.preparsePolicySet(setId, { staticPolicies: policies });

@@ -1,5 +1,6 @@
 /** Routes for partners and agreements, and the entry point of data sharing. */
 import { X509Certificate } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { isSignedBy } from '#ops/witness/partner-signature.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -12,7 +13,6 @@ import {
   listAgreements,
   addAgreement,
   changeAgreement,
-  sha256Of,
   signedCopyOf,
   type Agreement,
 } from './agreements.js';

@@ -7,6 +7,7 @@ import {
   CONFIG_BYTES_MAX,
   Done,
   frozen,
+  IdParams,
   nullable,
   strict,
   text,
@@ -101,7 +102,6 @@ const config = Type.Unsafe<object>({
 });
 const interfaceId = text(32, 'Use the ID of an interface.');
 const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
-const WriteParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 
 const FilePosition = Type.Object(
   {
@@ -226,13 +226,13 @@ export const HIS_API = {
   'POST /api/his/outbox/:id/replay': {
     summary: 'Send a dead letter again, or a waiting write at once',
     access: OPERATOR_ROLES,
-    params: WriteParams,
+    params: IdParams,
     response: Done,
   },
   'DELETE /api/his/outbox/:id': {
     summary: 'Discard a dead letter or a waiting write',
     access: OPERATOR_ROLES,
-    params: WriteParams,
+    params: IdParams,
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

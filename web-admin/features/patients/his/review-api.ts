@@ -1,6 +1,6 @@
 /** API contract for the review list, and for the counts of what the interfaces have received. */
 import Type from 'typebox';
-import { Done, frozen, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, frozen, IdParams, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
 
 const Entry = Type.Object({
@@ -51,7 +51,6 @@ const Identity = Type.Optional(
     idNumber: maybe,
   }),
 );
-const params = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 const reason = Type.String({
   pattern: '\\S',
   maxLength: 200,
@@ -74,14 +73,14 @@ export const HIS_REVIEW_API = {
   'POST /api/his/reviews/:id/reveal': {
     summary: 'Open a held message and the patient that it contradicts; audited with the reason',
     access: FULL_MESSAGE_READERS,
-    params,
+    params: IdParams,
     body: Type.Object({ reason }, strict),
     response: Type.Object({ text: Type.String(), stated: Identity, stored: Identity }),
   },
   'POST /api/his/reviews/:id/resolve': {
     summary: 'Decide which patient a held message is about, and store it',
     access: FULL_MESSAGE_READERS,
-    params,
+    params: IdParams,
     body: Type.Object(
       {
         action: Type.Enum(['confirm', 'assign', 'replace'], { description: 'Choose a decision.' }),
@@ -95,13 +94,13 @@ export const HIS_REVIEW_API = {
   'POST /api/his/reviews/:id/replay': {
     summary: 'Process a held message again, with the current settings and all checks',
     access: MASKED_MESSAGE_READERS,
-    params,
+    params: IdParams,
     response: Done,
   },
   'DELETE /api/his/reviews/:id': {
     summary: 'Discard a held message',
     access: MASKED_MESSAGE_READERS,
-    params,
+    params: IdParams,
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

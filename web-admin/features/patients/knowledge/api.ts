@@ -1,6 +1,6 @@
 /** API contract of the knowledge base. */
 import Type, { type Static } from 'typebox';
-import { frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { filled, flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import {
   ACTIONS,
   ARTICLE_EDITORS,
@@ -10,9 +10,6 @@ import {
   STATES,
 } from './model/articles.js';
 
-const flag = Type.Boolean({ description: 'Use true or false.' });
-const filled = (lengthMax: number, description: string) =>
-  Type.String({ pattern: '\\S', maxLength: lengthMax, description });
 const category = filled(ARTICLE_LIMITS.category, 'Enter a category of at most 40 characters.');
 const versionId = Type.Integer({
   minimum: 1,

@@ -1,6 +1,6 @@
 /** Routes of the knowledge base. */
-import { createHash } from 'node:crypto';
 import { isDay } from '#cluster/base/calendar.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { ArticleContent } from './api.js';
 import { ArticleStore } from './article-store.js';
@@ -76,7 +76,7 @@ function addImportRoute(
         fix: 'Enter a date from today onwards, or leave it empty.',
       }));
     if (problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems });
-    const fileId = createHash('sha256').update(content).digest('hex').slice(0, 24);
+    const fileId = sha256Of(content).slice(0, 24);
     const versions = found.map((article, index) => ({
       ...article,
       articleId: `${fileId}-${String(index)}`,

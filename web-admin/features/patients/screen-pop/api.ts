@@ -3,6 +3,7 @@ import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -21,7 +22,6 @@ export const RiskWarning = Type.Object({
 });
 export type RiskWarning = Frozen<Static<typeof RiskWarning>>;
 
-const flag = Type.Boolean({ description: 'Use true or false.' });
 const reference = text(64, 'Enter a reference from the patient card.');
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
 

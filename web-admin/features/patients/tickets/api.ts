@@ -4,6 +4,7 @@ import { TICKET_PRIORITIES, TICKET_STATUSES, TICKET_TYPES } from '#firmware-conf
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -107,7 +108,7 @@ const TicketFilter = Type.Partial(
     priority,
     department,
     assignee: fields.assignee,
-    isOverdue: Type.Boolean({ description: 'Use true or false.' }),
+    isOverdue: flag,
     search: text(40, 'Enter a ticket number, a whole phone number or a patient ID.'),
     order: Type.Enum(['newest', 'due'], { description: FROM_LIST }),
     offset: Type.Integer({ minimum: 0, maximum: 10_000_000, description: FROM_LIST }),

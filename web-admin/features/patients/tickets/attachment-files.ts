@@ -5,8 +5,10 @@
  * After a switch of the cryptography profile, each node re-encrypts its own copies. A file keeps its name and its key, so
  * older backups of the store still match it.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdir, open, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
+import { sha256Of } from '#cluster/base/sha256.js';
+import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
+import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
 import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -19,16 +21,30 @@ const FETCH_TIMEOUT_MS = 30_000;
 const QUERY_TIMEOUT_MS = 5000;
 const MISSING_ALARM_MS = 15 * 60_000;
 
-export const sha256Of = (content: Buffer): string => createHash('sha256').update(content).digest('hex');
-
 export class AttachmentFiles {
   readonly #parts: RouteParts;
+  readonly #folder: HashedFolder;
+  readonly #files: Collection<string>;
   /** Describes the table as of the last complete synchronisation. */
   #synced = '';
   #missing = 0;
 
   constructor(parts: RouteParts) {
     this.#parts = parts;
+    this.#folder = new HashedFolder(parts.attachmentFolder);
+    this.#files = hashedCollection(this.#folder, {
+      nodeIds: () => this.#peerIds(),
+      fetch: async (nodeId, sha256) => {
+        const path = `/api/peer/attachments/${sha256}`;
+        const answer = await parts.peers.request({
+          nodeId,
+          method: 'GET',
+          path,
+          timeoutMs: FETCH_TIMEOUT_MS,
+        });
+        return Buffer.from((answer as { readonly base64: string }).base64, 'base64');
+      },
+    });
   }
 
   alarms(): readonly FeatureAlarm[] {
@@ -37,16 +53,8 @@ export class AttachmentFiles {
     return [{ code: 'attachmentsMissing', severity: 'warning', params }];
   }
 
-  async put(content: Buffer, name = sha256Of(content)): Promise<void> {
-    const { attachmentFolder } = this.#parts;
-    await mkdir(attachmentFolder, { recursive: true, mode: 0o700 });
-    const temporary = `${attachmentFolder}/${randomUUID()}.new`;
-    try {
-      await writeFile(temporary, content, { mode: 0o600, flush: true });
-      await rename(temporary, `${attachmentFolder}/${name}`);
-    } finally {
-      await rm(temporary, { force: true });
-    }
+  put(content: Buffer): Promise<void> {
+    return this.#folder.put(sha256Of(content), content);
   }
 
   /** Stores a new file here and on every node that can be reached. */
@@ -63,7 +71,7 @@ export class AttachmentFiles {
 
   /** Returns the file as it was uploaded, or undefined if this node's copy is missing or damaged. */
   async findLocal(sha256: string): Promise<Buffer | undefined> {
-    const content = await readFile(`${this.#parts.attachmentFolder}/${sha256}`).catch(() => undefined);
+    const content = await this.#folder.find(sha256);
     if (content === undefined || sha256Of(content) === sha256) return content;
     const original = await this.#toOtherProfile(sha256, content).catch(() => undefined);
     return original !== undefined && sha256Of(original) === sha256 ? original : undefined;
@@ -91,43 +99,34 @@ export class AttachmentFiles {
   /** Like `findLocal`, but replaces a missing or damaged copy with another node's. */
   async find(sha256: string): Promise<Buffer | undefined> {
     const local = await this.findLocal(sha256);
-    if (local !== undefined) return local;
-    const path = `/api/peer/attachments/${sha256}`;
-    for (const nodeId of this.#peerIds()) {
-      const answer = (await this.#parts.peers
-        .request({ nodeId, method: 'GET', path, timeoutMs: FETCH_TIMEOUT_MS })
-        .catch(() => ({ base64: '' }))) as { readonly base64: string };
-      const content = Buffer.from(answer.base64, 'base64');
-      if (sha256Of(content) !== sha256) continue;
-      await this.put(content);
-      return content;
-    }
-    return undefined;
+    return local ?? ((await pullFile(this.#files, sha256)) ? this.findLocal(sha256) : undefined);
   }
 
   /** Fetches the files that this node lacks, and deletes those that have been removed. */
   async sync(): Promise<void> {
-    const { store, attachmentFolder, clock } = this.#parts;
+    const { store, clock } = this.#parts;
     const query = (sql: string) => store.query([sql], 'none', QUERY_TIMEOUT_MS);
     const state = JSON.stringify(
       await query('SELECT COUNT(*), COUNT(removed_wall_ms) FROM ticket_attachments'),
     );
     if (state === this.#synced) return;
-    const here = new Set(await readdir(attachmentFolder).catch(() => []));
-    const missingSince: number[] = [];
+    const here = await this.#folder.list();
+    const missingSince = new Map<string, number>();
+    const obsolete: string[] = [];
     for (const row of await query('SELECT sha256, wall_ms, removed_wall_ms FROM ticket_attachments')) {
       const sha256 = String(row['sha256']);
-      if (row['removed_wall_ms'] !== null) {
-        if (here.has(sha256)) await rm(`${attachmentFolder}/${sha256}`, { force: true });
-      } else if (!here.has(sha256) && (await this.find(sha256).catch(() => undefined)) === undefined)
-        missingSince.push(Number(row['wall_ms']));
+      const isWanted = row['removed_wall_ms'] === null;
+      if (isWanted && !here.has(sha256)) missingSince.set(sha256, Number(row['wall_ms']));
+      if (!isWanted && here.has(sha256)) obsolete.push(sha256);
     }
-    this.#missing = missingSince.filter((wallMs) => clock.wallMs() - wallMs > MISSING_ALARM_MS).length;
-    this.#synced = missingSince.length === 0 ? state : '';
+    const failures = await syncFiles(this.#files, { missing: [...missingSince.keys()], obsolete });
+    const overdueWallMs = clock.wallMs() - MISSING_ALARM_MS;
+    this.#missing = failures.filter(({ file }) => (missingSince.get(file) ?? 0) < overdueWallMs).length;
+    this.#synced = failures.length === 0 ? state : '';
   }
 
   async #readProfile(sha256: string): Promise<CryptoProfile> {
-    const file = await open(`${this.#parts.attachmentFolder}/${sha256}`);
+    const file = await open(this.#folder.pathOf(sha256));
     try {
       const { buffer } = await file.read(Buffer.alloc(SM4_MAGIC.length));
       return isSm4Object(buffer) ? 'sm' : 'international';
@@ -142,7 +141,7 @@ export class AttachmentFiles {
     if (original === undefined) return false;
     const other = await this.#toOtherProfile(sha256, original);
     if (!original.equals(await this.#toOtherProfile(sha256, other))) return false;
-    await this.put(isSm4Object(original) === (profile === 'sm') ? original : other, sha256);
+    await this.#folder.put(sha256, isSm4Object(original) === (profile === 'sm') ? original : other);
     return true;
   }
 

@@ -1,12 +1,13 @@
 /** Routes for attachments. Each file has its own key, which is stored encrypted with the site data key. */
 import { randomBytes } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { badField } from '../../recording/recordings/access-rules.js';
 import { decryptFile, encryptFile } from './attachment-cipher.js';
-import { AttachmentFiles, sha256Of } from './attachment-files.js';
+import { AttachmentFiles } from './attachment-files.js';
 import { ticketErrors } from './errors.js';
 import {
   ATTACHMENT_BYTES_MAX,

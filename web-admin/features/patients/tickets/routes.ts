@@ -1,5 +1,5 @@
 /** Routes for tickets. Audit entries name a ticket by its number and never contain its text. */
-import { createHash } from 'node:crypto';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -37,7 +37,7 @@ const CALLER_TICKETS_MAX = 10;
 
 /** Derives an ID from a client's key. No account can produce the ID of another account's request. */
 function idOf({ accountId }: AccountRecord, requestKey: string): string {
-  return createHash('sha256').update(`${accountId} ${requestKey}`).digest('hex').slice(0, 24);
+  return sha256Of(`${accountId} ${requestKey}`).slice(0, 24);
 }
 
 /** Tickets work without the business process, which knows the patients. */

@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { ROLES } from '#firmware-config/schema/roles.js';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
-import { Done, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, flag, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
 import { CONFIRMER_ROLES } from '#web-admin/auth/model/roles.js';
 
@@ -89,9 +89,9 @@ export const ACCOUNTS_API = {
       {
         revision: Type.Integer({ minimum: 1, description: 'Enter the revision that you last read.' }),
         ...Type.Partial(Type.Object(accountFields)).properties,
-        isDisabled: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        isDisabled: Type.Optional(flag),
         /** Replaces the password and 2FA with an enrolment code, and ends the account's confirmation. */
-        resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        resetSecondFactor: Type.Optional(flag),
       },
       strict,
     ),

@@ -1,6 +1,6 @@
 /** The alerts that a panel knows: the recent ones in memory, and all of them in the store. */
-import { createHash } from 'node:crypto';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { Alert, AlertQuery } from './api.js';
 import { mergeAlerts } from './model/alerts.js';
@@ -39,7 +39,7 @@ export class AlertHistory {
 
   /** Changes whenever `recent` does. */
   get revision(): string {
-    return (this.#revision ??= createHash('sha256').update(JSON.stringify(this.recent)).digest('hex'));
+    return (this.#revision ??= sha256Of(JSON.stringify(this.recent)));
   }
 
   merge(alerts: readonly Alert[]): void {

@@ -1,5 +1,6 @@
 /** The alert channels. They live in the store, and every panel keeps a copy so that it can send without a quorum. */
-import { randomUUID, X509Certificate } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
@@ -28,14 +29,6 @@ function isWebAddress(text: string): boolean {
   if (!URL.canParse(text)) return false;
   const { protocol, username, password } = new URL(text);
   return ['https:', 'http:'].includes(protocol) && username === '' && password === '';
-}
-
-function isCertificate(pem: string): boolean {
-  try {
-    return new X509Certificate(pem).raw.length > 0;
-  } catch {
-    return false;
-  }
 }
 
 /** @throws PANEL_BAD_REQUEST with a fix for each field. */

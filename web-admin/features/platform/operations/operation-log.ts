@@ -4,6 +4,7 @@
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import { isHistory } from '#cluster/store/seals/sealed-tables.js';
@@ -54,7 +55,7 @@ export class StoredOperationLog implements OperationLog {
   readonly #options: StoredOperationLogOptions;
   #own: readonly Operation[] = [];
   readonly #unsent = new Map<string, Operation>();
-  #writing: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = createSerialQueue();
   #isSending = false;
   #isStopped = false;
   #retry: Timer | undefined;
@@ -91,9 +92,7 @@ export class StoredOperationLog implements OperationLog {
       (one, index) => index < FINISHED_KEPT || !isFinished(one) || this.#unsent.has(one.operationId),
     );
     void this.#send();
-    const written = this.#writing.then(() => this.#options.file.write(JSON.stringify(this.#own)));
-    this.#writing = written.catch(() => undefined);
-    await written;
+    await this.#inTurn(() => this.#options.file.write(JSON.stringify(this.#own)));
   }
 
   async findUnfinished(): Promise<readonly Operation[]> {

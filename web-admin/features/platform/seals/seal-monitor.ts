@@ -1,5 +1,6 @@
 /** Checks the sealed rows regularly, raises the alarms, and ends the open phase after an upgrade from release 1.0. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { batchesOf } from '#cluster/base/lists.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
 import {
   checkSeals,
@@ -154,8 +155,7 @@ export class SealMonitor {
     const all = versions
       .map((version) => JSON.stringify(version))
       .map((body) => ({ body, seal: key.seal(body) }));
-    for (let start = 0; start < all.length; start += VERSIONS_PER_REQUEST)
-      await this.broadcast({ withheld: all.slice(start, start + VERSIONS_PER_REQUEST) });
+    for (const batch of batchesOf(all, VERSIONS_PER_REQUEST)) await this.broadcast({ withheld: batch });
   }
 
   /** Moves the TOTP secrets of release 1.0 from the site data key, which other processes hold, to the seal key. */

@@ -2,6 +2,7 @@
 import Type, { type Static } from 'typebox';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -23,7 +24,6 @@ const wallMs = Type.Integer({
 });
 const callId = text(64, 'Enter a call ID.');
 const department = text(64, 'Enter a department ID.');
-const flag = Type.Boolean({ description: 'Use true or false.' });
 const limit = Type.Integer({
   minimum: 1,
   maximum: 500,

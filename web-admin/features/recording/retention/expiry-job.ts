@@ -8,8 +8,8 @@
  *     4. destroy   destroy the keys, and store the certificates
  *     5. erase     delete the condemned recordings on every node
  */
-import { createHash } from 'node:crypto';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { KeyPacket, RetentionClass, StoredPart } from '#cluster/contracts/recorder.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
@@ -231,7 +231,7 @@ export class ExpiryJob {
     const vault = vaults.all.find(({ id }) => id === vaultId);
     if (vault === undefined) throw new TypeError(`unknown vault ${vaultId}`);
     const callIds = await this.#ledger.callIdsOf(fingerprint);
-    const sha256 = createHash('sha256').update(formatCallIds(callIds)).digest('hex');
+    const sha256 = sha256Of(formatCallIds(callIds));
     const { destruction: publicKey } = await vault.ask('certificates');
     const certificate = await vault.ask('destroyKey', {
       fingerprint,

@@ -6,6 +6,7 @@
 import { createHash, randomUUID, type Hash } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import type { ReplicaCheck } from './api.js';
 
@@ -42,7 +43,7 @@ const quoted = (name: unknown): string => `"${String(name).replaceAll('"', '""')
 export async function findSampleDigest(replica: StorePort, sampleId: string): Promise<string | null> {
   const sql = 'SELECT content FROM replica_samples WHERE sample_id = ?';
   const [row] = await replica.query([sql, sampleId], 'none', TIMEOUT_MS);
-  return row === undefined ? null : createHash('sha256').update(String(row['content'])).digest('hex');
+  return row === undefined ? null : sha256Of(String(row['content']));
 }
 
 /** Returns the nodes that disagree with the majority, or all nodes if there is no majority. Pure. */

@@ -1,7 +1,16 @@
 /** API contract for the page of one node, and for automatic failback. */
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
+import {
+  Done,
+  flag,
+  frozen,
+  nullable,
+  strict,
+  text,
+  VIEWERS,
+  type Endpoint,
+} from '#web-admin/http/endpoint.js';
 import { RESOURCES } from './model/forecast.js';
 
 const wallMs = Type.Number({ description: 'Unix time in milliseconds.' });
@@ -111,7 +120,7 @@ export const MACHINES_API = {
     body: Type.Object(
       {
         scope: Type.Enum(['services', 'reboot'], { description: 'Use services or reboot.' }),
-        acceptsRisks: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        acceptsRisks: Type.Optional(flag),
       },
       strict,
     ),

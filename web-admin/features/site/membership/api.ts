@@ -3,7 +3,7 @@ import Type, { type Static } from 'typebox';
 import { INVITATION_KINDS } from '#cluster/contracts/membership.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, flag, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const HostView = Type.Object({
   id: Type.String(),
@@ -75,7 +75,7 @@ export const MEMBERSHIP_API = {
     body: Type.Object(
       {
         words: text(100, 'Enter the verification words.'),
-        mayInterrupt: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        mayInterrupt: Type.Optional(flag),
       },
       strict,
     ),

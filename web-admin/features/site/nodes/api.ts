@@ -8,10 +8,11 @@ import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
 import {
   CONFIG_BYTES_MAX,
   Done,
-  strict,
-  text,
+  flag,
   LIVE_VIEWERS,
   opaqueObject,
+  strict,
+  text,
   type Endpoint,
 } from '#web-admin/http/endpoint.js';
 
@@ -55,7 +56,7 @@ export const SITE_API = {
     summary: 'Drain a node (it accepts only emergency calls) or end the drain',
     access: ['operations', 'systemAdministrator'],
     params: Type.Object({ node: text(8, 'Enter a node ID.') }, strict),
-    body: Type.Object({ isDraining: Type.Boolean({ description: 'Use true or false.' }) }, strict),
+    body: Type.Object({ isDraining: flag }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/services/:service/restart': {

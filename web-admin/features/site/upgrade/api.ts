@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const UpgradeView = frozen(
   Type.Object({
@@ -63,7 +63,7 @@ export const UPGRADE_API = {
     body: Type.Object(
       {
         version: text(64, 'Enter the version of the uploaded package.'),
-        acceptsInterruption: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        acceptsInterruption: Type.Optional(flag),
       },
       strict,
     ),

@@ -2,7 +2,7 @@
 import Type from 'typebox';
 import { AgentSchema } from '#firmware-config/schema/telephony.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, flag, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { AGENT_MANAGERS } from '#web-admin/auth/model/supervised.js';
 
 const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
@@ -78,7 +78,7 @@ export const STAFF_API = {
         language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
         revision,
         /** If true, the request is rejected when an agent with this number already exists. */
-        isNew: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+        isNew: Type.Optional(flag),
         /** The panel account whose seat page belongs to this agent. */
         account: AgentSchema.properties.account,
       },
@@ -100,7 +100,7 @@ export const STAFF_API = {
       {
         departments: ids('department'),
         skills: ids('skill'),
-        takesEmergencies: Type.Boolean({ description: 'Use true or false.' }),
+        takesEmergencies: flag,
         revision,
       },
       strict,

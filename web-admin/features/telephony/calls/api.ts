@@ -1,7 +1,7 @@
 /** API contract for CDRs and for commands on active calls. */
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.js';
 
 const CALL_ROLES = [
@@ -24,8 +24,8 @@ const callFilter = {
     }),
   ),
   department: Type.Optional(text(64, 'Enter a department ID.')),
-  emergency: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
-  open: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+  emergency: Type.Optional(flag),
+  open: Type.Optional(flag),
 };
 export const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
 
@@ -211,7 +211,7 @@ export const CALLS_API = {
       'Dismiss a keyword alert, or mark what a spoken phrase did to the call as a false alarm and undo it',
     access: ['dutyManager', 'supervisor', 'agent'],
     params: callParams,
-    body: Type.Object({ isFalseAlarm: Type.Boolean({ description: 'Use true or false.' }) }, strict),
+    body: Type.Object({ isFalseAlarm: flag }, strict),
     response: Type.Object({ isDismissed: Type.Boolean() }),
     isPassThrough: true,
   },

@@ -3,10 +3,12 @@
  * which recording is active, and the audio is transferred between panels. A node keeps playing the previous prompt
  * until it has the complete recording. Playback needs neither the store nor the panel.
  */
-import { createHash } from 'node:crypto';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import { hashedCollection, type FilePeers } from '#cluster/files/hashed-files.js';
+import { pullFile } from '#cluster/files/replicate.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { sayOf } from '#firmware-config/flows/model/flow-steps.js';
 import type { Flow } from '#firmware-config/flows/model/flow-types.js';
@@ -40,8 +42,7 @@ export interface PromptStoreOptions {
   readonly speak: PromptsPort['speak'];
   readonly folder: RecordingFolderPort;
   readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
-  /** Fetches a recording from any other panel of the site. Resolves to undefined if none has it. */
-  readonly fetch: (sha256: string) => Promise<Buffer | undefined>;
+  readonly peers: FilePeers;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -56,7 +57,6 @@ const REPLICA_RETRY_MS = 50;
 const UNUSED_MS = 600_000;
 
 const keyOf = ({ language, name }: PromptName): string => `${language}/${name}`;
-const sha256Of = (wav: Buffer): string => createHash('sha256').update(wav).digest('hex');
 
 export class PromptStore implements PromptsPort {
   readonly #options: PromptStoreOptions;
@@ -212,10 +212,11 @@ export class PromptStore implements PromptsPort {
     if (active === undefined) return;
     this.#version = active.version;
     this.#recordings = readRecordings(active.json);
+    const files = hashedCollection(folder, this.#options.peers);
     const here = new Set(await folder.list());
     const wanted = Object.entries(this.#recordings);
     for (const { sha256 } of Object.values(this.#recordings))
-      if (!here.has(sha256) && (await this.#fetch(sha256))) here.add(sha256);
+      if (!here.has(sha256) && (await pullFile(files, sha256))) here.add(sha256);
     this.#awaited = wanted.flatMap(([key, { sha256 }]) => (here.has(sha256) ? [] : [key]));
     const index = Object.fromEntries(
       wanted.flatMap(([key, { sha256 }]) => {
@@ -229,17 +230,6 @@ export class PromptStore implements PromptsPort {
       log.info({ recordings: Object.keys(index).length }, 'custom prompt recordings updated');
     }
     await this.#removeUnused(here);
-  }
-
-  /**
-   * Fetches a recording from another panel and verifies its hash.
-   * @returns True if it is now stored locally.
-   */
-  async #fetch(sha256: string): Promise<boolean> {
-    const wav = await this.#options.fetch(sha256);
-    if (wav === undefined || sha256Of(wav) !== sha256) return false;
-    await this.#options.folder.put(sha256, wav);
-    return true;
   }
 
   async #removeUnused(here: ReadonlySet<string>): Promise<void> {

@@ -1,18 +1,11 @@
 /** Stores this node's recordings by content hash, with the index from which call control plays them. */
-import { chmod, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
+import { findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
+import { HashedFolder } from '#cluster/files/hashed-files.js';
 
-export interface RecordingFolderPort {
-  /** Returns the SHA-256 of every stored recording. */
-  list(): Promise<ReadonlySet<string>>;
-  find(sha256: string): Promise<Buffer | undefined>;
-  put(sha256: string, wav: Buffer): Promise<void>;
-  remove(sha256: string): Promise<void>;
-  /** Returns when the recording was stored, in wall-clock milliseconds. */
-  storedAtMs(sha256: string): Promise<number>;
-  /** Returns the SHA-256 of the recording for each prompt, such as `zh-CN/greeting`. */
-  readIndex(): Promise<Readonly<Record<string, string>>>;
-  writeIndex(index: Readonly<Record<string, string>>): Promise<void>;
-}
+export type RecordingFolderPort = Omit<RecordingFolder, 'pathOf'>;
+
+/** The SHA-256 of the recording for each prompt, such as `zh-CN/greeting`. */
+type Index = Readonly<Record<string, string>>;
 
 /** The paths are defined in firmware-config/paths/panel-files.ts. */
 export interface RecordingFiles {
@@ -26,64 +19,21 @@ export interface RecordingFiles {
  */
 const READABLE = 0o644;
 
-export class RecordingFolder implements RecordingFolderPort {
-  readonly #files: RecordingFiles;
+export class RecordingFolder extends HashedFolder {
+  readonly #indexPath: string;
 
-  constructor(files: RecordingFiles) {
-    this.#files = files;
+  constructor({ recordings, recordingsIndex }: RecordingFiles) {
+    super(recordings, { suffix: '.wav', mode: READABLE });
+    this.#indexPath = recordingsIndex;
   }
 
-  async list(): Promise<ReadonlySet<string>> {
-    const names = await readdir(this.#files.recordings);
-    return new Set(names.flatMap((name) => /^([0-9a-f]{64})\.wav$/.exec(name)?.[1] ?? []));
+  /** Empty if no prompt has been replaced, or the file is lost. It is rebuilt from the store. */
+  async readIndex(): Promise<Index> {
+    const index = (await findJsonFile(this.#indexPath).catch(() => undefined)) as Index | undefined;
+    return index ?? {};
   }
 
-  async find(sha256: string): Promise<Buffer | undefined> {
-    return readFile(this.#pathOf(sha256)).catch(() => undefined);
+  writeIndex(index: Index): Promise<void> {
+    return replaceFile(this.#indexPath, JSON.stringify(index), { mode: READABLE });
   }
-
-  put(sha256: string, wav: Buffer): Promise<void> {
-    return writeAtomically(this.#pathOf(sha256), wav);
-  }
-
-  remove(sha256: string): Promise<void> {
-    return rm(this.#pathOf(sha256), { force: true });
-  }
-
-  async storedAtMs(sha256: string): Promise<number> {
-    return (await stat(this.#pathOf(sha256))).mtimeMs;
-  }
-
-  async readIndex(): Promise<Readonly<Record<string, string>>> {
-    try {
-      return JSON.parse(await readFile(this.#files.recordingsIndex, 'utf8')) as Readonly<
-        Record<string, string>
-      >;
-    } catch {
-      // No prompt has been replaced, or the file is lost. It is rebuilt from the store.
-      return {};
-    }
-  }
-
-  writeIndex(index: Readonly<Record<string, string>>): Promise<void> {
-    return writeAtomically(this.#files.recordingsIndex, Buffer.from(JSON.stringify(index)));
-  }
-
-  #pathOf(sha256: string): string {
-    return `${this.#files.recordings}/${sha256}.wav`;
-  }
-}
-
-/** Replaces a file atomically. */
-async function writeAtomically(path: string, content: Buffer): Promise<void> {
-  const file = await open(`${path}.new`, 'w', READABLE);
-  try {
-    await file.writeFile(content);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-  // The service's umask would otherwise make the file unreadable to other users.
-  await chmod(`${path}.new`, READABLE);
-  await rename(`${path}.new`, path);
 }

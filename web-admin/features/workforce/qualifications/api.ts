@@ -8,15 +8,21 @@ import {
   REGISTRY_RESULTS,
 } from '#firmware-config/schema/qualifications.js';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import {
+  Done,
+  filled,
+  flag,
+  frozen,
+  nullable,
+  strict,
+  text,
+  type Endpoint,
+} from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
 import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-types.js';
 import { DATE_FIX, FILE_FIX } from './model/fixes-zh.js';
 import { POLICY_EDITORS, QUALIFICATION_READERS, VERIFIERS } from './model/roles.js';
 
-const flag = Type.Boolean({ description: 'Use true or false.' });
-const filled = (lengthMax: number, description: string) =>
-  Type.String({ pattern: '\\S', maxLength: lengthMax, description });
 const date = Type.String({ format: 'date', pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: DATE_FIX });
 const id = Type.String({
   pattern: '^[\\w-]{1,64}$',

@@ -2,6 +2,7 @@
 import Type, { type Static } from 'typebox';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -36,7 +37,7 @@ const formFields = {
       {
         names: Type.Object({ zh: name, en: name }, strict),
         weight: percent,
-        isCritical: Type.Boolean({ description: 'Use true or false.' }),
+        isCritical: flag,
       },
       strict,
     ),

@@ -3,6 +3,7 @@ import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import {
   Done,
+  flag,
   frozen,
   nullable,
   strict,
@@ -259,10 +260,7 @@ export const STAFFING_API = {
     summary: 'Publish the drafts of the agents whom the account may edit',
     access: PLANNERS,
     params: weekParams,
-    body: Type.Object(
-      { revision, acceptViolations: Type.Optional(Type.Boolean({ description: 'Use true or false.' })) },
-      strict,
-    ),
+    body: Type.Object({ revision, acceptViolations: Type.Optional(flag) }, strict),
     response: Done,
   },
   'GET /api/rosters/:week/adherence': {

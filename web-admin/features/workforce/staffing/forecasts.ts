@@ -1,5 +1,6 @@
 /** Builds each department's demand for a week from the call history, the business hours and the service level targets. */
 import { isOpen } from '#cluster/base/business-hours.js';
+import { sum } from '#cluster/base/lists.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
@@ -9,7 +10,7 @@ import type { Forecast, ForecastQuery } from './api.js';
 import { readCallHistory, type DepartmentHistory } from './history.js';
 import { erlangsOf, planStaffing, type Demand } from './model/demand.js';
 import { backtest, countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
-import { datesOf, DAY_SLOTS, daysBetween, range, SLOT_MINUTES, sum, WEEK_SLOTS } from './model/week.js';
+import { datesOf, DAY_SLOTS, daysBetween, range, SLOT_MINUTES, WEEK_SLOTS } from './model/week.js';
 
 /** Every edit of a roster reloads its coverage, which must not read twelve weeks of history each time. */
 const CACHE_MS = 60_000;

@@ -1,4 +1,5 @@
 /** Reads the history for forecasts, adherence and suggestions from the report roll-ups in the local replica. */
+import { sum } from '#cluster/base/lists.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { ensureDemoHistory } from '../reports/demo-history.js';
@@ -7,7 +8,7 @@ import { readHalfHours, readReplica, type HalfHour } from '../reports/read-histo
 import type { LoggedIn, Period } from './model/adherence.js';
 import type { History } from './model/forecast.js';
 import type { CallGroup } from './model/suggestions.js';
-import { DAY_SLOTS, sum } from './model/week.js';
+import { DAY_SLOTS } from './model/week.js';
 
 /** Handle time and patience are measured over this many of the latest days. */
 const RECENT_DAYS = 28;

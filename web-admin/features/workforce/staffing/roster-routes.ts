@@ -1,4 +1,5 @@
 /** Routes for rosters, availability, rest rules and adherence. */
+import { sum } from '#cluster/base/lists.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -12,7 +13,7 @@ import type { Forecasts } from './forecasts.js';
 import { readAgentStates } from './history.js';
 import { measureAdherence } from './model/adherence.js';
 import { hoursOf, overlaps, spanOf, type Hours, type Shift } from './model/shifts.js';
-import { datesOf, DAY_SLOTS, isDate, sum, timeOf } from './model/week.js';
+import { datesOf, DAY_SLOTS, isDate, timeOf } from './model/week.js';
 import { readRosters, saveRosters, type RosterChange } from './roster-store.js';
 import {
   availabilitySetting,

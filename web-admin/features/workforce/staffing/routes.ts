@@ -1,4 +1,5 @@
 /** Routes for forecasts, rosters and routing suggestions. Everything is computed on request; nothing runs in the background. */
+import { sum } from '#cluster/base/lists.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { badField } from '../../recording/recordings/access-rules.js';
@@ -8,7 +9,6 @@ import { addDemoRosters } from './demo-rosters.js';
 import { Forecasts } from './forecasts.js';
 import { readCallGroups } from './history.js';
 import { EVIDENCE_DAYS, suggestRouting } from './model/suggestions.js';
-import { sum } from './model/week.js';
 import { addRosterChanges, addRosterViews, parseWeek } from './roster-routes.js';
 import { readRules } from './roster-week.js';
 

@@ -1,6 +1,7 @@
 /** Builds and signs the SendSms requests of Aliyun and Tencent Cloud. Pure. */
-import { createHash, createHmac } from 'node:crypto';
+import { createHmac } from 'node:crypto';
 import { utcDayOf } from '#cluster/base/calendar.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { HttpRequest } from '#cluster/outbound/http.js';
 import type { SmsGatewaySettings } from '#firmware-config/schema/sms.js';
 import { gatewayNumber, type SmsContent } from './sms-gateway.js';
@@ -15,14 +16,13 @@ export interface CloudMessage {
   readonly wallMs: number;
 }
 
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 const hmac = (key: string | Buffer, text: string): Buffer => createHmac('sha256', key).update(text).digest();
 
 /** @param headers In lower case and in alphabetical order. */
 function hashRequest(url: URL, headers: Readonly<Record<string, string>>, body: string): string {
   const lines = Object.entries(headers).map(([name, value]) => `${name}:${value}\n`);
-  return sha256(
-    ['POST', url.pathname, '', lines.join(''), Object.keys(headers).join(';'), sha256(body)].join('\n'),
+  return sha256Of(
+    ['POST', url.pathname, '', lines.join(''), Object.keys(headers).join(';'), sha256Of(body)].join('\n'),
   );
 }
 
@@ -39,7 +39,7 @@ export function planAliyun({ settings, signature, content, nonce, wallMs }: Clou
     'content-type': 'application/x-www-form-urlencoded',
     host: url.host,
     'x-acs-action': 'SendSms',
-    'x-acs-content-sha256': sha256(body),
+    'x-acs-content-sha256': sha256Of(body),
     'x-acs-date': new Date(wallMs).toISOString().replace(/\.\d+/, ''),
     'x-acs-signature-nonce': nonce,
     'x-acs-version': '2017-05-25',

@@ -2,6 +2,7 @@
  * The granted stretch of one recording as continuous stereo audio, and its transcript. Segments are decrypted on demand
  * and never kept; only their keys are, so that a seek needs neither the vault nor another audit entry.
  */
+import { batchesOf } from '#cluster/base/lists.js';
 import { decodeALaw } from '#cluster/base/tone.js';
 import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { PartManifest, SegmentEntry, StoredPart } from '#cluster/contracts/recorder.js';
@@ -193,8 +194,7 @@ export class Playback {
     // The recorders serve only consecutive segments.
     const range = segments.slice(segments.findIndex(isWanted), segments.findLastIndex(isWanted) + 1);
     const opened = new Map<string, Buffer>();
-    for (let first = 0; first < range.length; first += BATCH_SEGMENTS) {
-      const entries = range.slice(first, first + BATCH_SEGMENTS);
+    for (const entries of batchesOf(range, BATCH_SEGMENTS)) {
       const packets = await this.#options.source.read(manifest, entries);
       const intact = entries.flatMap((entry, index) => {
         const [id, packet] = [keyOf(partId, entry.seq), packets[index]];

@@ -1,5 +1,5 @@
 /** Compares an agent's published shifts with the recorded agent states. Pure. */
-import { sum } from './week.js';
+import { sum } from '#cluster/base/lists.js';
 
 export interface Period {
   readonly fromWallMs: number;

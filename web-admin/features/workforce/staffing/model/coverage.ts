@@ -3,10 +3,11 @@
  * department's load is spread over its agents on duty, and a department is sized with Erlang C for everything that those
  * agents carry. This is exact for separate teams and for one shared team, and an approximation in between. Pure.
  */
+import { sum } from '#cluster/base/lists.js';
 import { erlangsOf, needsStaff, type Demand } from './demand.js';
 import { agentsNeeded, withShrinkage } from './erlang.js';
 import type { Span } from './shifts.js';
-import { DAY_SLOTS, range, sum, WEEK_SLOTS } from './week.js';
+import { DAY_SLOTS, range, WEEK_SLOTS } from './week.js';
 
 export interface Qualified {
   /** For each day of the week, the departments whose calls the agent may take. */

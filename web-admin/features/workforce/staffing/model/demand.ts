@@ -1,7 +1,8 @@
 /** Turns a department's forecast into the agents that it needs, normally and in a what-if scenario. Pure. */
+import { sum } from '#cluster/base/lists.js';
 import type { ServiceTarget } from '../../../telephony/queue-metrics/model/queue-metrics.js';
 import { agentsNeeded, predict, withShrinkage, type Traffic } from './erlang.js';
-import { SLOT_MINUTES, sum } from './week.js';
+import { SLOT_MINUTES } from './week.js';
 
 export interface Demand {
   readonly departmentId: string;

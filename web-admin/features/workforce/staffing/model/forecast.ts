@@ -2,7 +2,8 @@
  * Forecasts half-hour call volumes as level × weekday index × intraday profile. The level is exponentially smoothed, so
  * it follows a flu season. The weekday index uses the interquartile mean, so that a holiday does not distort it. Pure.
  */
-import { DAY_SLOTS, range, sum } from './week.js';
+import { sum } from '#cluster/base/lists.js';
+import { DAY_SLOTS, range } from './week.js';
 
 /** The calls in each half hour of consecutive days, oldest first. A day without data is undefined. */
 export type History = readonly (readonly number[] | undefined)[];

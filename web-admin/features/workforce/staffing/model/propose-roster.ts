@@ -3,9 +3,10 @@
  * hours evenly. Each shift is then withdrawn and placed again, because later choices may have made it unnecessary. The
  * result breaks no rule, but is not guaranteed to be optimal. Pure and deterministic.
  */
+import { sum } from '#cluster/base/lists.js';
 import type { Coverage, Qualified } from './coverage.js';
 import { findViolations, spanOf, type Constraints, type Shift, type Span } from './shifts.js';
-import { sum, WEEK_SLOTS } from './week.js';
+import { WEEK_SLOTS } from './week.js';
 
 export interface Candidate extends Qualified {
   readonly agentId: string;

@@ -1,6 +1,7 @@
 /** Shifts, availability and rest rules. Times are local, so a shift keeps its times across a daylight saving change. Pure. */
 import { addDays, weekdayOf } from '#cluster/base/calendar.js';
-import { DAY_SLOTS, daysBetween, slotOf, sum } from './week.js';
+import { sum } from '#cluster/base/lists.js';
+import { DAY_SLOTS, daysBetween, slotOf } from './week.js';
 
 /** Whole half hours, such as `08:30`. Unless `to` is later than `from`, it is on the next day. */
 export interface Hours {

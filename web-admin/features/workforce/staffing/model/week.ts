@@ -8,7 +8,6 @@ export const DAY_SLOTS = 48;
 export const WEEK_SLOTS = 7 * DAY_SLOTS;
 
 export const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
-export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 export function daysBetween(from: string, to: string): number {
   return Math.round((Date.parse(to) - Date.parse(from)) / DAY_MS);

@@ -3,12 +3,13 @@ import { useQuery } from '@tanstack/react-query';
 import { Card, Empty, Progress, Table } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { HOUR_MS } from '#cluster/base/durations.ts';
+import { sum } from '#cluster/base/lists.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import type { AdherenceView, RosterView } from '../api.ts';
-import { datesOf, DAY_SLOTS, sum } from '../model/week.ts';
+import { datesOf, DAY_SLOTS } from '../model/week.ts';
 import { dayText, shareText } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 

@@ -2,6 +2,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Card, Empty, Segmented, Select, Space, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { sum } from '#cluster/base/lists.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -10,7 +11,7 @@ import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { maySee } from '#web-admin/auth/model/supervised.ts';
 import type { Forecast } from '../api.ts';
 import { HISTORY_DAYS_MIN } from '../model/forecast.ts';
-import { datesOf, DAY_SLOTS, sum, timeOf } from '../model/week.ts';
+import { datesOf, DAY_SLOTS, timeOf } from '../model/week.ts';
 import { dayText, retryTimeout, useWeek, WeekPicker } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';

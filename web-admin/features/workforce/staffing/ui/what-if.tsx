@@ -1,10 +1,10 @@
 /** The inputs and the result of a what-if scenario. */
 import { Alert, Button, Card, Form, InputNumber, Segmented, Select, Space } from 'antd';
 import type { ReactNode } from 'react';
+import { sum } from '#cluster/base/lists.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import type { Forecast, ForecastQuery } from '../api.ts';
-import { sum } from '../model/week.ts';
 
 export type Scenario = Omit<ForecastQuery, 'department'>;
 

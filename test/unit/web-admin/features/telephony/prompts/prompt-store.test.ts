@@ -49,7 +49,7 @@ class Node {
       speak: async () => ({ wav: undefined, readings: [] }),
       folder: this.folder,
       configVersions,
-      fetch,
+      peers: { nodeIds: () => ['other'], fetch: (_, sha256) => fetch(sha256) },
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: () => true } }),
     });

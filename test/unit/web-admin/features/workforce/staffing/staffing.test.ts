@@ -1,4 +1,5 @@
 /** Tests the pure models of forecasts, rosters and routing suggestions. */
+import { sum } from '#cluster/base/lists.js';
 import { seededRng } from '#cluster/base/rng.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
@@ -27,7 +28,7 @@ import {
   suggestRouting,
   type CallGroup,
 } from '#web-admin/features/workforce/staffing/model/suggestions.js';
-import { datesOf, range, sum, WEEK_SLOTS } from '#web-admin/features/workforce/staffing/model/week.js';
+import { datesOf, range, WEEK_SLOTS } from '#web-admin/features/workforce/staffing/model/week.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const WEEK = '2026-12-28';
