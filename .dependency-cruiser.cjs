@@ -59,7 +59,7 @@ const BUSINESS_FOLDERS = ['base', 'patients', 'channels', 'workforce', 'governan
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
-const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations|json|lists)[.]ts$';
+const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations|json|lists|masks)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
 const FEATURES = '^web-admin/features/';
 /** The panel's features as `<domain>/<feature>`, lowest first. */
@@ -78,7 +78,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
-  '^cluster/store/(cdr/call-numbers|identity/account-trust|retry-during-election)[.]ts$',
+  '^cluster/store/(cdr/call-numbers|department-settings|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/(jobs/|store/changes[.]ts$)',
   '^cluster/(conversations|files|outbound|pdf|qualifications|risk|tabular|tickets)/',

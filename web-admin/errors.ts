@@ -7,11 +7,6 @@ export const panelErrors = defineErrors({
     action: 'Stop the process that uses the port, or change ports.panel in the site config on every node.',
     retryable: true,
   },
-  PANEL_BAD_REQUEST: {
-    message: 'invalid request: {problem}',
-    action: 'Correct the request. Nothing was changed.',
-    retryable: false,
-  },
   PANEL_NO_SUCH_PAGE: {
     message: 'no such route: {method} {path}',
     action: "Open / in a browser, or request /api/status for the node's status.",
@@ -145,11 +140,6 @@ export const panelErrors = defineErrors({
     action: 'Enter another number, or edit that agent from the list.',
     retryable: false,
   },
-  PANEL_CONFLICT: {
-    message: '{what} was changed by another user',
-    action: 'Reload it and make your change again.',
-    retryable: false,
-  },
   PANEL_PROMPT_IN_USE: {
     message: 'the prompt "{prompt}" is used by step "{step}" of the flow "{flow}"',
     action: 'Remove the prompt from the flow, activate the flow, and delete the prompt again.',
@@ -163,11 +153,6 @@ export const panelErrors = defineErrors({
   PANEL_OTHER_DEPARTMENT: {
     message: 'agent {agentId} does not belong only to your departments',
     action: 'Ask the duty manager to make the change.',
-    retryable: false,
-  },
-  PANEL_NOT_FOUND: {
-    message: '{what} "{id}" does not exist or is not visible to this account',
-    action: 'Choose another one from the list.',
     retryable: false,
   },
   PANEL_RECORDING_NOT_FOUND: {

@@ -8,18 +8,19 @@
  */
 import { readFile } from 'node:fs/promises';
 import { AuditLog } from '#cluster/audit/audit-log.js';
-import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
+import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog, type Log } from '#cluster/base/log.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { systemRng, type Rng } from '#cluster/base/rng.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { DEMO_LOGIN_FLAG } from '#cluster/contracts/demo-login.js';
-import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
 import type { Job } from '#cluster/jobs/job.js';
 import { Scheduler } from '#cluster/jobs/scheduler.js';
 import type { Connector } from '#cluster/outbound/connector.js';
@@ -28,54 +29,71 @@ import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '#cluster/store/batching-writer.js';
+import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
+import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { downloadDatabase } from '#cluster/store/database-file.js';
 import type { FailoverStore } from '#cluster/store/failover-store.js';
-import { DiskJournalFiles } from '#cluster/store/journal-files.js';
-import { applyMigrations } from '#cluster/store/migrations.js';
-import { Outbox } from '#cluster/store/outbox.js';
+import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
 import { OutboxIdentity } from '#cluster/store/identity/outbox-identity.js';
 import { planPanelStatements } from '#cluster/store/identity/plan-panel-statements.js';
-import { RefusedFile } from '#cluster/store/refused-file.js';
-import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
-import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
-import { openStore, openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
-import { downloadDatabase } from '#cluster/store/database-file.js';
 import { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
-import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
-import { ChangeFeed } from '#cluster/store/changes.js';
+import { DiskJournalFiles } from '#cluster/store/journal-files.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { openStore, openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
+import { Outbox } from '#cluster/store/outbox.js';
+import { RefusedFile } from '#cluster/store/refused-file.js';
+import { SealKey } from '#cluster/store/seals/seal-key.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
-import { pkiFiles } from '#firmware-config/paths/recording-files.js';
-import { dataKeyFile, sealKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
-import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
+import { panelFiles } from '#firmware-config/paths/panel-files.js';
+import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
+import { dataKeyFile, sealKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
 import { callRecordsTask } from '#ops/schedule/cdr-task.js';
-import { testCallsTask, type TestCallsTaskOptions } from '#ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '#ops/schedule/choose-runner.js';
+import { testCallsTask, type TestCallsTaskOptions } from '#ops/schedule/test-calls-task.js';
 import { serveGateway } from '#ops/shadow/gateway.js';
-import { AlertService } from './features/platform/alerts/alert-service.js';
-import { sendMessage } from './features/platform/alerts/send-message.js';
-import type { StorePort } from '#cluster/store/store-port.js';
-import type { Seals } from '#cluster/store/seals/seals.js';
-import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { answersHealthz } from './http/answers-healthz.js';
-import { panelErrors } from './errors.js';
-import { FileStatusSource } from './site-state/file-status-source.js';
-import { IdentityCacheFile } from './auth/identity-cache-file.js';
 import { FirstCode } from './auth/first-code.js';
+import { IdentityCacheFile } from './auth/identity-cache-file.js';
 import { IdentityCache } from './auth/identity-cache.js';
 import { Identity, type IdentityProviders } from './auth/identity.js';
 import { LdapDirectory } from './auth/ldap-directory.js';
 import { OidcSignIn } from './auth/oidc-sign-in.js';
 import { openSeals } from './auth/open-seals.js';
+import { openPanelKeys, PublicKeys, keepRepeating } from './auth/panel-keys.js';
+import { PanelNodes } from './auth/panel-nodes.js';
 import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
-import { HttpsPeers } from './site-state/https-peers.js';
-import { mayTestEmergencyNumbers, taskAddressesOf } from './site-state/model/serving-site.js';
-import { LiveMonitor } from './site-state/live-monitor.js';
+import { panelErrors } from './errors.js';
+import { AlertService } from './features/platform/alerts/alert-service.js';
+import { sendMessage } from './features/platform/alerts/send-message.js';
+import { Operations } from './features/platform/operations/operations.js';
+import { PromptFolder } from './features/telephony/prompts/prompt-folder.js';
+import { PromptStore } from './features/telephony/prompts/prompt-store.js';
+import { RecordingFolder } from './features/telephony/prompts/recording-folder.js';
+import { speakText } from './features/telephony/prompts/speak-text.js';
+import { answersHealthz } from './http/answers-healthz.js';
+import { MESSAGES, APPROVAL_ACTIONS } from './manifests.js';
+import { buildServer, type PanelOptions } from './server.js';
 import { ClusterCertificate } from './site-state/cluster-certificate.js';
+import { decideDataKeyAlarms } from './site-state/data-key-alarms.js';
+import { FileStatusSource } from './site-state/file-status-source.js';
+import { MachineMonitor } from './site-state/host-facts.js';
+import { HostMonitor } from './site-state/host-monitor.js';
+import { HttpsPeers } from './site-state/https-peers.js';
+import { LiveMonitor } from './site-state/live-monitor.js';
+import { openLocalCommands } from './site-state/local-commands.js';
+import { mayTestEmergencyNumbers, taskAddressesOf } from './site-state/model/serving-site.js';
+import { watchedServices } from './site-state/service-alarms.js';
 import {
   watchArchives,
   watchVaults,
@@ -83,22 +101,6 @@ import {
   type ServiceHost,
   type Vaults,
 } from './site-state/service-group.js';
-import { watchedServices } from './site-state/service-alarms.js';
-import { openLocalCommands } from './site-state/local-commands.js';
-import { MachineMonitor } from './site-state/host-facts.js';
-import { HostMonitor } from './site-state/host-monitor.js';
-import { openPanelKeys, PublicKeys, keepRepeating } from './auth/panel-keys.js';
-import { PanelNodes } from './auth/panel-nodes.js';
-import { Operations } from './features/platform/operations/operations.js';
-import { PromptStore } from './features/telephony/prompts/prompt-store.js';
-import { PromptFolder } from './features/telephony/prompts/prompt-folder.js';
-import { speakText } from './features/telephony/prompts/speak-text.js';
-import { RecordingFolder } from './features/telephony/prompts/recording-folder.js';
-import { buildServer, type PanelOptions } from './server.js';
-import { DataKey } from '#cluster/store/data-key.js';
-import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
-import { decideDataKeyAlarms } from './site-state/data-key-alarms.js';
-import { MESSAGES, APPROVAL_ACTIONS } from './manifests.js';
 
 /** Listen on all addresses, so that a service address is served as soon as it moves to this node. */
 const EVERY_ADDRESS = '0.0.0.0';
@@ -337,6 +339,7 @@ function openAlerts(
   return new AlertService({
     messages: MESSAGES,
     ...needs,
+    store: new Store(needs.store, clock),
     site,
     node: own.id,
     dataKey,
@@ -348,12 +351,12 @@ function openAlerts(
   });
 }
 
-function openReplicas({ site, node, clock }: Parts): (nodeId: string) => StorePort {
+function openReplicas({ site, node, clock }: Parts): (nodeId: string) => Store {
   const options = { site, login: storeLogin(node, 'admin'), clock };
-  const replicas = new Map(site.nodes.map((one) => [one.id, openStoreNode(one, options)]));
+  const replicas = new Map(site.nodes.map((one) => [one.id, new Store(openStoreNode(one, options), clock)]));
   return (id) => {
     const replica = replicas.get(id);
-    if (replica === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id });
+    if (replica === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id });
     return replica;
   };
 }
@@ -500,7 +503,7 @@ async function main(): Promise<void> {
       promptFiles: new RecordingFolder(files),
       backupHost: backupHostOf(parts),
       attachmentFolder: files.attachments,
-      store,
+      store: new Store(store, clock),
       seals,
       dataKey,
       operations,

@@ -15,16 +15,18 @@ import { findSiteRole, isDrSending } from '#cluster/site-role/site-role-monitor.
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { openStore } from '#cluster/store/open-store.js';
+import { Store } from '#cluster/store/store.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
-import { BusinessStore } from './base/business-store.js';
-import { composeBusiness } from './compose.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
+import { composeBusiness } from './compose.js';
 import { createFeatures } from './features.js';
 import { createAdapter } from './patients/his/adapters.js';
 
+/** Short, because a caller in the IVR may be waiting for the answer. */
+const STORE_DEADLINE_MS = 2000;
 const BREAKER_OPEN_MS = 8000;
 /** Less than the unit's stop timeout. */
 const STOP_MS = 4000;
@@ -51,7 +53,7 @@ async function main(): Promise<void> {
   const context = {
     nodeId: own.id,
     timeZone: site.timeZone,
-    store: new BusinessStore(store, clock),
+    store: new Store(store, clock, STORE_DEADLINE_MS),
     dataKey,
     isServing,
     connector: openConnector({ site, nodeId: own.id, store, clock, log }),

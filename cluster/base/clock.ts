@@ -28,6 +28,11 @@ export interface Clock {
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;
 }
 
+/** Returns the wall time in whole milliseconds, as the store keeps it. */
+export function nowOf(clock: Clock): number {
+  return Math.floor(clock.wallMs());
+}
+
 /** The longest delay that setTimeout supports (24.8 days). A longer one fires immediately. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 

@@ -5,6 +5,7 @@
 import { seededRng } from '#cluster/base/rng.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import type { Box } from '#ops/lab/box.js';
 import { ArticleStore } from '#web-admin/features/patients/knowledge/article-store.js';
 import { isOver, rings } from '#test/support/box/call-lab.js';
@@ -97,7 +98,12 @@ async function seedArticles(store: StorePort): Promise<void> {
       isMedication: false,
     };
   });
-  await new ArticleStore({ store, clock, zone: 'Asia/Shanghai', nameOf: String }).add(versions);
+  await new ArticleStore({
+    store: new Store(store, clock),
+    clock,
+    zone: 'Asia/Shanghai',
+    nameOf: String,
+  }).add(versions);
   const columns = `number, state, revision, changed_wall_ms, saved_wall_ms, author, is_medication, category, title,
     keywords, html, terms`;
   const copy = `INSERT INTO article_versions (article_id, ${columns})

@@ -4,6 +4,7 @@
  */
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Rng } from '#cluster/base/rng.js';
 import type {
   AccountOrigin,
@@ -188,7 +189,7 @@ export class Identity {
    */
   async logInToDemo(role: DemoRole): Promise<string> {
     if (this.options.hasDemoLogin !== true)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'demo account', id: role });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'demo account', id: role });
     const account = await ensureDemoAccount(this, role);
     if (account.isDisabled) {
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'demo' });
@@ -263,7 +264,7 @@ export class Identity {
     claims,
   }: Session): Promise<StartedFlow<{ readonly key: string; readonly uri: string }>> {
     if (account.totpKey !== undefined || account.passkeys.length > 0)
-      throw panelErrors.PANEL_BAD_REQUEST({ problem: '2FA is already enrolled for this account' });
+      throw requestErrors.PANEL_BAD_REQUEST({ problem: '2FA is already enrolled for this account' });
     const key = encodeBase32(this.options.rng.bytes(TOTP_KEY_BYTES));
     const uri = totpUri(key, account.name, `Wardline ${this.options.siteId}`);
     return this.#begin(claims, { key, uri }, { totpKey: key });
@@ -390,7 +391,7 @@ export class Identity {
   async removePasskey({ account, claims }: Session, id: string): Promise<void> {
     this.#refuseOldLogin(claims);
     const removed = account.passkeys.find((one) => one.id === id);
-    if (removed === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'passkey', id: id.slice(0, 20) });
+    if (removed === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'passkey', id: id.slice(0, 20) });
     const passkeys = account.passkeys.filter((one) => one.id !== id);
     // Without any 2FA method, an attacker who knows only the password could enrol one.
     if (account.totpKey === undefined && passkeys.length === 0) throw panelErrors.PANEL_LAST_FACTOR();
@@ -492,7 +493,7 @@ export class Identity {
       changedBy: by,
       changedWallMs: Math.floor(clock.wallMs()),
     };
-    if (!(await store.replace(next))) throw panelErrors.PANEL_CONFLICT({ what: account.name });
+    if (!(await store.replace(next))) throw requestErrors.PANEL_CONFLICT({ what: account.name });
     cache.merge({ accounts: [next] });
     return next;
   }
@@ -558,7 +559,7 @@ export class Identity {
     const { signIn } = this.options.providers;
     // Require a local account first, so that the panel stays accessible during a directory outage.
     if (signIn === undefined || this.isFirst)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'sign-in page', id: 'oidc' });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'sign-in page', id: 'oidc' });
     return signIn;
   }
 

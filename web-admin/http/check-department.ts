@@ -1,6 +1,6 @@
 /** Checks a request's department against the account's scope. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { isInScope, type CallerScope } from '../auth/model/roles.js';
-import { panelErrors } from '../errors.js';
 
 export const DEPARTMENT_FIX = 'Choose one of your departments.';
 
@@ -11,7 +11,7 @@ export function checkDepartment(
   field = 'department',
 ): void {
   if (department === undefined || isInScope(scope, department)) return;
-  throw panelErrors.PANEL_BAD_REQUEST({
+  throw requestErrors.PANEL_BAD_REQUEST({
     problem: `wrong: ${field}`,
     problems: [{ path: field, problem: 'is not valid', fix: DEPARTMENT_FIX }],
   });

@@ -1,6 +1,7 @@
 /** Maps errors to HTTP responses with a code, a message, the next action and the affected fields. */
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
 import { FIELD_OF_ERROR, HTTP_STATUS } from '../manifests.js';
@@ -114,12 +115,12 @@ export function sendError(error: unknown, request: FastifyRequest, reply: Fastif
       .map((one) => one.path)
       .join(', ')
       .slice(0, SHOWN_LENGTH_MAX);
-    return send(reply, panelErrors.PANEL_BAD_REQUEST({ problem: `wrong: ${problem}` }), fields);
+    return send(reply, requestErrors.PANEL_BAD_REQUEST({ problem: `wrong: ${problem}` }), fields);
   }
   const status = statusCodeOf(error);
   if (status < 500 && error instanceof Error) {
     const problem = error.message.slice(0, SHOWN_LENGTH_MAX);
-    return reply.code(status).send(bodyOf(panelErrors.PANEL_BAD_REQUEST({ problem })));
+    return reply.code(status).send(bodyOf(requestErrors.PANEL_BAD_REQUEST({ problem })));
   }
   request.log.error({ err: error, method: request.method }, 'request failed');
   return send(reply, panelErrors.PANEL_INTERNAL({ reference: request.id }));

@@ -3,13 +3,14 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Job } from '#cluster/jobs/job.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
-import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
+import type { Store } from '#cluster/store/store.js';
 import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
 import { securityOf } from './access.js';
@@ -17,7 +18,6 @@ import { findShapeProblem } from './body-shape.js';
 import type { ApiResponse, Body, ContractKey, Params, Query, Contract } from './contract.js';
 import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
 import type { SettingsView } from '../features/console/settings/api.js';
-import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
 import type { AlertService } from '../features/platform/alerts/alert-service.js';
@@ -49,7 +49,7 @@ export interface PanelDependencies {
   /** Holds the encrypted attachments of tickets. It is created on first use. */
   readonly attachmentFolder: string;
   /** For a feature's own tables (cluster/store/migrations.ts). */
-  readonly store: StorePort;
+  readonly store: Store;
   /** For patient data in those tables. */
   readonly dataKey: DataKeyPort;
   /** For the tables whose rows grant authority. */
@@ -57,7 +57,7 @@ export interface PanelDependencies {
   /** Runs drills, DR promotion and other plans. */
   readonly operations: Operations;
   /** Returns the store of one node, without failover to another. */
-  readonly replicaOf: (nodeId: string) => StorePort;
+  readonly replicaOf: (nodeId: string) => Store;
   readonly vaults: Vaults;
   /** The recorders of all nodes. */
   readonly archives: Archives;
@@ -203,12 +203,12 @@ export class RouteRegistry {
         readNumbers(request.query, endpoint.query);
         if (Buffer.isBuffer(request.body) && endpoint.consumes === undefined) {
           // Reject this early: the validator would report every byte as an unknown field.
-          done(panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not valid JSON' }));
+          done(requestErrors.PANEL_BAD_REQUEST({ problem: 'the body is not valid JSON' }));
           return;
         }
         const isChecked = endpoint.access !== 'peer' && !Buffer.isBuffer(request.body);
         const problem = isChecked ? findShapeProblem(request.body) : undefined;
-        done(problem === undefined ? undefined : panelErrors.PANEL_BAD_REQUEST({ problem }));
+        done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
       handler: (request, reply) =>
         handle({

@@ -7,14 +7,14 @@ import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Job } from '#cluster/jobs/job.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Store } from '#cluster/store/store.js';
 import { businessErrors } from '../errors.js';
-import type { BusinessStore } from './business-store.js';
 
 export interface FeatureContext {
   readonly nodeId: string;
   /** The hospital's IANA time zone. */
   readonly timeZone: string;
-  readonly store: BusinessStore;
+  readonly store: Store;
   readonly dataKey: DataKeyPort;
   /**
    * False at a DR site that is on standby or in a drill, and on an isolated or fenced node. A feature must then neither

@@ -1,16 +1,16 @@
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import type { Store } from '#cluster/store/store.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
-import type { BusinessStore } from './business-store.js';
 
 /** The active routing config and its number plan, as of the last `load`. */
 export class NumberPlanSource {
-  readonly #store: BusinessStore;
+  readonly #store: Store;
   #sha256 = '';
   /** Undefined until it has been read. */
   routing: Routing | undefined;
 
-  constructor(store: BusinessStore) {
+  constructor(store: Store) {
     this.#store = store;
   }
 

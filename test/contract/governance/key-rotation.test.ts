@@ -8,6 +8,7 @@ import { openLog } from '#cluster/base/log.js';
 import { RELOAD_INTERVAL_MS } from '#cluster/pki/credentials.js';
 import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
 import { DataKey } from '#cluster/store/data-key.js';
+import { Store } from '#cluster/store/store.js';
 import { openBackupFile, writeBackupFile } from '#ops/backup/backup-file.js';
 import { restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
 import { Keyring } from '#ops/backup/keyring.js';
@@ -124,7 +125,7 @@ spec('data after a key rotation', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const stolen = await old.keyring.list();
     await setOptOut(rotated, NUMBERS[1], 0, 11);
     await setOptOut(rotated, NUMBERS[2], 0, 9);
-    await rotateStore(rotated);
+    await rotateStore({ ...rotated, store: new Store(rotated.store, rotated.clock) });
     assert.equal(await readOptOuts(withKey(old, newKey)), [1, 0, 1]);
 
     const { kitWallMs, formerKeyIds } = (await rotated.keyring.findOwnState())!;

@@ -11,6 +11,7 @@ import { HASHED_TABLES } from '#cluster/store/lookup-hashes.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { Store } from '#cluster/store/store.js';
 import type { AccountView } from '#web-admin/features/platform/login/api.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
@@ -252,7 +253,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const key = new SealKey(newKeys.seal + KEY_FILES.seal);
     const seals = createSeals(store, { key, dataKey: bothKeys, clock: site.panel.clock });
     const { steps, term } = await rotateStore({
-      store,
+      store: new Store(store, site.panel.clock),
       dataKey: bothKeys,
       seals,
       keyring: { rotate: async () => '' },

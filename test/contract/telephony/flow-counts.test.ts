@@ -1,6 +1,7 @@
 /** The counts of an IVR flow, from CDRs that were written to a real store. */
+import { RealClock } from '#cluster/base/clock.js';
+import { Store } from '#cluster/store/store.js';
 import { countCalls } from '#web-admin/features/telephony/flows/count-calls.js';
-import { Tables } from '#web-admin/features/recording/keys/tables.js';
 import { assert, spec } from '#test/support/spec.js';
 import { call, openParts, whenWritten } from '#test/support/store/cdr-writing.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -25,7 +26,7 @@ spec('IVR call counts', { deadlineMs: 60_000 }, (it) => {
       records.step(`c${String(at)}`, { kind: 'ivrExit', detail: { flow, step: steps.at(-1)!, exit } });
     }
     await whenWritten(parts);
-    assert.equal(await countCalls(new Tables(client), 'hospital', 1000), {
+    assert.equal(await countCalls(new Store(client, new RealClock()), 'hospital', 1000), {
       calls: 4,
       steps: [
         { stepId: 'hours', calls: 2, hungUp: 0, agent: 0, emergency: 0, routed: 1 },

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
+import { Store } from '#cluster/store/store.js';
 import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlitedGroup, type Rqlited } from '#test/support/store/rqlited-group.js';
@@ -31,11 +32,11 @@ spec('the replica check', { deadlineMs: 120_000 }, (it) => {
       const { differences, skippedNodeIds, problem } = await compareReplicas({
         node: 'a',
         nodeIds: NODE_IDS,
-        store,
+        store: new Store(store, clock),
         findDigest: async (id, sampleId) => {
           // Each replica is read after a further write, so they are never read at the same index.
           await write();
-          return findSampleDigest(group[NODE_IDS.indexOf(id)]!.client, sampleId);
+          return findSampleDigest(new Store(group[NODE_IDS.indexOf(id)]!.client, clock), sampleId);
         },
         onTable: () => undefined,
         clock,

@@ -1,12 +1,12 @@
 /** Automated calls, the surge plan and the report link, with two nodes' business processes on one real store. */
 import { jwtDecrypt } from 'jose';
-import { BusinessStore } from '#appliance/business/base/business-store.js';
 import { DialerFeature } from '#appliance/business/channels/dialer/feature.js';
-import { openLog } from '#cluster/base/log.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
+import { openLog } from '#cluster/base/log.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
 import type { LoadContract } from '#cluster/contracts/surge.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import type { SurgePlan } from '#firmware-config/schema/surge.js';
 import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
@@ -36,9 +36,7 @@ function callControlOf({ business }: BusinessNode): Client<DialerContract & Load
 function openDialer({ clock }: BusinessNode): DialerFeature {
   const log = openLog({ name: 'test', level: 'silent' });
   const context = { nodeId: 'c', timeZone: 'UTC', dataKey, connector, clock, log, isServing: () => true };
-  return new DialerFeature({ ...context, store: new BusinessStore(store, clock) }, () =>
-    Promise.resolve(new Map()),
-  );
+  return new DialerFeature({ ...context, store: new Store(store, clock) }, () => Promise.resolve(new Map()));
 }
 
 function requestOf(keys: readonly string[], purpose: 'broadcast' | 'surge' = 'broadcast', text = '停诊通知') {

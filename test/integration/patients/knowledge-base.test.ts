@@ -7,6 +7,7 @@ import { runCommand } from '#cluster/base/run-command.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { backupPlan, restorePlan } from '#ops/backup/backup-plans.js';
 import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
 import type { ArticleSummary, ArticleView, Overview } from '#web-admin/features/patients/knowledge/api.js';
@@ -269,11 +270,11 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
       [["INSERT INTO article_search (article_search) VALUES ('integrity-check')"]],
       DEADLINE_MS,
     );
-    const findDigest = (_: string, sampleId: string) => findSampleDigest(current, sampleId);
+    const findDigest = (_: string, sampleId: string) => findSampleDigest(new Store(current, clock), sampleId);
     const { problem, tables } = await compareReplicas({
       node: 'a',
       nodeIds: ['a', 'b'],
-      store: current,
+      store: new Store(current, clock),
       findDigest,
       onTable: () => undefined,
       clock,

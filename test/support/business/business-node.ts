@@ -1,22 +1,22 @@
 /** Runs the features of the business process in the test's own process, on a real store. */
-import { BusinessStore } from '#appliance/business/base/business-store.js';
 import type { Feature } from '#appliance/business/base/feature.js';
-import { composeBusiness, type Business } from '#appliance/business/compose.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
+import { composeBusiness, type Business } from '#appliance/business/compose.js';
 import { createFeatures } from '#appliance/business/features.js';
 import type { HisOptions } from '#appliance/business/patients/his/feature.js';
 import { RealClock } from '#cluster/base/clock.js';
+import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import type { BusinessContract, SelfServiceContract } from '#cluster/contracts/business.js';
-import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
@@ -139,7 +139,7 @@ export class BusinessNode {
     const context = {
       nodeId: 'a',
       timeZone: 'Asia/Shanghai',
-      store: new BusinessStore(faulty, this.clock),
+      store: new Store(faulty, this.clock),
       dataKey: key,
       isServing: () => this.isServing,
       connector,

@@ -10,6 +10,7 @@ import { PublicListener } from '#appliance/public/public-listener.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { createSampleSite } from '#ops/lab/chat/sample-site.js';
 import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
@@ -61,7 +62,9 @@ export async function openChatScene(
   listenerClock: Clock = clock,
 ): Promise<ChatScene> {
   await resetStore(store);
-  await addDemoArticles(new ArticleStore({ store, clock, zone: 'Asia/Shanghai', nameOf: String }));
+  await addDemoArticles(
+    new ArticleStore({ store: new Store(store, clock), clock, zone: 'Asia/Shanghai', nameOf: String }),
+  );
   const folder = await mkdtemp(join(tmpdir(), 'wardline-chat-'));
   t.defer(() => rm(folder, { recursive: true }));
   const { key, certificate } = makeLoopbackCertificate(folder);

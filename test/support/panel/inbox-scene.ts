@@ -2,17 +2,17 @@
  * Connects an in-memory panel and two business processes to one real store. The ACD's decisions are call control's own,
  * on seats that the test sets.
  */
+import { Conversations } from '#appliance/business/channels/conversations/feature.js';
+import { InboxFeature } from '#appliance/business/channels/inbox/feature.js';
+import { SmsFeature } from '#appliance/business/channels/sms/feature.js';
 import type { Seat, SeatState } from '#appliance/call-control/acd/model/seat.js';
 import type { AdminControl } from '#appliance/call-control/api/admin-control.js';
 import { conversationMethods } from '#appliance/call-control/api/conversation-methods.js';
-import { InboxFeature } from '#appliance/business/channels/inbox/feature.js';
-import { BusinessStore } from '#appliance/business/base/business-store.js';
-import { Conversations } from '#appliance/business/channels/conversations/feature.js';
-import { SmsFeature } from '#appliance/business/channels/sms/feature.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -53,7 +53,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
   const context = {
     nodeId: 'a',
     timeZone: 'Asia/Shanghai',
-    store: new BusinessStore(store, nodes.a.clock),
+    store: new Store(store, nodes.a.clock),
     dataKey,
     isServing: () => true,
     connector,

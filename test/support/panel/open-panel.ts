@@ -5,6 +5,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
+import { Store } from '#cluster/store/store.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
@@ -396,7 +397,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     node: nodeId,
     live,
     peers,
-    store: database,
+    store: new Store(database, clock),
     seals,
     dataKey: setup.dataKey ?? dataKey,
     file,
@@ -430,10 +431,10 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
         own: getNode(site, nodeId),
       }),
       attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
-      store: database,
+      store: new Store(database, clock),
       seals,
       alerts,
-      replicaOf: () => database,
+      replicaOf: () => new Store(database, clock),
       vaults,
       archives,
       credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),

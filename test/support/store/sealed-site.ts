@@ -15,6 +15,7 @@ import {
 } from '#cluster/store/seals/sealed-tables.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import { deriveSealKey } from '#firmware-config/secrets/seal-key.js';
 import { renderStoreUsers } from '#firmware-config/secrets/store-users.js';
@@ -175,7 +176,7 @@ export class SealedSite {
     const cache = { accounts: [] as readonly AccountRecord[] };
     const monitor = new SealMonitor({
       seals,
-      store,
+      store: new Store(store, clock),
       clock,
       log,
       identity: { audit: () => undefined, options: { cache } },

@@ -13,6 +13,7 @@ import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { findSigner, signValue } from '#cluster/pki/signature.js';
 import { DataKey } from '#cluster/store/data-key.js';
+import { Store } from '#cluster/store/store.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
@@ -172,7 +173,7 @@ spec('rotating the site keys', { deadlineMs: 60_000 }, (it, before) => {
         ),
         checkReplicas: async () => undefined,
         keyring: { rotate: async () => String(backupKeyParents.add(readKey().ids[0]).size) },
-        store,
+        store: new Store(store, new SleeplessClock()),
         seals: createSeals(store),
         dataKey: readKey(),
         clock: new SleeplessClock(),

@@ -2,6 +2,7 @@
 import { applianceErrors } from '#appliance/call-control/errors.js';
 import { baseErrors } from '#cluster/base/base-errors.js';
 import type { ErrorFactory } from '#cluster/base/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -40,6 +41,7 @@ spec('retryable errors', (it) => {
   it('map to 503 only when a service is unavailable', () => {
     const catalogues: readonly Readonly<Record<string, ErrorFactory>>[] = [
       panelErrors,
+      requestErrors,
       clusterErrors,
       applianceErrors,
       configErrors,

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applianceErrors } from '#appliance/call-control/errors.js';
 import { baseErrors } from '#cluster/base/base-errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -45,7 +46,7 @@ spec('UI text', (it) => {
   });
 
   it('exists for every error that the panel can return', () => {
-    const catalogues = [panelErrors, clusterErrors, applianceErrors, configErrors, baseErrors];
+    const catalogues = [panelErrors, requestErrors, clusterErrors, applianceErrors, configErrors, baseErrors];
     const codes = catalogues.flatMap((catalogue) => Object.keys(catalogue));
     // Also a recording upload error, and the code for unexpected failures in another process (local-rpc.ts).
     hasTexts('error', [...codes.filter((code) => !NOT_AT_A_PAGE.test(code)), 'PROMPT_BAD_WAV', 'INTERNAL']);

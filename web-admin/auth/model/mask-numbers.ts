@@ -1,4 +1,5 @@
 /** Decides who sees phone numbers in full, and masks them for everyone else. Pure. */
+import { maskNumber } from '#cluster/base/masks.js';
 import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Role } from '#firmware-config/schema/roles.js';
 import { AGENT_ROLES } from './roles.js';
@@ -17,41 +18,12 @@ export const REVEALER_ROLES = [
   'integration',
 ] as const satisfies readonly Role[];
 
-const SHOWN_DIGITS = 4;
-const HIDDEN_DIGITS = 4;
-/** Shorter numbers are extensions and service codes such as 120, which identify no patient. */
-const PERSONAL_DIGITS_MIN = 7;
-
 export function seesFullNumbers(roles: readonly string[]): boolean {
   return UNMASKED_ROLES.some((role) => roles.includes(role));
 }
 
 export function mayRevealPastCalls(roles: readonly string[]): boolean {
   return REVEALER_ROLES.some((role) => role !== 'agent' && roles.includes(role));
-}
-
-/** Hides the four digits before the last four: `138****0901`. */
-export function maskNumber(number: string): string {
-  let left = number.replaceAll(/\D/g, '').length;
-  if (left < PERSONAL_DIGITS_MIN) return number;
-  return number.replaceAll(/\d/g, (digit) => {
-    left -= 1;
-    return left >= SHOWN_DIGITS && left < SHOWN_DIGITS + HIDDEN_DIGITS ? '*' : digit;
-  });
-}
-
-export function isMasked(number: string): boolean {
-  return /\*{3}\D*(\d\D*){4}$/.test(number);
-}
-
-/**
- * Classifies the digits of a search by a user who sees masked numbers.
- * @returns `partial` for five or six digits, with which a mask could be undone one digit at a time.
- */
-export function searchKindOf(digits: string): 'ending' | 'partial' | 'whole' {
-  const { length } = digits.replaceAll(/\D/g, '');
-  if (length <= SHOWN_DIGITS) return 'ending';
-  return length < PERSONAL_DIGITS_MIN ? 'partial' : 'whole';
 }
 
 /** The called number of an inbound call is the hospital's own. */

@@ -1,24 +1,26 @@
 /** Routes for reminders, broadcasts and the agents' call lists. */
-import { buffer } from 'node:stream/consumers';
 import Type from 'typebox';
+import { buffer } from 'node:stream/consumers';
 import { decodeText } from '#cluster/base/decode-text.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type {
   CallTask,
   CampaignDetail,
   CampaignProgress,
   RecipientEntry,
 } from '#cluster/contracts/campaigns.js';
+import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages } from '#cluster/tabular/sheet.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
+import { checkDepartment } from '#web-admin/http/check-department.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { readCsv } from '#cluster/tabular/read-csv.js';
-import { checkDepartment } from '#web-admin/http/check-department.js';
 import { managersOf } from './model/roles.js';
 
 const LIST_ROWS_MAX = 10_000;
@@ -67,7 +69,7 @@ function isVisible({ account }: Session, { settings: { departmentId } }: Campaig
 /** @throws PANEL_NOT_FOUND for another department's campaign. */
 async function getCampaign({ commands }: RouteParts, session: Session, id: string): Promise<CampaignDetail> {
   const campaign = await commands.ask('business', 'campaign', { id });
-  if (!isVisible(session, campaign)) throw panelErrors.PANEL_NOT_FOUND({ what: 'campaign', id });
+  if (!isVisible(session, campaign)) throw requestErrors.PANEL_NOT_FOUND({ what: 'campaign', id });
   return campaign;
 }
 

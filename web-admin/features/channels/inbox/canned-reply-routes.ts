@@ -1,8 +1,7 @@
 /** Routes for canned replies. The hospital has one list, and each department another. */
-import { panelErrors } from '#web-admin/errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { DepartmentSetting } from '../../workforce/supervision/department-settings.js';
 import { supervises } from '#web-admin/auth/model/supervised.js';
 import { SCOPE_FIX, type CannedReply } from './api.js';
 
@@ -36,7 +35,7 @@ export function addCannedReplyRoutes(routes: RouteRegistry, { store, live, ident
       if (!listScopes().includes(departmentId))
         throw badField('departmentId', 'it does not exist', SCOPE_FIX);
       if (!supervises(account, [departmentId]))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'supervised department', id: departmentId });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'supervised department', id: departmentId });
       await setting.save(departmentId, { revision, value: replies });
       identity.audit(account.accountId, 'cannedRepliesSaved', departmentId, 'done', {});
       return { done: true };

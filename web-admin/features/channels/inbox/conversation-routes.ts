@@ -1,4 +1,6 @@
 /** Routes for one conversation. Audit entries name it by its ID and never contain its text. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { badField } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
   planAddMessage,
@@ -13,12 +15,9 @@ import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent } from '#web-admin/site-state/model/own-seat.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { getServedCall } from '../../patients/screen-pop/call-access.js';
 import { CallPatients } from '../../patients/screen-pop/call-patients.js';
 import { findEarlierConversations } from '../../patients/screen-pop/contacts.js';
-import { queryLatest } from '../../workforce/supervision/department-settings.js';
 import { supervises } from '#web-admin/auth/model/supervised.js';
 import { DISPOSITION_FIX, TARGET_FIX, type InboxAgent, type MessageView } from './api.js';
 import { findConversation, isHandledBy, isUnmoved, planAssign, planRequeue } from './conversation-store.js';
@@ -64,8 +63,8 @@ async function readMessages(
   { store, dataKey }: RouteParts,
   { id, channel }: Pick<Conversation, 'id' | 'channel'>,
 ): Promise<readonly MessageView[]> {
-  const rows = await queryLatest(store, selectMessages(id));
-  const deliveries = channel === 'sms' ? await queryLatest(store, [DELIVERIES, id]) : [];
+  const rows = await store.readLatest(selectMessages(id));
+  const deliveries = channel === 'sms' ? await store.readLatest([DELIVERIES, id]) : [];
   const states = new Map(deliveries.map((row) => [row['id'], String(row['state'])]));
   return rows
     .map((row) => readMessage(dataKey, row))
@@ -106,8 +105,7 @@ async function reply(
   const condition: Statement = channel === 'sms' ? ['true'] : ["state = 'active' AND agent = ?", author];
   await monitor.write([planAddMessage(dataKey, id, message, condition)]);
   const sql = 'SELECT 1 FROM conversation_messages WHERE conversation_id = ? AND id = ?';
-  if ((await store.query([sql, id, storedId], 'weak', 5000)).length === 0)
-    throw inboxErrors.CONVERSATION_CHANGED();
+  if ((await store.readOnce([sql, id, storedId])).length === 0) throw inboxErrors.CONVERSATION_CHANGED();
 }
 
 function planTransfer(

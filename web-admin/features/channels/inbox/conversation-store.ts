@@ -8,7 +8,6 @@ import {
 import { noticeOf, UNANSWERED_WALL_MS } from '#cluster/conversations/queue-rows.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { queryLatest } from '../../workforce/supervision/department-settings.js';
 
 export interface TrackedConversation extends Conversation {
   /** Since when the agent of an active conversation has owed a reply. */
@@ -27,7 +26,7 @@ export async function findConversation(
   parts: RouteParts,
   id: string,
 ): Promise<TrackedConversation | undefined> {
-  const [row] = await queryLatest(parts.store, [`${SELECT} WHERE id = ?`, id]);
+  const [row] = await parts.store.readLatest([`${SELECT} WHERE id = ?`, id]);
   return row && readTracked(parts, row);
 }
 

@@ -10,7 +10,6 @@ import { CALLBACK_MESSAGE_ID, noticeOf } from '#cluster/conversations/queue-rows
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { queryLatest } from '../../workforce/supervision/department-settings.js';
 import { planAssign, planRequeue, type TrackedConversation } from './conversation-store.js';
 import type { DemoAgents } from './demo-agents.js';
 import type { InboxMonitor } from './inbox-monitor.js';
@@ -32,7 +31,7 @@ export async function findPatientNumber(
   { id, phone }: Conversation,
 ): Promise<string | null> {
   const sql = 'SELECT * FROM conversation_messages WHERE conversation_id = ? AND id = ?';
-  const [row] = await queryLatest(store, [sql, id, CALLBACK_MESSAGE_ID]);
+  const [row] = await store.readLatest([sql, id, CALLBACK_MESSAGE_ID]);
   return row === undefined ? phone : readMessage(dataKey, row).text;
 }
 

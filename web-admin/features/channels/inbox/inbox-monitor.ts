@@ -3,15 +3,9 @@
  * however many pages are open.
  */
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import {
-  DepartmentSetting,
-  queryLatest,
-  STORE_TIMEOUT_MS,
-  type Revised,
-} from '../../workforce/supervision/department-settings.js';
 import { readTracked, SELECT, WRAP_UP_MS, type TrackedConversation } from './conversation-store.js';
 import { DEFAULT_LIMIT } from './model/limits.js';
 
@@ -70,9 +64,7 @@ export class InboxMonitor {
       const { store, clock } = this.#parts;
       const statement: Statement = [CURRENT, Math.floor(clock.wallMs()) - WRAP_UP_MS];
       // An idle site asks only the local replica.
-      const rows = await (this.isInUse
-        ? queryLatest(store, statement)
-        : store.query(statement, 'none', STORE_TIMEOUT_MS));
+      const rows = await (this.isInUse ? store.readLatest(statement) : store.readReplica(statement));
       const conversations = rows.map((row) => readTracked(this.#parts, row));
       this.#conversations = new Map();
       this.#revision = 0;
@@ -93,8 +85,8 @@ export class InboxMonitor {
 
   /** Executes a transaction, announces it to the patients' side and to the other nodes, and reads its effect. */
   async write(statements: readonly Statement[]): Promise<void> {
-    const { store, clock, commands } = this.#parts;
-    await retryDuringElection(clock, () => store.execute(statements, STORE_TIMEOUT_MS));
+    const { store, commands } = this.#parts;
+    await store.write(statements);
     // Without the announcement, the change is found within five seconds.
     commands.ask('business', 'announceConversations').catch(() => undefined);
     await this.#readChanges();
@@ -143,7 +135,7 @@ export class InboxMonitor {
     const { store, log } = this.#parts;
     return this.#inTurn(async () => {
       if (this.#reloadedMs === -Infinity) return;
-      const rows = await queryLatest(store, [CHANGED, this.#revision]);
+      const rows = await store.readLatest([CHANGED, this.#revision]);
       if (rows.length > 0) this.#apply(rows.map((row) => readTracked(this.#parts, row)));
     }).catch((error: unknown) => {
       log.debug({ err: error }, 'cannot read the changed conversations');

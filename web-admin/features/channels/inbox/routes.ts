@@ -1,12 +1,12 @@
 /** Routes of the agent's inbox and the supervisor's list, and the task that dispatches conversations. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { queryLatest } from '../../workforce/supervision/department-settings.js';
-import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
 import type { ConversationSummary, InboxAgent, InboxView } from './api.js';
 import { addCannedReplyRoutes } from './canned-reply-routes.js';
 import { addConversationRoutes, isSupervisedBy, type InboxParts } from './conversation-routes.js';
@@ -85,7 +85,7 @@ function addSupervisorRoutes(routes: RouteRegistry, parts: InboxParts): void {
   routes.add('GET /api/conversations', async ({ session: { account } }) => {
     await monitor.ensureLoaded();
     const scope = [Number(supervises(account, [])), JSON.stringify(account.departments)];
-    const ended = (await queryLatest(store, [ENDED, ...scope])).map((row) => readTracked(parts, row));
+    const ended = (await store.readLatest([ENDED, ...scope])).map((row) => readTracked(parts, row));
     const open = monitor.conversations.filter(
       ({ id, state }) => state !== 'ended' && ended.every((one) => one.id !== id),
     );
@@ -97,7 +97,7 @@ function addSupervisorRoutes(routes: RouteRegistry, parts: InboxParts): void {
     async ({ params: { agentId }, body, session: { account } }) => {
       const agent = parts.listAgents().find((one) => one.agentId === agentId);
       if (agent === undefined || !supervises(account, agent.departmentIds))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'supervised agent', id: agentId });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'supervised agent', id: agentId });
       await monitor.limitSetting.save(agentId, { revision: body.revision, value: body.limit });
       await monitor.reloadLimits();
       identity.audit(account.accountId, 'conversationLimitSet', agentId, 'done', {
@@ -135,7 +135,7 @@ export function addInboxRoutes(routes: RouteRegistry, panel: RouteParts): void {
   routes.add('GET /api/inbox', async ({ query, session: { account } }) => {
     const agentId = findAgent(live.directory, account.name)?.id;
     if (agentId === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account.name });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account.name });
     live.workspaces.notePoll(agentId);
     await monitor.ensureLoaded();
     follow();

@@ -1,8 +1,8 @@
 /** Routes for the surge plan. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 
 export function addSurgeRoutes(routes: RouteRegistry, { commands, identity, live }: RouteParts): void {
   routes.add('GET /api/surge', () => commands.ask('business', 'surgeStatus'));
@@ -18,7 +18,7 @@ export function addSurgeRoutes(routes: RouteRegistry, { commands, identity, live
     const backups = live.directory.trunks.filter(({ backupFor }) => backupFor !== undefined);
     if (!plan.trunkIds.every((trunkId) => backups.some(({ id }) => id === trunkId))) {
       const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
-      throw panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'trunkIds', problem, fix }] });
+      throw requestErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'trunkIds', problem, fix }] });
     }
     await commands.ask('business', 'putSurgePlan', { plan, version, by: account.name });
     identity.audit(account.accountId, 'surgePlanSaved', String(version + 1), 'done', {

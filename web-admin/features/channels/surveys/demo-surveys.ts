@@ -31,7 +31,7 @@ const INSERT = `INSERT OR IGNORE INTO survey_responses
 
 async function addResponses({ store, dataKey, live, settings, clock }: RouteParts): Promise<void> {
   const exists = "SELECT 1 FROM survey_responses WHERE contact_id = 'demo-1-0'";
-  if ((await store.query([exists], 'weak', TIMEOUT_MS)).length > 0) return;
+  if ((await store.within(TIMEOUT_MS).readOnce([exists])).length > 0) return;
   if (live.directory.agents.length === 0) await live.refreshDirectory();
   const staff = live.directory.agents.flatMap(({ id, departments }, rank) =>
     departments.filter((one) => one !== 'emergency').map((department) => ({ id, department, rank })),
@@ -57,7 +57,7 @@ async function addResponses({ store, dataKey, live, settings, clock }: RoutePart
       comment && dataKey.encrypt('survey_responses.sealed', JSON.stringify({ phone: '', comment }));
     return [...survey, score, JSON.stringify(answers), sealed];
   });
-  await store.execute([[INSERT, JSON.stringify(rows)]], TIMEOUT_MS);
+  await store.within(TIMEOUT_MS).writeOnce([[INSERT, JSON.stringify(rows)]]);
 }
 
 const started = new WeakMap<RouteParts, Promise<void>>();

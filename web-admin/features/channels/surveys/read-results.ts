@@ -7,7 +7,6 @@ import type { SurveyFilter, SurveyResponse, SurveyResults, Tally } from './api.j
 
 type Parts = Pick<RouteParts, 'store' | 'dataKey'>;
 
-const TIMEOUT_MS = 10_000;
 const SCORES = ['1', '2', '3', '4', '5'];
 const MATCHES = `offered_wall_ms BETWEEN ?1 AND ?2 AND (?3 IS NULL OR department = ?3) AND (?4 IS NULL OR channel = ?4)
   AND (?5 IS NULL OR agent = ?5) AND (?6 IS NULL OR department IN (SELECT value FROM json_each(?6)))`;
@@ -21,7 +20,7 @@ function read(
   const { from, to, department = null, channel = null, agent = null } = filter;
   const visible = scope.kind === 'all' ? null : JSON.stringify([...scope.ids]);
   const statement: Statement = [sql, from, to, department, channel, agent, visible];
-  return store.query(statement, 'none', TIMEOUT_MS);
+  return store.scan(statement);
 }
 
 export async function readResults(

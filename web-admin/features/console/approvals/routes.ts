@@ -1,15 +1,11 @@
 /** Routes for two-person approvals. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ApprovalRecord, AuditEntry } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
-import { mayRequest, mayDecide, combineApprovals } from '#web-admin/auth/model/approval-actions.js';
 import {
   nextApprovalState,
   type ApprovalEvent,
   type ApprovalRefusal,
 } from '#web-admin/auth/approval-state.js';
-import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
-import type { Identity } from '#web-admin/auth/identity.js';
-import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import {
   assertSecondPerson,
   auditDetailOf,
@@ -18,7 +14,12 @@ import {
   saveApproval,
   subjectOf,
 } from '#web-admin/auth/approvals.js';
+import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
+import type { Identity } from '#web-admin/auth/identity.js';
+import { mayRequest, mayDecide, combineApprovals } from '#web-admin/auth/model/approval-actions.js';
+import { panelErrors } from '#web-admin/errors.js';
 import type { ApprovalAction } from '#web-admin/feature.js';
+import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { listInterested } from '../../platform/accounts/console-overrides.js';
 import { viewApproval } from '../../platform/accounts/view-approval.js';
 
@@ -39,7 +40,7 @@ const AUDITED = {
  */
 function getAction({ features }: RouteParts, kind: string): ApprovalAction {
   const action = combineApprovals(features).get(kind);
-  if (action === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'action', id: kind });
+  if (action === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'action', id: kind });
   return action;
 }
 
@@ -101,12 +102,12 @@ export function addApprovalRoutes(routes: RouteRegistry, parts: RouteParts): voi
     const { requesters, about, isKnown } = action;
     if (!mayRequest(action, account.roles)) throw refuseRoles(identity, account, kind, requesters);
     if ((await isKnown?.(parts, subject)) === false)
-      throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
+      throw requestErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
     return viewApproval(identity, fileRequest(identity, account.accountId, body), clock.wallMs());
   });
   routes.add('POST /api/approvals/:approvalId/decision', async ({ params, body, session }) => {
     const record = known.approvals.find((one) => one.approvalId === params.approvalId);
-    if (record === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id: params.approvalId });
+    if (record === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'request', id: params.approvalId });
     if (executing.has(record.approvalId))
       throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: REFUSALS.decided });
     const { accountId: by, roles } = session.account;

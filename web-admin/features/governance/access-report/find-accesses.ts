@@ -3,14 +3,13 @@ import type { AuditFilter, FoundEntry } from '#cluster/audit/audit-port.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { AccessReportView } from './api.js';
 import { findContactIds, labelOf, refsOf } from '../sharing/patients.js';
 import { actorNameOf, isPartnerActor } from '../../platform/audit/actors.js';
 
 const ENTRIES_MAX = 2000;
-const TIMEOUT_MS = 10_000;
-const LISTED = '(SELECT value FROM json_each(?))';
 /** The details that say what was seen and why. Others, such as the refs of other patients, are left out. */
 const SHOWN_DETAILS = ['sharedData', 'purposeOfUse', 'sharedCall', 'sharedWith', 'monitorMode'];
 
@@ -21,7 +20,7 @@ async function planSubjectSearches(
 ): Promise<readonly Partial<AuditFilter>[]> {
   const { store, dataKey } = parts;
   const idsOf = async (statement: Statement): Promise<readonly string[]> =>
-    (await store.query(statement, 'none', TIMEOUT_MS)).map((row) => String(row['id']));
+    (await store.scan(statement)).map((row) => String(row['id']));
   const contactIds = await findContactIds(parts, card);
   const [refs, contacts] = [refsOf(card), JSON.stringify(contactIds)];
   const { numberPlan } = parts.live.directory;

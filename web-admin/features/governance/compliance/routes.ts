@@ -34,7 +34,7 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
   const unread = (): undefined => undefined;
   const [cryptography, oldest, backup, drill, ntp] = await Promise.all([
     findSetting(parts, 'none').then((setting) => describeSetting(parts, setting), unread),
-    store.query(['SELECT MIN(wall_ms) AS wall_ms FROM audit_entries'], 'none', TIMEOUT_MS).catch(unread),
+    store.readReplica(['SELECT MIN(wall_ms) AS wall_ms FROM audit_entries']).catch(unread),
     findLastRun(parts, 'backup').catch(unread),
     findLastRun(parts, 'shadow', 'fullSite').catch(unread),
     runCommand(NTP_QUERY, { clock, deadlineMs: TIMEOUT_MS }).catch(unread),

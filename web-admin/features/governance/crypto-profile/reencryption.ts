@@ -8,7 +8,7 @@ import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
-import { findSetting, STORE_TIMEOUT_MS, type Setting } from './setting.js';
+import { findSetting, type Setting } from './setting.js';
 
 /** By then every process writes in the new profile. */
 const START_DELAY_MS = 30_000;
@@ -79,19 +79,19 @@ export class Reencryption {
     if (left === attachmentsLeft[settings.node]) return;
     const sql =
       'UPDATE crypto_profile SET attachments_left = json_patch(attachments_left, ?) WHERE changed_wall_ms = ?';
-    await store.execute([[sql, JSON.stringify({ [settings.node]: left }), changedWallMs]], STORE_TIMEOUT_MS);
+    await store.writeOnce([[sql, JSON.stringify({ [settings.node]: left }), changedWallMs]]);
   }
 
   async #convertFields({ profile, changedWallMs, fields }: Setting): Promise<void> {
     const { store, dataKey, clock, isTaskRunner } = this.#parts;
     if (fields !== null && fields.finishedWallMs !== null) {
       const isDue = profile === 'sm' && clock.wallMs() - fields.finishedWallMs >= REPEAT_MS;
-      if (isDue) await store.execute([RESTART_REENCRYPTION], STORE_TIMEOUT_MS);
+      if (isDue) await store.writeOnce([RESTART_REENCRYPTION]);
       return;
     }
     // A migration could change a trigger that a batch is about to recreate.
     if (await isUpgrading(this.#parts)) return;
-    const options = { store, dataKey, profile };
+    const options = { store: store.port, dataKey, profile };
     const endMs = clock.monotonicMs() + TURN_MS;
     let progress = fields ?? (await startReencryption(options));
     for (;;) {
@@ -106,7 +106,7 @@ export class Reencryption {
         changedWallMs,
       ];
       const hasChanges = batch.statements.length > 0;
-      if (hasChanges || isLast) await store.execute([...batch.statements, save], STORE_TIMEOUT_MS);
+      if (hasChanges || isLast) await store.writeOnce([...batch.statements, save]);
       if (isLast) return;
       await clock.sleep(hasChanges ? WRITE_PAUSE_MS : READ_PAUSE_MS);
     }

@@ -5,8 +5,6 @@ import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { ProfileView } from './api.js';
 
-export const STORE_TIMEOUT_MS = 5000;
-
 export interface Setting {
   readonly profile: CryptoProfile;
   readonly changedWallMs: number;
@@ -20,7 +18,7 @@ export async function findSetting(
   { store }: Pick<RouteParts, 'store'>,
   level: ReadLevel,
 ): Promise<Setting | undefined> {
-  const [row] = await store.query(['SELECT * FROM crypto_profile'], level, STORE_TIMEOUT_MS);
+  const [row] = await store.readOnce(['SELECT * FROM crypto_profile'], level);
   return (
     row && {
       profile: row['profile'] as CryptoProfile,
@@ -35,7 +33,7 @@ export async function findSetting(
 export function saveProfile({ store, clock }: RouteParts, profile: CryptoProfile): Promise<void> {
   const sql = `INSERT INTO crypto_profile (id, profile, changed_wall_ms) VALUES (1, ?1, ?2)
     ON CONFLICT (id) DO UPDATE SET profile = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE profile <> ?1`;
-  return store.execute([[sql, profile, Math.floor(clock.wallMs())], RESTART_REENCRYPTION], STORE_TIMEOUT_MS);
+  return store.writeOnce([[sql, profile, Math.floor(clock.wallMs())], RESTART_REENCRYPTION]);
 }
 
 export function describeSetting(

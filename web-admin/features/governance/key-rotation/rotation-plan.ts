@@ -10,11 +10,11 @@ import { planReencryption, startReencryption, type FieldProgress } from '#cluste
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { reseal } from '#cluster/store/seals/seal-upkeep.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import type { StorePort } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { Keyring } from '#ops/backup/keyring.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { Findings, Plan, Step, StepContext } from '#ops/runner/plan.js';
-import { findSetting, STORE_TIMEOUT_MS } from '../crypto-profile/setting.js';
+import { findSetting } from '../crypto-profile/setting.js';
 import { retryFor } from '../../site/drills/drill-site.js';
 
 export interface RotationServices {
@@ -24,7 +24,7 @@ export interface RotationServices {
   readonly checkReplicas: () => Promise<void>;
   readonly keyring: Pick<Keyring, 'rotate'>;
   readonly seals: Seals;
-  readonly store: StorePort;
+  readonly store: Store;
   readonly dataKey: DataKeyPort;
   readonly clock: Clock;
 }
@@ -93,10 +93,10 @@ async function reencrypt(services: RotationServices, context: StepContext): Prom
   const convertBatch = async (): Promise<FieldProgress> => {
     // A panel that has just started may not know the profile yet.
     const profile = (await findSetting(services, 'weak'))?.profile ?? 'international';
-    const options = { store, dataKey, profile, isRotation: true };
+    const options = { store: store.port, dataKey, profile, isRotation: true };
     const batch = await planReencryption(options, progress ?? (await startReencryption(options)));
     if (batch.statements.length > 0) {
-      await store.execute(batch.statements, STORE_TIMEOUT_MS);
+      await store.writeOnce(batch.statements);
       await clock.sleep(WRITE_PAUSE_MS, signal);
     }
     return batch.progress;

@@ -5,7 +5,6 @@ import { createClient } from '#cluster/base/contract.js';
 import { Keyring } from '#ops/backup/keyring.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { STORE_TIMEOUT_MS } from '../crypto-profile/setting.js';
 import type { SiteKeysView } from './api.js';
 import { rotationPlan } from './rotation-plan.js';
 
@@ -20,7 +19,7 @@ async function checkReplicas(parts: RouteParts): Promise<void> {
   for (const hostId of nodeIdsOf(parts))
     await parts
       .replicaOf(hostId)
-      .query(['SELECT 1'], 'strong', STORE_TIMEOUT_MS)
+      .readOnce(['SELECT 1'], 'strong')
       .catch((error: unknown) => {
         throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId }, error);
       });
@@ -98,7 +97,7 @@ function watchForStoppedRotation(parts: RouteParts): void {
 
 export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, operations, backupHost, seals, store, dataKey, clock } = parts;
-  const keyring = new Keyring({ host: backupHost, store, dataKey, clock });
+  const keyring = new Keyring({ host: backupHost, store: store.port, dataKey, clock });
   operations.register(
     KIND,
     rotationPlan({

@@ -1,12 +1,11 @@
 /** Invented lists, past events and a pack that awaits its trial. None of them concerns a simulated caller or raises an alarm. */
 import { generateKeyPairSync } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { numberKeys } from '#cluster/risk/numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BUILT_IN_PACK, BUILT_IN_PACK_ID, DETECTORS, type RiskRule } from '#firmware-config/schema/risk.js';
 import { publicKeyOf, signPack } from '#ops/risk/pack-file.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { nowOf } from '../../workforce/qualifications/qualification-store.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
 import { saveEntries } from './numbers.js';
 import { planSetting, receivePack } from './packs.js';
 
@@ -36,7 +35,7 @@ function planEvent(parts: RouteParts, index: number): readonly Statement[] {
   if (rule === undefined) return [];
   const kind = DETECTORS[rule.detector];
   const number = `+86170999901${String(index).padStart(2, '0')}`;
-  const wallMs = nowOf(parts) - 2 * HOUR_MS - Math.round(index ** 1.5 * 2.2 * HOUR_MS);
+  const wallMs = nowOf(parts.clock) - 2 * HOUR_MS - Math.round(index ** 1.5 * 2.2 * HOUR_MS);
   const subject =
     kind === 'caller'
       ? [
@@ -61,8 +60,8 @@ function planEvent(parts: RouteParts, index: number): readonly Statement[] {
 }
 
 export async function addDemoRisk(parts: RouteParts): Promise<void> {
-  if ((await read(parts, ['SELECT 1 FROM risk_settings'])).length > 0) return;
-  const nowWallMs = nowOf(parts);
+  if ((await parts.store.readLatest(['SELECT 1 FROM risk_settings'])).length > 0) return;
+  const nowWallMs = nowOf(parts.clock);
   const dateIn = (days: number): string => new Date(nowWallMs + days * DAY_MS).toISOString().slice(0, 10);
   await saveEntries(parts, '', [
     {
@@ -88,7 +87,7 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   // The private key is discarded.
   const { privateKey } = generateKeyPairSync('ed25519');
   const publishers = [{ name: '演示发布方 Demo publisher', publicKey: publicKeyOf(privateKey) }];
-  await write(parts, [
+  await parts.store.write([
     ...Array.from({ length: EVENTS }, (_, index) => planEvent(parts, index)).flat(),
     planSetting(parts, 'source', { feedUrl: '', publishers }),
   ]);

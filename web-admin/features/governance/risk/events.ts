@@ -1,18 +1,17 @@
 /** The events that the rules have raised, their trend and their alarms. */
 import { dayOf, lastDays, listDays, utcDayOf } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { IS_IN_FORCE } from '#cluster/risk/numbers.js';
 import { ACTIVE_PACK_ID } from '#cluster/risk/packs.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#firmware-config/schema/risk.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { ApiResponse, Query } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { nowOf } from '../../workforce/qualifications/qualification-store.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
 import type { RiskEvent } from './api.js';
 import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
 
@@ -43,19 +42,19 @@ const ALARMS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE wall_ms > ?1 - ${
 
 export async function readOverview(parts: RouteParts): Promise<ApiResponse<'GET /api/risk'>> {
   const { zone } = parts.settings;
-  const nowWallMs = nowOf(parts);
+  const nowWallMs = nowOf(parts.clock);
   const days = listDays(lastDays(TREND_DAYS, nowWallMs, zone)).map((date) => ({
     date,
     callers: 0,
     phones: 0,
     staff: 0,
   }));
-  for (const row of await read(parts, [TREND, nowWallMs - TREND_DAYS * DAY_MS])) {
+  for (const row of await parts.store.readLatest([TREND, nowWallMs - TREND_DAYS * DAY_MS])) {
     const date = dayOf(Number(row['wall_ms']), zone);
     const day = days.find((one) => one.date === date);
     if (day !== undefined) day[GROUPS[DETECTORS[row['detector'] as Detector]]] += Number(row['count']);
   }
-  const [counts] = await read(parts, [COUNTS, nowWallMs]);
+  const [counts] = await parts.store.readLatest([COUNTS, nowWallMs]);
   const { restrictions, ...listed } = counts as Record<'restrictions' | 'block' | 'watch' | 'allow', number>;
   return { days, restrictions, listed };
 }
@@ -71,7 +70,7 @@ export async function listEvents(
 ): Promise<readonly RiskEvent[]> {
   const { cache } = parts.identity.options;
   const sql = `SELECT * FROM risk_events WHERE ${FILTERS[only ?? 'all']} AND wall_ms <= ?2 ORDER BY wall_ms DESC LIMIT ${String(PAGE_ROWS)}`;
-  return (await read(parts, [sql, nowOf(parts), untilWallMs])).map((row) => {
+  return (await parts.store.readLatest([sql, nowOf(parts.clock), untilWallMs])).map((row) => {
     const [eventId, number, liftedBy] = [String(row['event_id']), findNumber(parts, row), row['lifted_by']];
     return {
       eventId,
@@ -94,16 +93,16 @@ export async function liftEvent(
   eventId: string,
   isAllowed: boolean,
 ): Promise<void> {
-  const [row] = await read(parts, ['SELECT * FROM risk_events WHERE event_id = ?', eventId]);
+  const [row] = await parts.store.readLatest(['SELECT * FROM risk_events WHERE event_id = ?', eventId]);
   // A user must not silence the alarm about their own account.
   if (row === undefined || row['subject'] === accountId)
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'risk event', id: eventId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'risk event', id: eventId });
   const number = isAllowed ? findNumber(parts, row) : undefined;
   if (number !== undefined)
     await saveEntries(parts, accountId, [{ number, list: 'allow', note: '', expiresWallMs: null }]);
   const sql = `UPDATE risk_events SET lifted_by = ?, changed_wall_ms = MAX(?, changed_wall_ms + 1)
     WHERE event_id = ? AND lifted_by IS NULL`;
-  await write(parts, [[sql, accountId, nowOf(parts), eventId]]);
+  await parts.store.write([[sql, accountId, nowOf(parts.clock), eventId]]);
   parts.identity.audit(
     accountId,
     'riskEventLifted',
@@ -115,8 +114,10 @@ export async function liftEvent(
 
 /** Wallboards show alarms, so these name neither a number nor a user. */
 export async function readAlarms(parts: RouteParts): Promise<readonly FeatureAlarm[]> {
-  const today = utcDayOf(nowOf(parts));
-  const [row = {}] = await parts.store.query([ALARMS, nowOf(parts), today], 'none', ALARM_TIMEOUT_MS);
+  const today = utcDayOf(nowOf(parts.clock));
+  const [row = {}] = await parts.store
+    .within(ALARM_TIMEOUT_MS)
+    .readReplica([ALARMS, nowOf(parts.clock), today]);
   return Object.entries(row as Record<string, string | number | null>).flatMap(([code, detail]) =>
     detail ? { code, severity: 'warning', params: { detail: String(detail) } } : [],
   );

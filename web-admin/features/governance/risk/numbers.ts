@@ -1,6 +1,9 @@
 /** The block, watch and allow lists, and the warning that an agent sees. */
 import { endOfDay, isDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { batchesOf } from '#cluster/base/lists.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import {
@@ -13,18 +16,14 @@ import {
 } from '#cluster/risk/numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
-import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
-import { nowOf } from '../../workforce/qualifications/qualification-store.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
+import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import type { RiskWarning } from '../../patients/screen-pop/api.js';
 import { CsvEntry, type ListedNumber } from './api.js';
 import { riskErrors } from './errors.js';
 import { EXPIRY_FIX, NUMBER_FIX } from './model/fixes-zh.js';
-import type { RiskWarning } from '../../patients/screen-pop/api.js';
 
 export interface NewEntry {
   /** A normalised number or prefix. */
@@ -63,7 +62,7 @@ const MATCHING = `SELECT * FROM risk_numbers WHERE number_key IN (SELECT value F
 /** @throws PANEL_NOT_FOUND until call control has given the panel its configuration. */
 export function getNumberPlan({ live }: RouteParts): NumberPlan {
   const { numberPlan } = live.directory;
-  if (numberPlan === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'number plan', id: '' });
+  if (numberPlan === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'number plan', id: '' });
   return numberPlan;
 }
 
@@ -92,7 +91,7 @@ function findExpiry(parts: RouteParts, date: string): number | null | undefined 
   if (date === '') return null;
   if (!isDay(date)) return undefined;
   const wallMs = endOfDay(date, parts.settings.zone);
-  return wallMs > nowOf(parts) ? wallMs : undefined;
+  return wallMs > nowOf(parts.clock) ? wallMs : undefined;
 }
 
 function openEntry({ dataKey }: RouteParts, sealed: unknown): Sealed {
@@ -109,9 +108,9 @@ export async function saveEntries(
   entries: readonly NewEntry[],
 ): Promise<void> {
   const { dataKey } = parts;
-  const [listed] = await read(parts, [
+  const [listed] = await parts.store.readLatest([
     `SELECT COUNT(*) AS count FROM risk_numbers WHERE ${IS_LISTED}`,
-    nowOf(parts),
+    nowOf(parts.clock),
   ]);
   const added = entries.filter(({ list }) => list !== 'none').length;
   if (added > 0 && Number(listed?.['count']) + added > ENTRIES_MAX)
@@ -132,9 +131,9 @@ export async function saveEntries(
         ],
       ];
     });
-    await write(parts, [
-      [SAVE, accountId, nowOf(parts), JSON.stringify(rows)],
-      [REMOVE, accountId, nowOf(parts), JSON.stringify(removed)],
+    await parts.store.write([
+      [SAVE, accountId, nowOf(parts.clock), JSON.stringify(rows)],
+      [REMOVE, accountId, nowOf(parts.clock), JSON.stringify(removed)],
     ]);
   }
 }
@@ -169,15 +168,15 @@ async function parseCsv(parts: RouteParts, csv: string): Promise<readonly NewEnt
 /** Returns what an agent should know about a calling number. Never rejects, because the screen pop must not fail with it. */
 export async function findRiskWarning(parts: RouteParts, written: string): Promise<RiskWarning | undefined> {
   const query = (statement: Statement): Promise<readonly Row[]> =>
-    parts.store.query(statement, 'none', WARNING_TIMEOUT_MS);
+    parts.store.within(WARNING_TIMEOUT_MS).readReplica(statement);
   try {
     const number = normaliseTypedNumber(written, getNumberPlan(parts));
     if (number === undefined) return undefined;
     const keys = matchingKeys(parts.dataKey, number);
     const sql = `SELECT rule FROM risk_events WHERE ${IS_IN_FORCE} AND number_key IN (SELECT value FROM json_each(?2))`;
     const [entries, events] = await Promise.all([
-      query(selectEntries(keys, nowOf(parts))) as unknown as Promise<readonly ListEntry[]>,
-      query([sql, nowOf(parts), JSON.stringify(keys)]),
+      query(selectEntries(keys, nowOf(parts.clock))) as unknown as Promise<readonly ListEntry[]>,
+      query([sql, nowOf(parts.clock), JSON.stringify(keys)]),
     ]);
     const entry = entries[0]?.list === 'allow' ? undefined : entries[0];
     const isAllowed = entries.some(({ list }) => list === 'allow');
@@ -196,9 +195,10 @@ export function addNumberRoutes(routes: RouteRegistry, parts: RouteParts): void 
     'POST /api/risk/numbers/search',
     async ({ body: { list, number, afterEntryId = null }, session: { account } }) => {
       const keys = number === undefined ? undefined : matchingKeys(dataKey, getPattern(parts, number));
-      const rows = await read(
-        parts,
-        keys ? [MATCHING, nowOf(parts), JSON.stringify(keys)] : [PAGE, nowOf(parts), list, afterEntryId],
+      const rows = await parts.store.readLatest(
+        keys
+          ? [MATCHING, nowOf(parts.clock), JSON.stringify(keys)]
+          : [PAGE, nowOf(parts.clock), list, afterEntryId],
       );
       if (keys) identity.audit(account.accountId, 'riskNumberSearched', keys[0] ?? '', 'done', {});
       const entries = rows.map((row): ListedNumber => {
@@ -227,7 +227,7 @@ export function addNumberRoutes(routes: RouteRegistry, parts: RouteParts): void 
     return { done: true };
   });
   routes.add('DELETE /api/risk/numbers/:entryId', async ({ params: { entryId }, session: { account } }) => {
-    await write(parts, [[REMOVE, account.accountId, nowOf(parts), JSON.stringify([entryId])]]);
+    await parts.store.write([[REMOVE, account.accountId, nowOf(parts.clock), JSON.stringify([entryId])]]);
     identity.audit(account.accountId, 'riskNumberRemoved', entryId, 'done', {});
     return { done: true };
   });

@@ -4,21 +4,20 @@
  *     received --trial--> received --shadow--> shadow --approve--> approved --rollback--> rolledBack
  *         \-------------------reject-------------/--> rejected
  */
+import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { detect } from '#cluster/risk/detect.js';
 import { ACTIVE_PACK_ID, isExpired } from '#cluster/risk/packs.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { PackState, RulePack } from '#firmware-config/schema/risk.js';
 import { packErrors } from '#ops/risk/errors.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { nowOf } from '../../workforce/qualifications/qualification-store.js';
-import { readBack, write } from '../../patients/tickets/ticket-store.js';
 import type { PackStep, Trial } from './api.js';
 import { riskErrors } from './errors.js';
 import { getNumberPlan } from './numbers.js';
 import { peopleOf, readSettings, SELECT_PACKS, type PackRow } from './packs.js';
-import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 
 interface Step {
   readonly from: readonly PackState[];
@@ -65,18 +64,18 @@ const STEPS: Readonly<Record<PackStep, Step>> = {
 };
 
 async function getPack(parts: RouteParts, packId: string): Promise<PackRow> {
-  const [row] = await readBack(parts, [`${SELECT_PACKS} WHERE pack_id = ?`, packId]);
-  if (row === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'rule pack', id: packId });
+  const [row] = await parts.store.read([`${SELECT_PACKS} WHERE pack_id = ?`, packId]);
+  if (row === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'rule pack', id: packId });
   return row as unknown as PackRow;
 }
 
 async function tryOnHistory(parts: RouteParts, { rules }: RulePack): Promise<Trial> {
   const { store, dataKey } = parts;
-  const read = (statement: Statement) => store.query(statement, 'none', TRIAL_TIMEOUT_MS);
+  const read = (statement: Statement) => store.within(TRIAL_TIMEOUT_MS).readReplica(statement);
   const source = { read, dataKey, numberPlan: getNumberPlan(parts) };
   const period = {
-    fromWallMs: nowOf(parts) - TRIAL_MS,
-    nowWallMs: nowOf(parts),
+    fromWallMs: nowOf(parts.clock) - TRIAL_MS,
+    nowWallMs: nowOf(parts.clock),
     quietUntil: new Map<string, number>(),
   };
   const results = [];
@@ -96,8 +95,8 @@ async function tryOnHistory(parts: RouteParts, { rules }: RulePack): Promise<Tri
 async function checkStillValid(parts: RouteParts, row: PackRow, pack: RulePack): Promise<void> {
   const { publishers } = (await readSettings(parts)).source;
   if (publishers.every(({ publicKey }) => publicKey !== row.key_id)) throw packErrors.RISK_PACK_UNTRUSTED();
-  if (isExpired(pack, nowOf(parts))) throw packErrors.RISK_PACK_EXPIRED({ date: pack.expiresOn });
-  const [active] = await readBack(parts, [
+  if (isExpired(pack, nowOf(parts.clock))) throw packErrors.RISK_PACK_EXPIRED({ date: pack.expiresOn });
+  const [active] = await parts.store.read([
     `SELECT version FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID}`,
   ]);
   const version = Number(active?.['version'] ?? 0);
@@ -122,9 +121,9 @@ export async function takeStep(
   const value = name === 'trial' ? JSON.stringify(await tryOnHistory(parts, pack)) : accountId;
   const changes = [TOUCH, `state = '${to ?? row.state}'`, ...(set === undefined ? [] : [set])];
   const update = `UPDATE risk_packs SET ${changes.join(', ')} WHERE pack_id = ?1 AND state = '${row.state}' AND ${condition}`;
-  await write(parts, [
-    [update, packId, nowOf(parts), ...(set === undefined ? [] : [value])],
-    ...(followUp === undefined ? [] : [[followUp, packId, nowOf(parts)] as const]),
+  await parts.store.write([
+    [update, packId, nowOf(parts.clock), ...(set === undefined ? [] : [value])],
+    ...(followUp === undefined ? [] : [[followUp, packId, nowOf(parts.clock)] as const]),
   ]);
   if ((await getPack(parts, packId)).state !== (to ?? row.state)) throw riskErrors.RISK_PACK_STATE();
   parts.identity.audit(accountId, audit, packId, 'done', detail);

@@ -1,5 +1,6 @@
 /** Receives rule packs from an upload or the feed, and lists them. */
 import { endOfDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Connector } from '#cluster/outbound/connector.js';
@@ -15,12 +16,10 @@ import {
   type RegulatoryNotice,
   type RulePack,
 } from '#firmware-config/schema/risk.js';
+import { findRefusal } from '#web-admin/auth/approvals.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { nowOf } from '../../workforce/qualifications/qualification-store.js';
-import { read, readBack, write } from '../../patients/tickets/ticket-store.js';
 import { PACK_BYTES_MAX, type FeedCheck, type PackSource, type PackView, type Trial } from './api.js';
 import { riskErrors } from './errors.js';
-import { findRefusal } from '#web-admin/auth/approvals.js';
 
 export interface PackRow {
   readonly pack_id: string;
@@ -70,7 +69,7 @@ const BUILT_IN_ROW: Omit<PackRow, 'is_active'> = {
 };
 
 export async function readSettings(parts: RouteParts): Promise<Settings> {
-  const rows = await read(parts, ['SELECT name, json FROM risk_settings']);
+  const rows = await parts.store.readLatest(['SELECT name, json FROM risk_settings']);
   return {
     ...NO_SETTINGS,
     ...Object.fromEntries(
@@ -86,7 +85,7 @@ export function planSetting<Name extends keyof Settings>(
 ): Statement {
   const sql = `INSERT INTO risk_settings VALUES (?1, ?2, ?3)
     ON CONFLICT DO UPDATE SET json = ?2, changed_wall_ms = MAX(?3, changed_wall_ms + 1)`;
-  return [sql, name, JSON.stringify(value), nowOf(parts)];
+  return [sql, name, JSON.stringify(value), nowOf(parts.clock)];
 }
 
 /** A notice that a later pack repeats unchanged gets no second task. */
@@ -109,7 +108,7 @@ function planReviewTask(parts: RouteParts, notice: RegulatoryNotice): Statement 
       subject: notice.title,
       description: notice.text,
       createdBy: '',
-      createdWallMs: nowOf(parts),
+      createdWallMs: nowOf(parts.clock),
     },
   );
 }
@@ -118,13 +117,13 @@ async function storePack(parts: RouteParts, file: string, accountId: string): Pr
   // The validator takes half a second to load.
   const { verifyPack } = await import('#ops/risk/pack-file.js');
   const trusted = (await readSettings(parts)).source.publishers.map((one) => one.publicKey);
-  const { packId, publicKey, pack } = verifyPack(file, trusted, nowOf(parts));
-  const readNewest = async () => (await readBack(parts, [NEWEST, publicKey]))[0] ?? { version: 0 };
+  const { packId, publicKey, pack } = verifyPack(file, trusted, nowOf(parts.clock));
+  const readNewest = async () => (await parts.store.read([NEWEST, publicKey]))[0] ?? { version: 0 };
   let newest = await readNewest();
   if (newest['pack_id'] === packId) return { packId, isNew: false };
   if (Number(newest['version']) < pack.version) {
-    await write(parts, [
-      [ADD, publicKey, packId, pack.version, accountId, nowOf(parts), JSON.stringify(pack)],
+    await parts.store.write([
+      [ADD, publicKey, packId, pack.version, accountId, nowOf(parts.clock), JSON.stringify(pack)],
       ...(pack.notices ?? []).map((notice) => planReviewTask(parts, notice)),
     ]);
     newest = await readNewest();
@@ -180,7 +179,7 @@ export async function checkFeed(parts: RouteParts): Promise<Received> {
     throw problem;
   } finally {
     if (feedUrl !== '')
-      await write(parts, [planSetting(parts, 'feedCheck', { wallMs: nowOf(parts), error })]);
+      await parts.store.write([planSetting(parts, 'feedCheck', { wallMs: nowOf(parts.clock), error })]);
   }
 }
 
@@ -200,8 +199,8 @@ export async function listPacks(
   accountId: string,
 ): Promise<readonly PackView[]> {
   const sql = `SELECT * FROM (${SELECT_PACKS} ORDER BY is_active DESC, received_wall_ms DESC LIMIT 50) ORDER BY received_wall_ms DESC, version DESC`;
-  const rows = (await read(parts, [sql])) as unknown as readonly PackRow[];
-  const counts = await read(parts, [EVENT_COUNTS]);
+  const rows = (await parts.store.readLatest([sql])) as unknown as readonly PackRow[];
+  const counts = await parts.store.readLatest([EVENT_COUNTS]);
   const nameOf = (id: string | null): string | null => (id ? parts.identity.options.cache.nameOf(id) : null);
   const builtIn = { ...BUILT_IN_ROW, is_active: Number(rows.every((row) => row.is_active !== 1)) };
   return [...rows, builtIn].map((row) => {

@@ -1,11 +1,10 @@
 /** Routes and scheduled tasks of the fraud and risk rules. */
 import { DAY_MS } from '#cluster/base/durations.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { AGAIN } from '#cluster/jobs/job.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { write } from '../../patients/tickets/ticket-store.js';
 import { liftEvent, listEvents, readAlarms, readOverview } from './events.js';
 import { URL_FIX } from './model/fixes-zh.js';
 import { addNumberRoutes } from './numbers.js';
@@ -77,7 +76,7 @@ export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
     if (body.feedUrl !== '' && !isFeedUrl(body.feedUrl)) throw badField('feedUrl', 'is not valid', URL_FIX);
     await checkDestinations(parts, account, { feedUrl: body.feedUrl });
-    await write(parts, [planSetting(parts, 'source', body), planSetting(parts, 'feedCheck', null)]);
+    await parts.store.write([planSetting(parts, 'source', body), planSetting(parts, 'feedCheck', null)]);
     identity.audit(
       account.accountId,
       'riskSourceSaved',

@@ -1,14 +1,13 @@
 /** Agreements: their documents, both parties' signatures, and the state that follows from them. */
 import { X509Certificate } from 'node:crypto';
 import { isDay, periodOf } from '#cluster/base/calendar.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
-import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { Row } from '#cluster/store/store-port.js';
 import { isSignedBy } from '#ops/witness/partner-signature.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { FIXES, type SharingFact } from './api.js';
 import { sharingErrors } from './errors.js';
 import { buildPolicies, hasEnded, type AgreementState, type Policies, type Terms } from './model/terms.js';
@@ -147,7 +146,7 @@ export async function findAgreementsOf(parts: RouteParts, partnerId: string): Pr
 /** @throws PANEL_NOT_FOUND */
 export async function getAgreement(parts: RouteParts, id: string): Promise<Agreement> {
   const agreement = await findAgreement(parts, id);
-  if (agreement === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agreement', id });
+  if (agreement === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'agreement', id });
   return agreement;
 }
 

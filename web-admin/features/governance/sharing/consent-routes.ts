@@ -1,8 +1,6 @@
 /** Routes that record and withdraw consents, and list the recordings that a consent could cover. */
-import { panelErrors } from '#web-admin/errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { getPatient, labelOf } from './patients.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { stateOf } from '../../recording/recordings/model/access-request.js';
 import { getOpenAgreement } from './agreements.js';
 import { FIXES } from './api.js';
@@ -16,13 +14,14 @@ import {
   viewConsent,
   type Consent,
 } from './consents.js';
+import { getPatient, labelOf } from './patients.js';
 import { findConsentRecordings } from './recordings.js';
 
 export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, commands, clock } = parts;
   const getConsent = async (id: string): Promise<Consent> => {
     const consent = await findConsent(parts, id);
-    if (consent === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'consent', id });
+    if (consent === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'consent', id });
     return consent;
   };
   routes.add(

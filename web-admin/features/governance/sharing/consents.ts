@@ -1,12 +1,12 @@
 /** Patients' consents to an agreement. A withdrawn consent stays as evidence. */
 import type { PatientCard } from '#cluster/contracts/business.js';
-import type { Row } from '#cluster/store/store-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import type { Row } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { labelOf, refsOf } from './patients.js';
-import { readBack } from '../../patients/tickets/ticket-store.js';
 import type { ConsentView } from './api.js';
 import type { ConsentMethod } from './model/terms.js';
+import { labelOf, refsOf } from './patients.js';
 
 export interface NewConsent {
   readonly consentId: string;
@@ -29,7 +29,6 @@ export interface Consent extends Omit<NewConsent, 'reference'> {
 
 type ConsentDetails = Pick<ConsentView, 'patient' | 'reference'>;
 
-const LISTED = '(SELECT value FROM json_each(?))';
 const FORMS = `SELECT id, changed_wall_ms FROM consents WHERE patient_ref IN ${LISTED}
   AND kind = 'dataSharing' AND state = 'complete' ORDER BY changed_wall_ms DESC`;
 const LISTED_MAX = 200;
@@ -58,7 +57,7 @@ async function readConsents({ seals, clock }: RouteParts): Promise<readonly Cons
 async function followForm(parts: RouteParts, consent: Consent): Promise<Consent> {
   const { formId, withdrawnWallMs, givenWallMs } = consent;
   if (formId === null || withdrawnWallMs !== null) return consent;
-  const [form] = await readBack(parts, ['SELECT state, changed_wall_ms FROM consents WHERE id = ?', formId]);
+  const [form] = await parts.store.read(['SELECT state, changed_wall_ms FROM consents WHERE id = ?', formId]);
   if (form?.['state'] === 'complete') return consent;
   return { ...consent, withdrawnWallMs: Number(form?.['changed_wall_ms'] ?? givenWallMs) };
 }
@@ -97,7 +96,7 @@ export async function findSignedForms(
   parts: RouteParts,
   card: PatientCard,
 ): Promise<readonly { readonly formId: string; readonly wallMs: number }[]> {
-  const rows = await readBack(parts, [FORMS, refsOf(card)]);
+  const rows = await parts.store.read([FORMS, refsOf(card)]);
   return rows.map((row) => ({ formId: String(row['id']), wallMs: Number(row['changed_wall_ms']) }));
 }
 

@@ -1,10 +1,10 @@
 /** The institutions with which the hospital shares data, and their keys. */
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { fingerprintOf } from '#cluster/pki/credentials.js';
 import type { ReadLevel, Row } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { checkOpenPgpKey } from '../../recording/recordings/playback/shared-recording.js';
 import { FIXES, type PartnerInput, type PartnerView } from './api.js';
 import { PARTNER_ACTOR_PREFIX } from '../../platform/audit/actors.js';

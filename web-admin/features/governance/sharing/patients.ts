@@ -1,11 +1,11 @@
 /** Finds a patient by identifier, and the calls and conversations that are linked to the patient. */
+import { maskName } from '#cluster/base/masks.js';
+import { badField } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { maskName, summaryOf } from '../../patients/screen-pop/model/mask-patient.js';
+import { summaryOf } from '../../patients/screen-pop/model/mask-patient.js';
 import { IDENTIFIER_FIX } from './api.js';
 
-const TIMEOUT_MS = 10_000;
 const REFS = '(SELECT value FROM json_each(?1))';
 /** A screen pop with one candidate links the call only in the audit log. An agent's later choice overrides it. */
 const CONTACTS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
@@ -44,5 +44,5 @@ export async function getPatient(parts: RouteParts, identifier: string): Promise
 }
 
 export async function findContactIds({ store }: RouteParts, card: PatientCard): Promise<readonly string[]> {
-  return (await store.query([CONTACTS, refsOf(card)], 'none', TIMEOUT_MS)).map((row) => String(row['id']));
+  return (await store.scan([CONTACTS, refsOf(card)])).map((row) => String(row['id']));
 }

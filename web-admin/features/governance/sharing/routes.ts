@@ -1,10 +1,9 @@
 /** Routes for partners and agreements, and the entry point of data sharing. */
 import { X509Certificate } from 'node:crypto';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { isSignedBy } from '#ops/witness/partner-signature.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import {
   draftDocument,
   findAgreementsOf,
@@ -57,7 +56,7 @@ function viewAgreement(agreement: Agreement): AgreementView {
 /** @throws PANEL_NOT_FOUND */
 async function getPartner(parts: RouteParts, id: string): Promise<Partner> {
   const partner = (await readPartners(parts)).find(({ partnerId }) => partnerId === id);
-  if (partner === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'partner', id });
+  if (partner === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'partner', id });
   return partner;
 }
 

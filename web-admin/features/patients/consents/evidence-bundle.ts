@@ -2,7 +2,6 @@
 import type { Consent, ConsentDocument } from '#cluster/contracts/consents.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
-const TIMEOUT_MS = 3000;
 const AUDIT_ENTRIES_MAX = 500;
 const RECORDING_PARTS = `SELECT part_id AS partId, started_wall_ms AS startedWallMs, duration_ms AS durationMs,
   manifest_sha256 AS manifestSha256 FROM recording_parts WHERE call_id = ? ORDER BY started_wall_ms`;
@@ -50,7 +49,7 @@ export async function buildEvidence(
     exportedWallMs: Math.floor(clock.wallMs()),
     consent,
     documents: reports,
-    recording: await store.query([RECORDING_PARTS, callId], 'none', TIMEOUT_MS),
+    recording: await store.readReplica([RECORDING_PARTS, callId]),
     audit: await audit.search({ subject: id, limit: AUDIT_ENTRIES_MAX }),
   };
   const isDemo = consent.isDemo || reports.some(({ verification }) => verification?.isDemo === true);

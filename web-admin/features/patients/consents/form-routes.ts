@@ -1,5 +1,6 @@
 /** Routes for one consent form: its state, its content, the countersignature and the downloads. */
 import type { FastifyReply } from 'fastify';
+import { maskName } from '#cluster/base/masks.js';
 import type { ConsentsContract, ConsentSummary } from '#cluster/contracts/consents.js';
 import type { ResultOf } from '#cluster/base/contract.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -7,7 +8,6 @@ import type { Session } from '#web-admin/auth/identity.js';
 import { findCookie } from '#web-admin/http/access.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { clientOf, relyingPartyOf, respondWithStep } from '../../platform/login/routes.js';
-import { maskName } from '../screen-pop/model/mask-patient.js';
 import type { ConsentRow } from './api.js';
 import { consentRouteErrors } from './errors.js';
 import { buildEvidence } from './evidence-bundle.js';

@@ -1,12 +1,10 @@
 /** Stores the templates. A change adds a version, and no version is ever changed or deleted. */
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { ConsentText } from '#firmware-config/schema/consents.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { ConsentTemplate, TemplateChange } from './api.js';
 import { consentRouteErrors } from './errors.js';
 
-const TIMEOUT_MS = 3000;
 const CURRENT = `SELECT * FROM consent_templates t
   WHERE version = (SELECT MAX(version) FROM consent_templates WHERE id = t.id) ORDER BY id`;
 const ADD = `INSERT OR IGNORE INTO consent_templates SELECT ?1, ?2 + 1, ?3, ?4, ?5, ?6
@@ -24,9 +22,7 @@ function templateOf(row: Row): ConsentTemplate {
 }
 
 async function read({ store }: RouteParts, statement: Statement): Promise<readonly ConsentTemplate[]> {
-  const rows = await store
-    .query(statement, 'weak', TIMEOUT_MS)
-    .catch(() => store.query(statement, 'none', TIMEOUT_MS));
+  const rows = await store.readLatest(statement);
   return rows.map(templateOf);
 }
 
@@ -46,7 +42,7 @@ export async function saveTemplate(
   const { id, version, isEnabled, ...content } = change;
   const wallMs = Math.floor(clock.wallMs());
   const statement: Statement = [ADD, id, version, Number(isEnabled), JSON.stringify(content), by, wallMs];
-  await retryDuringElection(clock, () => store.execute([statement], TIMEOUT_MS));
+  await store.write([statement]);
   const saved = (await listVersions(parts, id)).find((one) => one.version === version + 1);
   const isOurs =
     saved?.changedWallMs === wallMs && saved.changedBy === by && saved.texts.zh === content.texts.zh;

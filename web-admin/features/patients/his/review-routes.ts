@@ -1,7 +1,7 @@
 /** Routes for the review list. Only a role that may read a message can say which patient it is about. */
+import { badField } from '#cluster/base/request-errors.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { PATIENT_ID_FIX } from './review-api.js';
 
 export function addReviewRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {

@@ -4,7 +4,8 @@ import { randomInt } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { Clock } from '#cluster/base/clock.js';
-import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
 import {
   excerptOf,
@@ -31,7 +32,7 @@ import {
 } from './model/articles.js';
 
 export interface ArticleStoreOptions {
-  readonly store: StorePort;
+  readonly store: Store;
   readonly clock: Clock;
   /** The hospital's time zone, in which articles expire. */
   readonly zone: string;
@@ -47,7 +48,6 @@ export interface NewVersion extends ArticleContent {
   readonly latestVersionId?: number | undefined;
 }
 
-const TIMEOUT_MS = 5000;
 /** For this long after a write through this node, reads go to the leader, so that the user sees the change. */
 const FRESH_MS = 2000;
 const EXPIRING_MS = 30 * 86_400_000;
@@ -160,7 +160,7 @@ export class ArticleStore {
     const versionId = this.#nextVersionId();
     await this.#write(await this.#planAdd(version, versionId));
     const sql = 'SELECT 1 FROM article_versions WHERE version_id = ?';
-    const found = await this.#options.store.query([sql, versionId], 'weak', TIMEOUT_MS);
+    const found = await this.#options.store.readOnce([sql, versionId]);
     if (found.length === 0) throw articleErrors.ARTICLE_CONFLICT();
     return versionId;
   }
@@ -318,14 +318,13 @@ export class ArticleStore {
 
   async #write(statements: readonly Statement[]): Promise<void> {
     const { store, clock } = this.#options;
-    await store.execute(statements, TIMEOUT_MS);
+    await store.writeOnce(statements);
     this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
   }
 
   #read(statement: Statement, prefersLeader = false): Promise<readonly Row[]> {
     const { store, clock } = this.#options;
-    const readReplica = (): Promise<readonly Row[]> => store.query(statement, 'none', TIMEOUT_MS);
-    if (!prefersLeader && clock.monotonicMs() >= this.#freshUntilMs) return readReplica();
-    return store.query(statement, 'weak', FRESH_MS).catch(readReplica);
+    if (!prefersLeader && clock.monotonicMs() >= this.#freshUntilMs) return store.readReplica(statement);
+    return store.readLatest(statement);
   }
 }

@@ -43,7 +43,7 @@ function addSamplesForChat({ schedule, store }: RouteParts, open: () => Promise<
     scope: 'site',
     topics: ['config_versions'],
     run: async () => {
-      if ((await store.query([sql], 'none', 5000).catch(() => [])).length > 0) await open();
+      if ((await store.readReplica([sql]).catch(() => [])).length > 0) await open();
     },
   });
 }

@@ -5,7 +5,6 @@ import { notServed, type AgentCall } from './call-access.js';
 
 /** The screen pop does not wait longer than this for the stored choice. */
 const READ_TIMEOUT_MS = 300;
-const WRITE_TIMEOUT_MS = 5000;
 const REMEMBERED_MAX = 2000;
 
 const SAVE = `INSERT INTO call_patients (call_id, patient_ref, wall_ms) VALUES (?, ?, ?) ON CONFLICT (call_id)
@@ -80,7 +79,7 @@ export class CallPatients {
     this.#choices.set(callId, { ref, wallMs });
     const [oldest = ''] = this.#choices.keys();
     if (this.#choices.size > REMEMBERED_MAX) this.#choices.delete(oldest);
-    store.execute([[SAVE, callId, ref, wallMs]], WRITE_TIMEOUT_MS).catch((error: unknown) => {
+    store.writeOnce([[SAVE, callId, ref, wallMs]]).catch((error: unknown) => {
       log.warn(
         { err: error, call: callId },
         'cannot store the chosen patient; only this node knows the choice',
@@ -91,7 +90,10 @@ export class CallPatients {
   async #findChoice(callId: string): Promise<string | undefined> {
     const sql = 'SELECT patient_ref, wall_ms FROM call_patients WHERE call_id = ?';
     // Without the stored choice the agent is asked to choose again.
-    const [row] = await this.#parts.store.query([sql, callId], 'none', READ_TIMEOUT_MS).catch(() => []);
+    const [row] = await this.#parts.store
+      .within(READ_TIMEOUT_MS)
+      .readReplica([sql, callId])
+      .catch(() => []);
     const own = this.#choices.get(callId);
     const isStoredLater = row !== undefined && Number(row['wall_ms']) > (own?.wallMs ?? 0);
     return isStoredLater ? String(row['patient_ref']) : own?.ref;

@@ -3,20 +3,19 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { digitsOfNumber } from '../../telephony/calls/number-search.js';
 import type { ContactView, NoteView } from './api.js';
 import type { AgentCall } from './call-access.js';
 import { DRAFT_PREFIX } from './note-drafts.js';
 
-const STORE_TIMEOUT_MS = 5000;
 const CONTACTS_MAX = 5;
 /** A search by number reads every CDR of its period. Calls that are linked to the patient are found at any age. */
 const BY_NUMBER_MS = 30 * 24 * 3_600_000;
 /** Numbers are matched by their ending, so a shorter one would find other callers. */
 const NUMBER_DIGITS_MIN = 7;
 
-const LISTED = '(SELECT value FROM json_each(?))';
 const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, outbox_id)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
 /** Notes about the patient or about no patient, except those in the agent's own notes box. */
@@ -80,7 +79,7 @@ export async function saveNote(
     sealed,
     entry?.id ?? null,
   ];
-  await store.execute([add], STORE_TIMEOUT_MS);
+  await store.writeOnce([add]);
   return { noteId, author: account.displayName, wallMs, text, delivery: entry?.state ?? 'noInterface' };
 }
 
@@ -101,7 +100,7 @@ export async function findEarlierConversations(
   const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
   const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(dataKey, one)));
   const statement: Statement = [CONVERSATIONS, callId, refsOf(card), refsOf(card), hashes, CONTACTS_MAX];
-  return (await store.query(statement, 'none', STORE_TIMEOUT_MS)).map((row) => ({
+  return (await store.readReplica(statement)).map((row) => ({
     callId: String(row['id']),
     channel: row['channel'] === 'sms' ? 'sms' : 'chat',
     wallMs: Number(row['created_wall_ms']),
@@ -127,8 +126,7 @@ export async function findContacts(
   const { account, callId, conversation } = call;
   // A chat has no number until its patient has entered a one-time code.
   const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
-  const query = (statement: Statement): Promise<readonly Row[]> =>
-    store.query(statement, 'none', STORE_TIMEOUT_MS);
+  const query = (statement: Statement): Promise<readonly Row[]> => store.readReplica(statement);
   const refs = refsOf(card);
   const ofNumber = JSON.stringify(await findCallsOfNumber(parts, number));
   const calls = await query([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);

@@ -2,16 +2,15 @@
  * The note that an agent is typing. It is stored encrypted among the call's notes, so it survives a reload and a node
  * failure, and is part of the contact history even if it is never sent to the HIS.
  */
+import { maskName } from '#cluster/base/masks.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { NoteDraft } from './api.js';
 import { getCallToNote, LATE_NOTE_MS } from './call-access.js';
 import type { CallPatients } from './call-patients.js';
-import { maskName } from './model/mask-patient.js';
 
 /** Distinguishes the IDs of drafts from those of sent notes, which never change. */
 export const DRAFT_PREFIX = 'draft-';
-const STORE_TIMEOUT_MS = 3000;
 
 const SAVE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, is_open)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (note_id) DO UPDATE SET patient_ref = excluded.patient_ref,
@@ -26,9 +25,7 @@ async function listOpen(
 ): Promise<readonly NoteDraft[]> {
   const statement = [OPEN, accountId, Math.floor(clock.wallMs()) - LATE_NOTE_MS] as const;
   // This node's replica may lack the last keystrokes, but it answers while there is no leader.
-  const rows = await store
-    .query(statement, 'weak', STORE_TIMEOUT_MS)
-    .catch(() => store.query(statement, 'none', STORE_TIMEOUT_MS));
+  const rows = await store.readLatest(statement);
   const findName = (patientRef: string): Promise<string> =>
     commands
       .ask('business', 'patientCard', { patientRef, refresh: false })
@@ -61,16 +58,15 @@ export function addNoteDraftRoutes(routes: RouteRegistry, parts: RouteParts, pat
       // An empty note must not link the call to a patient.
       const patientRef = body.text === '' ? '' : body.patientRef;
       const sql = 'SELECT patient_ref FROM call_notes WHERE note_id = ?';
-      const [known] = await store.query([sql, noteId], 'none', STORE_TIMEOUT_MS);
+      const [known] = await store.readReplica([sql, noteId]);
       const isNewSubject = known?.['patient_ref'] !== patientRef;
       // The patient is checked once, so that later keystrokes do not depend on the business process.
       if (isNewSubject && patientRef !== '') await patients.get(call, patientRef);
       const sealed = dataKey.encrypt('call_notes.text', body.text);
       const wallMs = Math.floor(clock.wallMs());
-      await store.execute(
-        [[SAVE, noteId, call.callId, patientRef, account.accountId, wallMs, sealed, Number(body.isOpen)]],
-        STORE_TIMEOUT_MS,
-      );
+      await store.writeOnce([
+        [SAVE, noteId, call.callId, patientRef, account.accountId, wallMs, sealed, Number(body.isOpen)],
+      ]);
       if (isNewSubject && body.text !== '')
         identity.audit(
           account.accountId,

@@ -4,8 +4,6 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { KeywordQuality } from './api.js';
 import { summariseHits } from './model/keyword-quality.js';
 
-const QUERY_TIMEOUT_MS = 5000;
-
 /** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
 const HITS = `SELECT wall_ms, word, source, outcome, undone_wall_ms,
     (SELECT MIN(step.wall_ms) FROM call_steps step
@@ -26,8 +24,8 @@ export async function readKeywordQuality(
   const days = listDays(period);
   const fromWallMs = periodOf(period, settings.zone).from;
   const [rows, [routed]] = await Promise.all([
-    store.query([HITS, fromWallMs], 'none', QUERY_TIMEOUT_MS),
-    store.query([ROUTED, fromWallMs], 'none', QUERY_TIMEOUT_MS),
+    store.readReplica([HITS, fromWallMs]),
+    store.readReplica([ROUTED, fromWallMs]),
   ]);
   const hits = rows.map((row) => ({
     day: dayOf(Number(row['wall_ms']), settings.zone),

@@ -9,8 +9,8 @@ import { open } from 'node:fs/promises';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
 import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
-import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
+import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { toOtherProfile } from './attachment-cipher.js';
@@ -18,7 +18,6 @@ import { toOtherProfile } from './attachment-cipher.js';
 /** An upload does not wait longer than this for the other nodes. */
 const PUSH_TIMEOUT_MS = 4000;
 const FETCH_TIMEOUT_MS = 30_000;
-const QUERY_TIMEOUT_MS = 5000;
 const MISSING_ALARM_MS = 15 * 60_000;
 
 export class AttachmentFiles {
@@ -86,7 +85,7 @@ export class AttachmentFiles {
     const sql = 'SELECT sha256 FROM ticket_attachments WHERE removed_wall_ms IS NULL';
     const endMs = clock.monotonicMs() + durationMs;
     let left = 0;
-    for (const row of await store.query([sql], 'none', QUERY_TIMEOUT_MS)) {
+    for (const row of await store.readReplica([sql])) {
       const sha256 = String(row['sha256']);
       if ((await this.#readProfile(sha256).catch(() => undefined)) === profile) continue;
       const isDone =
@@ -105,7 +104,7 @@ export class AttachmentFiles {
   /** Fetches the files that this node lacks, and deletes those that have been removed. */
   async sync(): Promise<void> {
     const { store, clock } = this.#parts;
-    const query = (sql: string) => store.query([sql], 'none', QUERY_TIMEOUT_MS);
+    const query = (sql: string) => store.readReplica([sql]);
     const state = JSON.stringify(
       await query('SELECT COUNT(*), COUNT(removed_wall_ms) FROM ticket_attachments'),
     );
@@ -149,7 +148,7 @@ export class AttachmentFiles {
   async #toOtherProfile(sha256: string, file: Buffer): Promise<Buffer> {
     const { store, dataKey } = this.#parts;
     const sql = 'SELECT sealed FROM ticket_attachments WHERE sha256 = ?';
-    const [row] = await store.query([sql, sha256], 'none', QUERY_TIMEOUT_MS);
+    const [row] = await store.readReplica([sql, sha256]);
     const json = dataKey.decrypt('ticket_attachments.sealed', String(row?.['sealed']));
     return toOtherProfile(Buffer.from((JSON.parse(json) as { key: string }).key, 'base64'), file);
   }

@@ -1,11 +1,10 @@
 /** Routes for attachments. Each file has its own key, which is stored encrypted with the site data key. */
 import { randomBytes } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { decryptFile, encryptFile } from './attachment-cipher.js';
 import { AttachmentFiles } from './attachment-files.js';
 import { ticketErrors } from './errors.js';
@@ -16,7 +15,7 @@ import {
   SIZE_FIX,
   TYPE_FIX,
 } from './model/attachment-types.js';
-import { getTicket, planEvent, read, write } from './ticket-store.js';
+import { getTicket, planEvent } from './ticket-store.js';
 
 interface Attachment {
   readonly sha256: string;
@@ -66,7 +65,7 @@ export async function openAttachment(parts: RouteParts, { sha256, key }: Attachm
 export async function readAttachments(parts: RouteParts, ticketId: string): Promise<readonly Attachment[]> {
   const sql =
     'SELECT * FROM ticket_attachments WHERE ticket_id = ? AND removed_wall_ms IS NULL ORDER BY wall_ms';
-  return (await read(parts, [sql, ticketId])).map((row) => {
+  return (await parts.store.readLatest([sql, ticketId])).map((row) => {
     const file = { sha256: String(row['sha256']), bytes: Number(row['bytes']) };
     try {
       const json = parts.dataKey.decrypt('ticket_attachments.sealed', String(row['sealed']));
@@ -80,7 +79,7 @@ export async function readAttachments(parts: RouteParts, ticketId: string): Prom
 
 async function getAttachment(parts: RouteParts, ticketId: string, sha256: string): Promise<Attachment> {
   const found = (await readAttachments(parts, ticketId)).find((one) => one.sha256 === sha256);
-  if (found === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
+  if (found === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
   return found;
 }
 
@@ -106,7 +105,7 @@ export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): v
         'Remove an attachment; a ticket can have 20.',
       );
     const { sha256, add } = await storeAttachment(parts, ticketId, accountId, name, content);
-    await write(parts, [
+    await parts.store.write([
       add,
       planEvent(parts, ticketId, {
         eventId: `attached-${sha256}`,
@@ -148,7 +147,7 @@ export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): v
       const ticket = await getTicket(parts, account, ticketId);
       const { name } = await getAttachment(parts, ticketId, sha256);
       const remove = "UPDATE ticket_attachments SET removed_wall_ms = ?, sealed = '' WHERE sha256 = ?";
-      await write(parts, [
+      await parts.store.write([
         [remove, Math.floor(clock.wallMs()), sha256],
         planEvent(parts, ticketId, { eventId: `detached-${sha256}`, actor, kind: 'detached', text: name }),
       ]);
@@ -159,7 +158,7 @@ export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): v
 
   routes.add('GET /api/peer/attachments/:sha256', async ({ params: { sha256 } }) => {
     const file = await files.findLocal(sha256);
-    if (file === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
+    if (file === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
     return { base64: file.toString('base64') };
   });
   routes.add('POST /api/peer/attachments', async ({ body }) => {

@@ -1,4 +1,5 @@
 /** Changes a ticket with optimistic concurrency, and records each change in its history. */
+import { badField } from '#cluster/base/request-errors.js';
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { SqlValue } from '#cluster/store/store-port.js';
@@ -6,11 +7,10 @@ import { loadSla } from '#cluster/tickets/sla.js';
 import type { TicketStatus } from '#firmware-config/schema/tickets.js';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import type { TicketChange } from './api.js';
 import { ticketErrors } from './errors.js';
 import { normalisePhone } from './search-tickets.js';
-import { planEvent, read, readBack, write, type TicketRow } from './ticket-store.js';
+import { planEvent, type TicketRow } from './ticket-store.js';
 
 type Columns = Record<string, SqlValue>;
 
@@ -106,7 +106,7 @@ export async function changeTicket(
   const { status = ticket.status, department = ticket.department, priority = ticket.priority } = change;
   if (status !== ticket.status) Object.assign(columns, statusColumns(ticket, status, nowWallMs));
   if (ticket.resolved_wall_ms === null && ('priority' in detail || 'department' in detail)) {
-    const findDueTimes = await loadSla((statement) => read(parts, statement), settings.zone);
+    const findDueTimes = await loadSla((statement) => parts.store.readLatest(statement), settings.zone);
     const due = findDueTimes(department, priority, ticket.created_wall_ms);
     if (ticket.responded_wall_ms === null) columns['response_due_wall_ms'] = due.responseDueWallMs;
     columns['resolution_due_wall_ms'] = due.resolutionDueWallMs;
@@ -117,11 +117,12 @@ export async function changeTicket(
   const sets = Object.keys(columns).map((name) => `${name} = ?`);
   const update = `UPDATE tickets SET ${sets.join(', ')}, changed_wall_ms = MAX(?, changed_wall_ms + 1),
     revision = revision + 1 WHERE ticket_id = ? AND revision = ?`;
-  await write(parts, [
+  await parts.store.write([
     planEvent(parts, ticketId, { eventId, actor, kind: 'changed', detail, text }, ['revision = ?', revision]),
     [update, ...Object.values(columns), nowWallMs, ticketId, revision],
   ]);
   const written = 'SELECT 1 AS found FROM ticket_events WHERE ticket_id = ? AND event_id = ?';
-  if ((await readBack(parts, [written, ticketId, eventId])).length === 0) throw ticketErrors.TICKET_CHANGED();
+  if ((await parts.store.read([written, ticketId, eventId])).length === 0)
+    throw ticketErrors.TICKET_CHANGED();
   return names;
 }

@@ -4,7 +4,7 @@ import { loadSla } from '#cluster/tickets/sla.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { TicketStatus } from '#firmware-config/schema/tickets.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { planEvent, read, write } from './ticket-store.js';
+import { planEvent } from './ticket-store.js';
 
 interface Sample extends Pick<NewTicket, 'type' | 'priority' | 'department' | 'subject' | 'description'> {
   readonly ageMinutes: number;
@@ -97,8 +97,11 @@ const BACKDATE = `UPDATE ticket_events SET wall_ms = responded_wall_ms FROM tick
 /** Adds the samples once. Safe to run on several nodes at once. */
 export async function addDemoTickets(parts: RouteParts): Promise<void> {
   const { dataKey, settings, clock } = parts;
-  if ((await read(parts, ["SELECT 1 AS found FROM tickets WHERE ticket_id = 'demo-1'"])).length > 0) return;
-  const findDueTimes = await loadSla((statement) => read(parts, statement), settings.zone);
+  if (
+    (await parts.store.readLatest(["SELECT 1 AS found FROM tickets WHERE ticket_id = 'demo-1'"])).length > 0
+  )
+    return;
+  const findDueTimes = await loadSla((statement) => parts.store.readLatest(statement), settings.zone);
   const statements = SAMPLES.flatMap(({ ageMinutes, status, comment, ...sample }, index): Statement[] => {
     const ticketId = `demo-${String(index + 1)}`;
     const actor = sample.department === 'reception' ? AGENT : SUPERVISOR;
@@ -115,5 +118,5 @@ export async function addDemoTickets(parts: RouteParts): Promise<void> {
     const event = { eventId: 'demo', actor, kind: 'comment', text: comment } as const;
     return [open, [PROGRESS, status, ticketId], planEvent(parts, ticketId, event)];
   });
-  await write(parts, [...statements, [BACKDATE]]);
+  await parts.store.write([...statements, [BACKDATE]]);
 }

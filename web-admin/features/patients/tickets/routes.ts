@@ -1,4 +1,5 @@
 /** Routes for tickets. Audit entries name a ticket by its number and never contain its text. */
+import { badField } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
@@ -10,7 +11,6 @@ import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { getCallToNote, getServedCall, type AgentCall } from '../screen-pop/call-access.js';
 import { CallPatients } from '../screen-pop/call-patients.js';
 import { handleVoicemail } from '../voicemail/handle-voicemail.js';
@@ -21,17 +21,7 @@ import { addDemoTickets } from './demo-tickets.js';
 import { ticketErrors } from './errors.js';
 import { normalisePhone, ofCaller, searchTickets } from './search-tickets.js';
 import { TicketAlarms } from './ticket-alarms.js';
-import {
-  getTicket,
-  planEvent,
-  read,
-  readBack,
-  readEvents,
-  readTickets,
-  summaryOf,
-  write,
-  type TicketRow,
-} from './ticket-store.js';
+import { getTicket, planEvent, readEvents, readTickets, summaryOf, type TicketRow } from './ticket-store.js';
 
 const CALLER_TICKETS_MAX = 10;
 
@@ -57,7 +47,7 @@ async function openTicket(
   checkAssignee(parts, assignee, department);
   const call = callId === undefined ? undefined : await getCallToNote(parts, account, callId);
   const patient = call && (await findPatient(parts, call));
-  const findDueTimes = await loadSla((statement) => read(parts, statement), settings.zone);
+  const findDueTimes = await loadSla((statement) => parts.store.readLatest(statement), settings.zone);
   // The content is part of the ID, so that text which was edited before a retry is not dropped as a duplicate.
   const ticketId = idOf(account, JSON.stringify(body));
   const open = planOpenTicket(dataKey, findDueTimes, {
@@ -75,8 +65,8 @@ async function openTicket(
     createdBy: account.accountId,
     createdWallMs: clock.wallMs(),
   });
-  await write(parts, [open]);
-  const [row] = await readBack(parts, ['SELECT number FROM tickets WHERE ticket_id = ?', ticketId]);
+  await parts.store.write([open]);
+  const [row] = await parts.store.read(['SELECT number FROM tickets WHERE ticket_id = ?', ticketId]);
   const number = Number(row?.['number'] ?? 0);
   identity.audit(account.accountId, 'ticketOpened', String(number), 'done', { ticketDepartment: department });
   return { ticketId, number };
@@ -156,7 +146,7 @@ function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
 function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live } = parts;
   routes.add('GET /api/ticket-settings', async () => ({
-    targets: await readSlaTargets((statement) => read(parts, statement)),
+    targets: await readSlaTargets((statement) => parts.store.readLatest(statement)),
     assignees: identity.options.cache.accounts.flatMap((account) => {
       const departments = live.directory.departments.flatMap(({ id }) =>
         mayBeAssigned(account, id) ? id : [],
@@ -174,8 +164,7 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     }
     const rows = targets.map((one) => [one.priority, one.responseMinutes, one.resolutionMinutes] as const);
     if (rows.length > 0)
-      await write(
-        parts,
+      await parts.store.write(
         rows.map((row): Statement => ['REPLACE INTO ticket_targets VALUES (?, ?, ?)', ...row]),
       );
     identity.audit(
@@ -222,7 +211,7 @@ export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void 
     const ticket = await getTicket(parts, account, params.ticketId);
     const { accountId: actor } = account;
     const eventId = idOf(account, JSON.stringify(body));
-    await write(parts, [
+    await parts.store.write([
       planEvent(parts, ticket.ticket_id, { eventId, actor, kind: 'comment', text: body.text }),
     ]);
     identity.audit(actor, 'ticketCommented', String(ticket.number), 'done', {});
@@ -240,7 +229,7 @@ export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void 
     } as const;
     // The phone is ringing already, so a failure to note it must not look like a failure to dial.
     if (outcome === 'done')
-      await write(parts, [planEvent(parts, ticketId, event)]).catch((error: unknown) => {
+      await parts.store.write([planEvent(parts, ticketId, event)]).catch((error: unknown) => {
         parts.log.warn({ err: error }, "cannot add a follow-up call to a ticket's history");
       });
     return { outcome };

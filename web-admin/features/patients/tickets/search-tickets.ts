@@ -4,13 +4,13 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import { callerScopeOf, type CallerScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { TicketFilter } from './api.js';
-import { read, readTickets, type TicketRow } from './ticket-store.js';
+import { readTickets, type TicketRow } from './ticket-store.js';
 
 const PAGE_SIZE = 20;
-const LISTED = '(SELECT value FROM json_each(?))';
 /** Null for a resolved ticket. */
 const DUE =
   "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
@@ -89,6 +89,6 @@ export async function searchTickets(
   const search = filter.search?.trim() ?? '';
   const match = search === '' ? undefined : await matching(parts, search);
   const { page, total } = planSearch(filter, callerScopeOf(account), parts.clock.wallMs(), match);
-  const [rows, [counted]] = await Promise.all([readTickets(parts, page), read(parts, total)]);
+  const [rows, [counted]] = await Promise.all([readTickets(parts, page), parts.store.readLatest(total)]);
   return { rows, total: Number(counted?.['total'] ?? 0) };
 }

@@ -3,7 +3,6 @@ import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 
-const TIMEOUT_MS = 5000;
 const COMPLAINT_WINDOW_MS = 30 * 60_000;
 /** An escalation alarm then ends, so that a ticket that stays overdue does not hide the next escalation. */
 const ESCALATION_ALARM_MS = 30 * 60_000;
@@ -40,8 +39,7 @@ export class TicketAlarms {
   async refresh(): Promise<number> {
     const { store, clock } = this.#parts;
     const nowWallMs = Math.floor(clock.wallMs());
-    const query = (statement: Statement): Promise<readonly Row[]> =>
-      store.query(statement, 'none', TIMEOUT_MS);
+    const query = (statement: Statement): Promise<readonly Row[]> => store.readReplica(statement);
     const complaints = await query([COMPLAINTS, nowWallMs - 2 * COMPLAINT_WINDOW_MS]);
     const escalated = (await query([ESCALATED, nowWallMs - ESCALATION_ALARM_MS])).map(
       (row): FeatureAlarm => ({

@@ -1,12 +1,12 @@
 /** Reads tickets for an account, and writes their history. */
-import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { maskNumber } from '#cluster/base/masks.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { TicketPriority, TicketStatus, TicketType } from '#firmware-config/schema/tickets.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import type { TicketEvent, TicketSummary } from './api.js';
 import { ticketErrors } from './errors.js';
 
@@ -46,28 +46,8 @@ export interface NewEvent {
   readonly text?: string | undefined;
 }
 
-const TIMEOUT_MS = 5000;
-const LEADER_TIMEOUT_MS = 1500;
-
-/** Reads from the leader, so that users see their own changes, or from the local replica if there is no leader. */
-export function read({ store }: RouteParts, statement: Statement): Promise<readonly Row[]> {
-  return store
-    .query(statement, 'weak', LEADER_TIMEOUT_MS)
-    .catch(() => store.query(statement, 'none', TIMEOUT_MS));
-}
-
-/** Executes one transaction, which must be safe to repeat. */
-export function write({ store, clock }: RouteParts, statements: readonly Statement[]): Promise<void> {
-  return retryDuringElection(clock, () => store.execute(statements, TIMEOUT_MS));
-}
-
-/** Reads the result of a write. A replica might not have it yet. */
-export function readBack({ store, clock }: RouteParts, statement: Statement): Promise<readonly Row[]> {
-  return retryDuringElection(clock, () => store.query(statement, 'weak', TIMEOUT_MS));
-}
-
 export async function readTickets(parts: RouteParts, statement: Statement): Promise<readonly TicketRow[]> {
-  return (await read(parts, statement)) as unknown as readonly TicketRow[];
+  return (await parts.store.readLatest(statement)) as unknown as readonly TicketRow[];
 }
 
 export async function findTicket(parts: RouteParts, ticketId: string): Promise<TicketRow | undefined> {
@@ -146,7 +126,7 @@ export async function readEvents(parts: RouteParts, ticket: TicketRow): Promise<
   const nameOf = (accountId: string): string =>
     accountId === '' ? '' : identity.options.cache.nameOf(accountId);
   const sql = 'SELECT * FROM ticket_events WHERE ticket_id = ? ORDER BY wall_ms, rowid';
-  const events = (await read(parts, [sql, ticket.ticket_id])).map((row) => ({
+  const events = (await parts.store.readLatest([sql, ticket.ticket_id])).map((row) => ({
     eventId: String(row['event_id']),
     wallMs: Number(row['wall_ms']),
     actorName: nameOf(String(row['actor'])),

@@ -3,11 +3,11 @@
  * audit entry, and releases keys only for that department's voicemail.
  */
 import { buffer } from 'node:stream/consumers';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { callerScopeOf } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField, requestViewer } from '../../recording/recordings/access-rules.js';
+import { requestViewer } from '../../recording/recordings/access-rules.js';
 import { saveRequest } from '../../recording/recordings/decide-request.js';
 import { Playback } from '../../recording/recordings/playback/playback.js';
 import { readParts, SegmentSource } from '../../recording/recordings/playback/stored-recording.js';
@@ -80,7 +80,7 @@ function addAudioRoute(routes: RouteRegistry, parts: RouteParts): void {
     async ({ params: { callId }, session: { account }, reply }) => {
       const listenerId = account.accountId;
       const message = await findVoicemail(store, callerScopeOf(account), callId);
-      if (message === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
+      if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
       const standing = (await readStandingGrants(parts)).find(
         (one) => one.grant.mailbox === message.department && mayPlay(account, one),
       );

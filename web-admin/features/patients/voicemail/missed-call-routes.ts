@@ -1,12 +1,12 @@
 /** The callback list. It is a query over the CDRs, so a later conversation with the caller clears an entry by itself. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { callerScopeOf } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { read } from '../tickets/ticket-store.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import type { MissedCall } from './api.js';
 import { markCall } from './voicemail-store.js';
 
@@ -32,7 +32,11 @@ const MISSED = `SELECT call_id, MAX(opened_wall_ms) AS wall_ms, department, call
 async function readMissedCalls(parts: RouteParts, account: AccountRecord): Promise<readonly MissedCall[]> {
   const scope = callerScopeOf(account);
   const departments = scope.kind === 'all' ? null : JSON.stringify([...scope.ids]);
-  const rows = await read(parts, [MISSED, Math.floor(parts.clock.wallMs()) - LISTED_MS, departments]);
+  const rows = await parts.store.readLatest([
+    MISSED,
+    Math.floor(parts.clock.wallMs()) - LISTED_MS,
+    departments,
+  ]);
   return rows.map((row) => ({
     callId: String(row['call_id']),
     wallMs: Number(row['wall_ms']),
@@ -46,7 +50,7 @@ async function readMissedCalls(parts: RouteParts, account: AccountRecord): Promi
 
 async function getMissedCall(parts: RouteParts, account: AccountRecord, callId: string): Promise<MissedCall> {
   const found = (await readMissedCalls(parts, account)).find((one) => one.callId === callId);
-  if (found === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'missed call', id: callId });
+  if (found === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'missed call', id: callId });
   return found;
 }
 

@@ -1,12 +1,13 @@
 /** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { changeTicket } from '../tickets/change-ticket.js';
 import { findTicket } from '../tickets/ticket-store.js';
 import type { VoicemailView } from './api.js';
@@ -66,7 +67,7 @@ export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): vo
   });
   routes.add('POST /api/voicemails/:callId/handled', async ({ params: { callId }, session: { account } }) => {
     const message = await findVoicemail(store, callerScopeOf(account), callId);
-    if (message === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
+    if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
     await handleVoicemail(parts, account.accountId, callId);
     const ticket = await findTicket(parts, voicemailTicketId(callId));
     if (ticket?.resolved_wall_ms === null && isInScope(callerScopeOf(account), ticket.department))

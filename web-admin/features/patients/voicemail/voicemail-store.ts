@@ -3,7 +3,8 @@
  * step `voicemailHandled`, so retention, backups and the DR site treat both like the rest of the call.
  */
 import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
-import type { SqlValue, StorePort } from '#cluster/store/store-port.js';
+import type { SqlValue } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { CallerScope } from '#web-admin/auth/model/roles.js';
 import type { VoicemailView } from './api.js';
 
@@ -21,7 +22,6 @@ export interface VoicemailRow {
   readonly handled_wall_ms: number;
 }
 
-const TIMEOUT_MS = 5000;
 const DEPARTMENT = "json_extract(message.detail, '$.department')";
 
 /** A callback continues under a new entry ID after a site failure, so a pending entry takes precedence. */
@@ -41,19 +41,19 @@ const LISTS = {
 } as const;
 
 async function select(
-  store: StorePort,
+  store: Store,
   scope: CallerScope,
   condition: string,
   ...values: readonly SqlValue[]
 ): Promise<readonly VoicemailRow[]> {
   const departments = scope.kind === 'all' ? null : JSON.stringify([...scope.ids]);
-  const rows = await store.query([`${SELECT} AND ${condition}`, departments, ...values], 'none', TIMEOUT_MS);
+  const rows = await store.readReplica([`${SELECT} AND ${condition}`, departments, ...values]);
   return rows as unknown as readonly VoicemailRow[];
 }
 
 /** Reads the local replica, so it needs no leader. */
 export function listVoicemails(
-  store: StorePort,
+  store: Store,
   scope: CallerScope,
   list: keyof typeof LISTS,
 ): Promise<readonly VoicemailRow[]> {
@@ -61,7 +61,7 @@ export function listVoicemails(
 }
 
 export async function findVoicemail(
-  store: StorePort,
+  store: Store,
   scope: CallerScope,
   callId: string,
 ): Promise<VoicemailRow | undefined> {
@@ -70,7 +70,7 @@ export async function findVoicemail(
 
 /** Adds a user's step to a CDR. It has no node and a fixed number, so only the first of several users is recorded. */
 export function markCall(
-  store: StorePort,
+  store: Store,
   callId: string,
   kind: 'voicemailHandled' | 'missedCallDismissed',
   accountId: string,
@@ -78,17 +78,14 @@ export function markCall(
 ): Promise<void> {
   const sql = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
     VALUES (?, 0, ?, ?, '', ?) ON CONFLICT DO NOTHING`;
-  return store.execute(
-    [[sql, callId, Math.floor(wallMs), kind, JSON.stringify({ account: accountId })]],
-    TIMEOUT_MS,
-  );
+  return store.writeOnce([[sql, callId, Math.floor(wallMs), kind, JSON.stringify({ account: accountId })]]);
 }
 
 /** Lists the messages whose ticket is not resolved. */
-export async function listWaiting(store: StorePort): Promise<readonly WaitingVoicemail[]> {
+export async function listWaiting(store: Store): Promise<readonly WaitingVoicemail[]> {
   const sql = `SELECT department, contact_id FROM tickets INDEXED BY tickets_voicemail
     WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL LIMIT 2000`;
-  return (await store.query([sql], 'none', TIMEOUT_MS)).map((row) => ({
+  return (await store.readReplica([sql])).map((row) => ({
     callId: String(row['contact_id']),
     departmentId: String(row['department']),
   }));

@@ -1,4 +1,5 @@
 /** Routes, console commands and alarms for the confirmation of accounts. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { ACCOUNTS_CONTRACT } from '#cluster/contracts/accounts.js';
 import { findSoleFounder, trustOf } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -61,7 +62,7 @@ function addCommands(parts: RouteParts): void {
   const { cache } = identity.options;
   const getByName = (name: string): AccountRecord => {
     const account = cache.findByName(name);
-    if (account === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: name });
+    if (account === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'account', id: name });
     return account;
   };
   operations.addCommands(ACCOUNTS_CONTRACT, {

@@ -2,11 +2,11 @@
  * What root does at a console in place of two people. Each act is stored as a pending approval, so it reaches every
  * panel without a quorum, and raises an alarm until another person has reviewed it.
  */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { OVERRIDE_ID_PREFIX, type ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { planRequest, saveApproval } from '#web-admin/auth/approvals.js';
 import { listConfirmers } from '#web-admin/auth/confirmations.js';
 import type { Identity } from '#web-admin/auth/identity.js';
-import { panelErrors } from '#web-admin/errors.js';
 import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 
 /** A review does not expire in practice. */
@@ -28,7 +28,7 @@ export async function overrideAtConsole<T>(
   work: (by: string) => Promise<T>,
 ): Promise<T> {
   const [by = '', ...witnesses] = names.map((name) => name.trim());
-  if (by === '') throw panelErrors.PANEL_BAD_REQUEST({ problem: '--by must be your username or name' });
+  if (by === '') throw requestErrors.PANEL_BAD_REQUEST({ problem: '--by must be your username or name' });
   const result = await work(by);
   const flags = [`--by "${by}"`, ...witnesses.map((name) => `--confirmed-by "${name}"`)];
   const request = { kind: 'consoleOverride', subject: `wardline ${command} ${flags.join(' ')}` } as const;

@@ -1,4 +1,5 @@
 /** Routes for accounts, roles and API keys. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Identity } from '#web-admin/auth/identity.js';
@@ -27,7 +28,7 @@ function hasSameRoles(before: AccountRecord, after: AccountRecord): boolean {
 
 export function getAccount(identity: Identity, accountId: string): AccountRecord {
   const account = identity.options.cache.findAccount(accountId);
-  if (account === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
+  if (account === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
   return account;
 }
 
@@ -149,7 +150,7 @@ export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void 
   cache.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
     const before = getAccount(identity, params.accountId);
     const { revision, resetSecondFactor = false, ...changes } = body;
-    if (revision !== before.revision) throw panelErrors.PANEL_CONFLICT({ what: before.name });
+    if (revision !== before.revision) throw requestErrors.PANEL_CONFLICT({ what: before.name });
     const by = session.account.accountId;
     const edited = changed(before, changes, by);
     rejectDirectoryManagedChange(before, edited);

@@ -1,12 +1,13 @@
 /** The alerts that a panel knows: the recent ones in memory, and all of them in the store. */
 import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { Alert, AlertQuery } from './api.js';
 import { mergeAlerts } from './model/alerts.js';
 
 export interface AlertHistoryOptions {
-  readonly store: StorePort;
+  readonly store: Store;
   readonly searchTextOf: (alert: Alert) => string;
   readonly log: Log;
 }
@@ -14,7 +15,6 @@ export interface AlertHistoryOptions {
 /** Cleared alerts stay in memory, so that a node that returns with an old copy does not announce them again. */
 const CLEARED_MAX = 500;
 const BATCH_SIZE = 50;
-const TIMEOUT_MS = 3000;
 
 const newestFirst = (a: Alert, b: Alert): number =>
   b.raisedWallMs - a.raisedWallMs || a.alertId.localeCompare(b.alertId);
@@ -79,7 +79,7 @@ export class AlertHistory {
       const progress = deliveries.reduce((sum, { attempts }) => sum + attempts, steps.filter(Boolean).length);
       return [sql, alertId, raisedWallMs, severity, progress, searchTextOf(alert), JSON.stringify(alert)];
     });
-    await store.execute(statements, TIMEOUT_MS);
+    await store.writeOnce(statements);
     for (const alert of batch)
       if (this.#recent.get(alert.alertId) === alert) this.#unstored.delete(alert.alertId);
   }
@@ -94,7 +94,7 @@ export class AlertHistory {
     const text = (query.text ?? '').toLowerCase();
     const sql = `SELECT body FROM alerts WHERE raised_wall_ms BETWEEN ? AND ? AND ? IN ('', severity)
       AND instr(search_text, ?) > 0 ORDER BY raised_wall_ms DESC, alert_id LIMIT ?`;
-    const rows = await store.query([sql, from, to, severity, text, limit], 'none', TIMEOUT_MS);
+    const rows = await store.readReplica([sql, from, to, severity, text, limit]);
     const older = rows
       .map(({ body }) => JSON.parse(String(body)) as Alert)
       .filter(({ alertId }) => !this.#recent.has(alertId));

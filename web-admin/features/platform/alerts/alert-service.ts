@@ -5,8 +5,8 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
+import type { Store } from '#cluster/store/store.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import type { LiveMonitor } from '#web-admin/site-state/live-monitor.js';
@@ -34,7 +34,7 @@ export interface AlertServiceOptions {
   readonly messages: Translations;
   readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms'>;
   readonly peers: PeerRequests;
-  readonly store: StorePort;
+  readonly store: Store;
   readonly seals: Seals;
   readonly dataKey: DataKeyPort;
   /** Keeps the channels and the recent alerts across a restart. */

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import { panelErrors } from '#web-admin/errors.js';
 import { ChannelInput, type ChannelSummary } from './api.js';
 
 export interface Channel extends ChannelSummary {
@@ -51,7 +51,7 @@ function checkChannel(input: ChannelInput): void {
     });
   if (problems.length === 0) return;
   const details = { problem: `wrong: ${problems.map(({ path }) => path).join(', ')}`, problems };
-  throw panelErrors.PANEL_BAD_REQUEST(details);
+  throw requestErrors.PANEL_BAD_REQUEST(details);
 }
 
 /** Fills in the omitted secrets. A password is never carried over to another server, which could then read it. */
@@ -92,7 +92,7 @@ export class Channels {
   async get(channelId: string): Promise<Channel> {
     await this.refresh();
     const channel = this.all.find((one) => one.channelId === channelId);
-    if (channel === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'alert channel', id: channelId });
+    if (channel === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'alert channel', id: channelId });
     return channel;
   }
 

@@ -1,6 +1,6 @@
 /** Routes for alerts and their channels. */
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -121,7 +121,7 @@ export function addAlertRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('POST /api/alerts/:alertId/acknowledgement', ({ params, body, session: { account } }) => {
     const alert = history.recent.find(({ alertId }) => alertId === params.alertId);
-    if (alert === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'alert', id: params.alertId });
+    if (alert === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'alert', id: params.alertId });
     if (alert.acknowledgement !== null)
       throw alertErrors.ALERT_ACKNOWLEDGED({ by: alert.acknowledgement.by });
     const note = body.note?.trim() ?? '';

@@ -1,7 +1,7 @@
 /** Routes for searching, verifying and exporting the audit log. */
 import { Readable } from 'node:stream';
 import type { AuditFilter, FoundEntry } from '#cluster/audit/audit-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Query } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { AuditEntryView } from './api.js';
@@ -23,7 +23,7 @@ function addDamageRoutes(routes: RouteRegistry, { audit, identity }: RouteParts)
   /** Returns the problem that the last verification found, as the detail of an audit entry. */
   const getProblem = (logId: string): Readonly<Record<string, string>> => {
     const problem = audit.verification.report?.logs.find((log) => log.logId === logId)?.problem ?? undefined;
-    if (problem === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'damaged audit log', id: logId });
+    if (problem === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'damaged audit log', id: logId });
     return { problem: problem.kind, index: String(problem.index) };
   };
   routes.add('POST /api/audit/logs/:logId/repair', async ({ params: { logId }, session }) => {

@@ -1,14 +1,14 @@
 /** Routes for the versioned routing and settings, which call control validates and applies. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ControlConfig, ControlDryRun } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersion } from '#cluster/store/config/config-versions-port.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 
 /**
  * Waits for a command to call control and audits it.
@@ -23,7 +23,7 @@ export async function audited<Result extends { readonly version: number }>(
 ): Promise<Result> {
   const result = await command.catch((error: unknown) => {
     const isConflict = isOperatingError(error, 'CONFIG_CONFLICT');
-    throw isConflict ? panelErrors.PANEL_CONFLICT({ what: 'the active version' }) : error;
+    throw isConflict ? requestErrors.PANEL_CONFLICT({ what: 'the active version' }) : error;
   });
   identity.audit(account.accountId, action, String(result.version), 'done', {});
   return result;

@@ -1,6 +1,7 @@
 /** Routes for login, logout, 2FA and the user's own credentials. */
 import { isIPv4 } from 'node:net';
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { findBrowserId, rememberAccount } from '#web-admin/auth/known-browser.js';
 import { clearCookies, findCookie, setCookie } from '#web-admin/http/access.js';
@@ -166,7 +167,7 @@ function addFirstStep(routes: RouteRegistry, identity: Identity): void {
   });
   routes.add('POST /api/session/demo', async ({ body, request, reply }) => {
     if (!isAddressedDirectly(request))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });
     return respondWithToken(identity, reply, 'session', await identity.logInToDemo(body.role));
   });
 }

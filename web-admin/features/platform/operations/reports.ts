@@ -14,8 +14,6 @@ import { textsOf } from './texts.js';
 type Format = 'json' | 'zh' | 'en';
 type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings' | 'messages'>;
 
-const STORE_TIMEOUT_MS = 5000;
-
 async function render(
   { operations, credentials, settings, messages }: Parts,
   operationId: string,
@@ -42,10 +40,9 @@ async function render(
 export async function getReport(parts: Parts, operationId: string, format: Format): Promise<Buffer> {
   const { store } = parts;
   const find = async (level: ReadLevel): Promise<Buffer | undefined> => {
-    const [row] = await store.query(
+    const [row] = await store.readOnce(
       ['SELECT base64 FROM operation_reports WHERE operation_id = ? AND format = ?', operationId, format],
       level,
-      STORE_TIMEOUT_MS,
     );
     return row === undefined ? undefined : Buffer.from(String(row['base64']), 'base64');
   };
@@ -53,7 +50,7 @@ export async function getReport(parts: Parts, operationId: string, format: Forma
   if (stored !== undefined) return stored;
   const file = await render(parts, operationId, format);
   const insert = 'INSERT OR IGNORE INTO operation_reports (operation_id, format, base64) VALUES (?, ?, ?)';
-  await store.execute([[insert, operationId, format, file.toString('base64')]], STORE_TIMEOUT_MS);
+  await store.writeOnce([[insert, operationId, format, file.toString('base64')]]);
   // Another node may have been faster.
   return (await find('strong')) ?? file;
 }

@@ -109,7 +109,7 @@ export class SealMonitor {
     const { seals, store, commands } = this.#parts;
     const { ledger } = seals.options;
     const select = ['SELECT MAX(epoch) AS epoch FROM site_merges'] as const;
-    const [row] = await store.query(select, 'weak', TIMEOUT_MS).catch(ifDropped);
+    const [row] = await store.readOnce(select).catch(ifDropped);
     const stored = Number(row?.['epoch']);
     if (!(stored > ledger.state.epoch)) return;
     const { own } = await commands.ask('node', 'drStatus').catch(() => ({ own: ledger.state }));

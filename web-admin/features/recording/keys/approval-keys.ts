@@ -4,10 +4,12 @@
  */
 import { createHash, createPublicKey } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Approval, ApproverCredential, ApproverState } from '#cluster/contracts/key-vault.js';
 import { isConfirmed } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Body } from '#web-admin/http/contract.js';
@@ -16,7 +18,6 @@ import type { Vaults } from '#web-admin/site-state/service-group.js';
 import type { ApprovalKeyView } from './api.js';
 import { auditRefusal } from './audit-refusal.js';
 import { keyErrors } from './errors.js';
-import { Tables } from './tables.js';
 
 interface StoredKey {
   readonly credential: ApproverCredential;
@@ -96,13 +97,13 @@ export function requireOwnKey(vaults: Vaults, accountId: string, { credentialId 
 
 export class ApprovalKeys {
   readonly #deps: Deps;
-  readonly #tables: Tables;
+  readonly #store: Store;
   /** When a vault last refused an update, keyed by both. */
   readonly #refusedAtMs = new Map<string, number>();
 
   constructor(deps: Deps) {
     this.#deps = deps;
-    this.#tables = new Tables(deps.store);
+    this.#store = deps.store;
   }
 
   /** Lists the stored keys, and any that only a vault knows. */
@@ -175,11 +176,13 @@ export class ApprovalKeys {
       name: label,
       credentialId,
     });
-    await this.#tables.write([
-      'INSERT OR REPLACE INTO approval_key_endorsements (credential_id, account_id, approval) VALUES (?, ?, ?)',
-      credentialId,
-      accountId,
-      JSON.stringify(approval),
+    await this.#store.writeOnce([
+      [
+        'INSERT OR REPLACE INTO approval_key_endorsements (credential_id, account_id, approval) VALUES (?, ?, ?)',
+        credentialId,
+        accountId,
+        JSON.stringify(approval),
+      ],
     ]);
     await this.sync();
   }
@@ -217,7 +220,7 @@ export class ApprovalKeys {
       // A stale replica could lack a revocation.
       const keys = parseRows(
         await this.#deps.seals.read('approval_keys', 'weak'),
-        await this.#tables.read<Row>('weak', ENDORSEMENTS),
+        await this.#store.readOnce<Row>(ENDORSEMENTS),
       );
       const revoked = new Set<StoredKey>();
       for (const key of keys) if (key.isRevoked || (await this.#revokeIfLost(key))) revoked.add(key);
@@ -328,7 +331,7 @@ export class ApprovalKeys {
   async #get(credentialId: string): Promise<ApprovalKeyView> {
     const key = (await this.list()).find(({ credential }) => credential.credentialId === credentialId);
     if (key === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'approval key', id: credentialId.slice(0, 20) });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'approval key', id: credentialId.slice(0, 20) });
     return key;
   }
 

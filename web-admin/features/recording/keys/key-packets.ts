@@ -6,10 +6,10 @@ import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { VaultKey } from '#cluster/contracts/key-vault.js';
 import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED, type Store } from '#cluster/store/store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
-import { LISTED, Tables } from './tables.js';
 
 type Vault = Vaults['all'][number];
 
@@ -41,13 +41,13 @@ function fingerprintsOf(...vaults: readonly Vault[]): string {
 
 export class KeyPacketJob {
   readonly #deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner'>;
-  readonly #tables: Tables;
+  readonly #store: Store;
   /** The first failure of the last run, by vault ID. */
   readonly #problems = new Map<string, string>();
 
   constructor(deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store'>) {
     this.#deps = deps;
-    this.#tables = new Tables(deps.store, TIMEOUT_MS);
+    this.#store = deps.store.within(TIMEOUT_MS);
   }
 
   alarms(): readonly FeatureAlarm[] {
@@ -66,7 +66,7 @@ export class KeyPacketJob {
     const known = this.#deps.vaults.all.filter((vault) => liveKeysOf(vault).length > 0);
     return Promise.all(
       known.map(async (vault) => {
-        const [row] = await this.#tables.read<{ parts: number }>('none', [sql, fingerprintsOf(vault)]);
+        const [row] = await this.#store.readReplica<{ parts: number }>([sql, fingerprintsOf(vault)]);
         return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) };
       }),
     );
@@ -95,7 +95,7 @@ export class KeyPacketJob {
     let added = 0;
     let after: string | undefined = '';
     while (after !== undefined && problems.length < FAILURES_MAX && isTaskRunner()) {
-      const parts: readonly PartId[] = await this.#tables.read('weak', [
+      const parts: readonly PartId[] = await this.#store.readOnce([
         sql,
         after,
         fingerprintsOf(target),
@@ -139,7 +139,7 @@ export class KeyPacketJob {
         if (!liveKeysOf(target).some(({ fingerprint }) => fingerprint === keyPacket.fingerprint))
           return `vault ${source.id} has an outdated certificate of vault ${target.id}`;
         await archive.ask('putKeyPacket', { callId, partId, keyPacket });
-        await this.#tables.write(planIndexUpdate(partId, keyPacket));
+        await this.#store.writeOnce([planIndexUpdate(partId, keyPacket)]);
         return undefined;
       }
     }

@@ -1,6 +1,6 @@
 /** Routes for the key vaults and approval keys. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 import { ApprovalKeys } from './approval-keys.js';
@@ -9,7 +9,7 @@ import { KeyPacketJob } from './key-packets.js';
 
 function getVault(vaults: Vaults, vaultId: string): Vaults['all'][number] {
   const vault = vaults.all.find(({ id }) => id === vaultId);
-  if (vault === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'key vault', id: vaultId });
+  if (vault === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'key vault', id: vaultId });
   return vault;
 }
 

@@ -11,11 +11,6 @@ import { requestsIn, stateOf, type AccessRequest } from './model/access-request.
 import { loadPolicy, type Decide, type Question } from './policy.js';
 import { findRecordings, type Recording, type RecordingFilter } from './recording-index.js';
 
-/** Returns the error for one invalid request field. */
-export function badField(path: string, problem: string, fix: string): Error {
-  return panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path, problem, fix }] });
-}
-
 /** Searches the recordings that the account may see. */
 export async function findVisible(
   parts: RouteParts,

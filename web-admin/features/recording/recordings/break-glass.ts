@@ -3,9 +3,9 @@
  * clear the alarm: the vaults report these accesses from their own journals, and a review counts only if a panel signed
  * it. An access to a patient's medical record involves no vault, so only the store and the audit log know of it.
  */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { BreakGlassView } from './api.js';
 import { APPROVER_ROLES, KINDS, requestsIn, reviewIdOf } from './model/access-request.js';
@@ -171,7 +171,7 @@ export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): v
     await monitor.refresh();
     const access = monitor.unreviewed().find(({ grantId }) => grantId === params.requestId);
     if (access === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'unreviewed access', id: params.requestId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'unreviewed access', id: params.requestId });
     if (!hasReviewerRole(identity, session.account, access))
       throw refuseRoles(identity, session.account, access.grantId, ['securityAdministrator']);
     assertSecondPerson(identity, { ...peopleOf(access, accountId), subject: access.callId });

@@ -1,4 +1,5 @@
 /** Signs, approves, refuses, withdraws and revokes the requests for recordings and for standing voicemail grants. */
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Approval } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
@@ -6,7 +7,7 @@ import { panelErrors } from '#web-admin/errors.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { auditRefusal } from '../keys/audit-refusal.js';
-import { badField, enforce, findRequest } from './access-rules.js';
+import { enforce, findRequest } from './access-rules.js';
 import { combineSignatures, requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 
 type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
@@ -140,7 +141,7 @@ function planDecision(request: AccessRequest, by: string, body: Decided, nowWall
 
 function getRequest(parts: RouteParts, id: string): AccessRequest {
   const request = findRequest(parts, id);
-  if (request === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id });
+  if (request === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'request', id });
   return request;
 }
 

@@ -1,12 +1,13 @@
 /** Searches the index that the recorders write, joined with the CDRs. Reads the local replica, so it needs no leader. */
+import { maskNumber } from '#cluster/base/masks.js';
 import { QUEUEING_STEPS, type CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
-import type { SqlValue, StorePort } from '#cluster/store/store-port.js';
-import { maskDialled, maskNumber } from '#web-admin/auth/model/mask-numbers.js';
+import type { SqlValue } from '#cluster/store/store-port.js';
+import { LISTED, type Store } from '#cluster/store/store.js';
+import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
 import type { RecordingView } from './api.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { endingIn, showNumber } from '#cluster/store/cdr/call-numbers.js';
 
-const QUERY_TIMEOUT_MS = 5000;
 /** Bounds the index scan for recordings that started before the searched range and reach into it. */
 const CALL_MS_MAX = 24 * 3_600_000;
 /** From the shortest retention to the longest. */
@@ -44,7 +45,6 @@ const PARTS = `SELECT json_group_array(json_object(
   FROM recording_parts part WHERE call_id = head.call_id`;
 const QUEUED_IN = `SELECT json_extract(detail, '$.department') AS id FROM call_steps
   WHERE call_id = head.call_id AND kind IN (${QUEUEING_STEPS.map((kind) => `'${kind}'`).join(', ')})`;
-const LISTED = '(SELECT value FROM json_each(?))';
 const OF_DEPARTMENTS = `(department IN ${LISTED} OR EXISTS (SELECT 1 FROM (${QUEUED_IN}) WHERE id IN ${LISTED}))`;
 
 /** A recording is represented by its first part, so that the index on the start time gives the order. */
@@ -155,21 +155,17 @@ function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean)
  * @throws STORE_UNAVAILABLE, STORE_NO_TABLES
  */
 export async function findRecordings(
-  store: StorePort,
+  store: Store,
   dataKey: DataKeyPort,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
   const conditions = conditionsOf(filter, dataKey);
   const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
-  const rows = await store.query(
-    [
-      `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`,
-      ...conditions.flatMap(([, ...values]) => values),
-      filter.limit,
-    ],
-    'none',
-    QUERY_TIMEOUT_MS,
-  );
+  const rows = await store.readReplica([
+    `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`,
+    ...conditions.flatMap(([, ...values]) => values),
+    filter.limit,
+  ]);
   return (rows as unknown as readonly IndexRow[]).map((row) =>
     recordingOf(row, dataKey, filter.masksNumbers === true),
   );

@@ -1,11 +1,12 @@
 /** Routes that create, list and decide requests for recordings. */
 import { HOUR_MS } from '#cluster/base/durations.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
 import type { Body, Query } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField, enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
+import { enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
 import { decideRequest, saveRequest } from './decide-request.js';
 import {
   covers,

@@ -4,8 +4,8 @@
  */
 import type { DestructionCertificate, VaultKey } from '#cluster/contracts/key-vault.js';
 import { UNMERGED_NODES } from '#cluster/dr/held-work.js';
-import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import { LISTED, Tables } from '../keys/tables.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED, type Store } from '#cluster/store/store.js';
 import type { DestructionView, ErasureView } from './api.js';
 import {
   classesOf,
@@ -67,27 +67,29 @@ function fingerprintsOf(keys: readonly VaultKey[]): string {
 }
 
 export class ExpiryLedger {
-  readonly #tables: Tables;
+  readonly #store: Store;
 
-  constructor(store: StorePort) {
-    this.#tables = new Tables(store, TIMEOUT_MS);
+  constructor(store: Store) {
+    this.#store = store.within(TIMEOUT_MS);
   }
 
   /** Returns the fingerprints of the keys whose destruction is planned but not certified. */
   async findPlanned(): Promise<readonly string[]> {
     const sql = 'SELECT fingerprint FROM key_destructions WHERE certificate IS NULL';
-    return (await this.#tables.read<{ fingerprint: string }>('strong', [sql])).map((row) => row.fingerprint);
+    return (await this.#store.readOnce<{ fingerprint: string }>([sql], 'strong')).map(
+      (row) => row.fingerprint,
+    );
   }
 
   /** Returns the time until which a restore onto an empty store has paused the job (ops/backup/backup-plans.ts). */
   async readPauseWallMs(): Promise<number> {
     const sql = "SELECT value FROM backup_settings WHERE name = 'expiryPausedUntil'";
-    const [row] = await this.#tables.read<{ value: string }>('strong', [sql]);
+    const [row] = await this.#store.readOnce<{ value: string }>([sql], 'strong');
     return Number(row?.value ?? 0);
   }
 
   async listUnmergedNodes(): Promise<readonly string[]> {
-    return (await this.#tables.read<{ nodeId: string }>('strong', UNMERGED_NODES)).map(
+    return (await this.#store.readOnce<{ nodeId: string }>(UNMERGED_NODES, 'strong')).map(
       ({ nodeId }) => nodeId,
     );
   }
@@ -96,55 +98,62 @@ export class ExpiryLedger {
   async hasErasures(cutoff: Cutoff): Promise<boolean> {
     const sql = `SELECT 1 FROM expired_recordings WHERE erased_wall_ms IS NULL UNION ALL
       SELECT 1 FROM rewrapped_calls kept WHERE is_overdue AND NOT ${isKept('kept.call_id', cutoff)} LIMIT 1`;
-    return (await this.#tables.read('strong', [sql])).length > 0;
+    return (await this.#store.readOnce([sql], 'strong')).length > 0;
   }
 
   /** Cancels plans, and reprieves the recordings that no other destruction lists. */
   cancel(fingerprints: readonly string[]): Promise<void> {
     const cancelled = `(SELECT fingerprint FROM key_destructions WHERE certificate IS NULL AND fingerprint IN ${LISTED})`;
-    return this.#tables.write(
+    return this.#store.writeOnce([
       [`DELETE FROM key_destruction_calls WHERE fingerprint IN ${cancelled}`, JSON.stringify(fingerprints)],
       [`DELETE FROM key_destructions WHERE fingerprint IN ${cancelled}`, JSON.stringify(fingerprints)],
       [
         'DELETE FROM expired_recordings WHERE erased_wall_ms IS NULL AND call_id NOT IN (SELECT call_id FROM key_destruction_calls)',
       ],
-    );
+    ]);
   }
 
   /** Condemns the recordings that outlived their key because of a hold that has since been released. */
   condemnReleased(cutoff: Cutoff): Promise<void> {
     const call = 'kept.call_id';
-    return this.#tables.write([
-      `${CONDEMN} SELECT ${call}, IFNULL(${startOf(call)}, 0), IFNULL(${endOf(call)}, 0), 'holdReleased', ?
+    return this.#store.writeOnce([
+      [
+        `${CONDEMN} SELECT ${call}, IFNULL(${startOf(call)}, 0), IFNULL(${endOf(call)}, 0), 'holdReleased', ?
         FROM rewrapped_calls kept WHERE is_overdue AND NOT ${isKept(call, cutoff)}`,
-      cutoff.nowWallMs,
+        cutoff.nowWallMs,
+      ],
     ]);
   }
 
   /** Lists the calls that must survive a key as unconfirmed, before any of their packets is changed. */
   markKept(key: VaultKey, cutoff: Cutoff): Promise<void> {
-    return this.#tables.write([
-      `INSERT OR REPLACE INTO rewrapped_calls (call_id, is_overdue, is_confirmed)
+    return this.#store.writeOnce([
+      [
+        `INSERT OR REPLACE INTO rewrapped_calls (call_id, is_overdue, is_confirmed)
         SELECT part.call_id, NOT ${isUnexpired('part.call_id', cutoff.years, cutoff.nowWallMs)}, 0
         ${UNDER_KEYS} AND ${isPartKept(cutoff)}`,
-      fingerprintsOf([key]),
+        fingerprintsOf([key]),
+      ],
     ]);
   }
 
   findUnconfirmed(): Promise<readonly KeptCall[]> {
-    return this.#tables.read('strong', [
-      `SELECT kept.call_id AS callId, is_overdue AS isOverdue, ${endOf('kept.call_id')} AS endedWallMs,
+    return this.#store.readOnce(
+      [
+        `SELECT kept.call_id AS callId, is_overdue AS isOverdue, ${endOf('kept.call_id')} AS endedWallMs,
         ${classesOf('kept.call_id')} AS classes,
         (SELECT json_group_array(part_id) FROM recording_parts WHERE call_id = kept.call_id) AS partIds
         ${UNCONFIRMED} LIMIT ?`,
-      PAGE_SIZE,
-    ]);
+        PAGE_SIZE,
+      ],
+      'strong',
+    );
   }
 
   confirm(callId: string, indexUpdates: readonly Statement[]): Promise<void> {
-    return this.#tables.write(...indexUpdates, [
-      'UPDATE rewrapped_calls SET is_confirmed = 1 WHERE call_id = ?',
-      callId,
+    return this.#store.writeOnce([
+      ...indexUpdates,
+      ['UPDATE rewrapped_calls SET is_confirmed = 1 WHERE call_id = ?', callId],
     ]);
   }
 
@@ -158,7 +167,7 @@ export class ExpiryLedger {
     const call = 'listed.call_id';
     const canPlan = `NOT EXISTS (SELECT 1 FROM key_destructions WHERE fingerprint = ?) AND NOT EXISTS (SELECT 1 ${UNCONFIRMED})`;
     const hasCalls = 'EXISTS (SELECT 1 FROM key_destruction_calls WHERE fingerprint = ?)';
-    return this.#tables.write(
+    return this.#store.writeOnce([
       [
         `INSERT OR IGNORE INTO key_destruction_calls (fingerprint, call_id) SELECT fingerprint, part.call_id ${UNDER_KEYS}
           AND ${canPlan} AND NOT EXISTS (SELECT 1 ${UNDER_KEYS} AND ${isPartKept(cutoff)})`,
@@ -183,7 +192,7 @@ export class ExpiryLedger {
         cutoff.nowWallMs,
         fingerprint,
       ],
-    );
+    ]);
   }
 
   /** Returns the sorted IDs of the calls that expire with a key. */
@@ -192,7 +201,7 @@ export class ExpiryLedger {
       'SELECT call_id AS id FROM key_destruction_calls WHERE fingerprint = ? AND call_id > ? ORDER BY call_id LIMIT ?';
     const ids: string[] = [];
     for (;;) {
-      const page = await this.#tables.read<{ id: string }>('weak', [
+      const page = await this.#store.readOnce<{ id: string }>([
         sql,
         fingerprint,
         ids.at(-1) ?? '',
@@ -209,34 +218,39 @@ export class ExpiryLedger {
     calls: number,
     nowWallMs: number,
   ): Promise<void> {
-    return this.#tables.write([
-      'UPDATE key_destructions SET certificate = ?, calls = ?, destroyed_wall_ms = ? WHERE fingerprint = ?',
-      JSON.stringify(certificate),
-      calls,
-      nowWallMs,
-      fingerprint,
+    return this.#store.writeOnce([
+      [
+        'UPDATE key_destructions SET certificate = ?, calls = ?, destroyed_wall_ms = ? WHERE fingerprint = ?',
+        JSON.stringify(certificate),
+        calls,
+        nowWallMs,
+        fingerprint,
+      ],
     ]);
   }
 
   /** Returns some condemned recordings that still have to be erased; none while a planned key still exists. */
   findUnerased(): Promise<readonly { readonly callId: string; readonly cause: string }[]> {
-    return this.#tables.read('strong', [
-      `SELECT call_id AS callId, cause FROM expired_recordings WHERE erased_wall_ms IS NULL
+    return this.#store.readOnce(
+      [
+        `SELECT call_id AS callId, cause FROM expired_recordings WHERE erased_wall_ms IS NULL
         AND NOT EXISTS (SELECT 1 FROM key_destructions WHERE certificate IS NULL) LIMIT ?`,
-      PAGE_SIZE,
-    ]);
+        PAGE_SIZE,
+      ],
+      'strong',
+    );
   }
 
   markErased(callIds: readonly string[], nowWallMs: number): Promise<void> {
     const listed = JSON.stringify(callIds);
-    return this.#tables.write(
+    return this.#store.writeOnce([
       [`UPDATE expired_recordings SET erased_wall_ms = ? WHERE call_id IN ${LISTED}`, nowWallMs, listed],
       [`DELETE FROM rewrapped_calls WHERE call_id IN ${LISTED}`, listed],
-    );
+    ]);
   }
 
   listDestructions(): Promise<readonly DestructionView[]> {
-    return this.#tables.readForDisplay([
+    return this.#store.readLatest([
       `SELECT fingerprint, vault_id AS vaultId, retention_class AS retentionClass, period, calls,
         destroyed_wall_ms AS destroyedWallMs FROM key_destructions WHERE certificate IS NOT NULL
         ORDER BY destroyed_wall_ms DESC`,
@@ -245,7 +259,7 @@ export class ExpiryLedger {
 
   /** Lists the most recent erasures that followed the release of a hold. No certificate lists them. */
   listLateErasures(): Promise<readonly ErasureView[]> {
-    return this.#tables.readForDisplay([
+    return this.#store.readLatest([
       `SELECT call_id AS callId, erased_wall_ms AS erasedWallMs FROM expired_recordings
         WHERE cause = 'holdReleased' AND erased_wall_ms IS NOT NULL ORDER BY erased_wall_ms DESC LIMIT ?`,
       ERASURES_SHOWN_MAX,
@@ -254,13 +268,13 @@ export class ExpiryLedger {
 
   async findCertificate(fingerprint: string): Promise<StoredCertificate | undefined> {
     const sql = 'SELECT certificate FROM key_destructions WHERE fingerprint = ? AND certificate IS NOT NULL';
-    const [row] = await this.#tables.readForDisplay<{ certificate: string }>([sql, fingerprint]);
+    const [row] = await this.#store.readLatest<{ certificate: string }>([sql, fingerprint]);
     return row === undefined ? undefined : (JSON.parse(row.certificate) as StoredCertificate);
   }
 
   /** Counts the recording parts under each key, by fingerprint. */
   async countParts(keys: readonly VaultKey[]): Promise<ReadonlyMap<string, number>> {
-    const rows = await this.#tables.read<{ fingerprint: string; parts: number }>('none', [
+    const rows = await this.#store.readReplica<{ fingerprint: string; parts: number }>([
       `SELECT fingerprint, COUNT(*) AS parts FROM recording_keys WHERE fingerprint IN ${LISTED} GROUP BY fingerprint`,
       fingerprintsOf(keys),
     ]);

@@ -2,13 +2,13 @@
  * Legal holds and raised classes. The store decides a race with the expiry job: each write here takes effect only if the
  * job has not condemned the recording, and the job condemns a recording only if nothing here protects it.
  */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import type { Store } from '#cluster/store/store.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import { keyErrors } from '../keys/errors.js';
-import { Tables } from '../keys/tables.js';
 import type { CallRetentionView, HoldView } from './api.js';
 import { classesOf, endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
 import { retentionErrors } from './errors.js';
@@ -34,7 +34,7 @@ function parseScope(
   const { callId = null, fromWallMs = null, toWallMs = null } = input;
   const isRange = fromWallMs !== null && toWallMs !== null && fromWallMs < toWallMs;
   if (callId === null ? !isRange : (fromWallMs ?? toWallMs) !== null)
-    throw panelErrors.PANEL_BAD_REQUEST({
+    throw requestErrors.PANEL_BAD_REQUEST({
       problem: 'give either callId, or fromWallMs and a later toWallMs',
     });
   return { callId, fromWallMs, toWallMs };
@@ -42,11 +42,11 @@ function parseScope(
 
 export class Holds {
   readonly #deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'seals' | 'clock'>;
-  readonly #tables: Tables;
+  readonly #store: Store;
 
   constructor(deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'seals' | 'clock' | 'store'>) {
     this.#deps = deps;
-    this.#tables = new Tables(deps.store);
+    this.#store = deps.store;
   }
 
   /** Lists all active holds, and then the most recently released ones. */
@@ -140,7 +140,7 @@ export class Holds {
     if (hold !== undefined) return this.#view(hold);
     if (callId !== null) throw retentionErrors.RETENTION_EXPIRED({ callId });
     const sql = `SELECT IFNULL(MAX(ended_wall_ms), 0) AS wallMs ${BEING_DESTROYED}`;
-    const [last] = await this.#tables.read<{ wallMs: number }>('weak', [sql, fromWallMs, toWallMs]);
+    const [last] = await this.#store.readOnce<{ wallMs: number }>([sql, fromWallMs, toWallMs]);
     throw retentionErrors.RETENTION_RANGE_EXPIRING({ until: new Date(last?.wallMs ?? 0).toISOString() });
   }
 
@@ -148,7 +148,7 @@ export class Holds {
   async release(holdId: string, approverId: string): Promise<void> {
     const { identity, seals, clock } = this.#deps;
     const [hold] = await this.#find((row) => row['hold_id'] === holdId);
-    if (hold === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'hold', id: holdId });
+    if (hold === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'hold', id: holdId });
     if (hold.releasedWallMs !== null) return;
     await seals.setOnce('legal_holds', { hold_id: holdId }, { released_wall_ms: Math.floor(clock.wallMs()) });
     const detail = { name: holdId, caseNumber: hold.caseNumber };
@@ -156,7 +156,7 @@ export class Holds {
   }
 
   async #getCall(callId: string): Promise<CallRow> {
-    const [row] = await this.#tables.readForDisplay<CallRow>([
+    const [row] = await this.#store.readLatest<CallRow>([
       `SELECT ${startOf('asked.id')} AS startedWallMs, ${endOf('asked.id')} AS endedWallMs,
         ${classesOf('asked.id')} AS classes,
         (SELECT expired_wall_ms FROM expired_recordings WHERE call_id = asked.id) AS expiredWallMs
@@ -164,7 +164,7 @@ export class Holds {
       callId,
     ]);
     if (row === undefined || (row.endedWallMs ?? row.expiredWallMs) === null)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'recording', id: callId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: callId });
     return row;
   }
 

@@ -3,15 +3,15 @@
  * shorter period needs, and keeps the last change for a vault that was unreachable.
  */
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Approval, RetentionChange } from '#cluster/contracts/key-vault.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import type { Store } from '#cluster/store/store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 import { requireOwnKey } from '../keys/approval-keys.js';
 import { keyErrors } from '../keys/errors.js';
-import { Tables } from '../keys/tables.js';
 import type { PeriodsView } from './api.js';
 import { areSameYears, findLongestYears, isShorter, type Years } from './model/retention-rules.js';
 import { CLASSES } from '../keys/model/retention-classes.js';
@@ -40,13 +40,13 @@ function describeYears(years: Years): string {
 
 export class Periods {
   readonly #deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'clock'>;
-  readonly #tables: Tables;
+  readonly #store: Store;
   /** Why a responding vault does not have the last change, by vault ID. */
   readonly #refusals = new Map<string, string>();
 
   constructor(deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'clock' | 'store'>) {
     this.#deps = deps;
-    this.#tables = new Tables(deps.store);
+    this.#store = deps.store;
   }
 
   alarms(): readonly FeatureAlarm[] {
@@ -86,7 +86,7 @@ export class Periods {
     if (current === undefined) throw keyErrors.KEYS_NO_VAULT();
     const wallMs = Math.floor(clock.wallMs());
     const change: RetentionChange = { kind: 'retention', siteId: identity.options.siteId, wallMs, years };
-    await this.#tables.write(
+    await this.#store.writeOnce([
       [DROP_PENDING],
       [
         `INSERT INTO retention_changes (wall_ms, statement, proposed_by, reason, signatures, state)
@@ -96,7 +96,7 @@ export class Periods {
         by,
         reason,
       ],
-    );
+    ]);
     if (isShorter(years, current))
       identity.audit(by, 'retentionProposed', describeYears(years), 'done', { reason });
     else await this.#apply({ change, proposedBy: by, reason, signatures: {} }, by);
@@ -109,15 +109,17 @@ export class Periods {
   async sign(by: string, wallMs: number, approval: Approval): Promise<void> {
     const { vaults, identity } = this.#deps;
     requireOwnKey(vaults, by, approval);
-    await this.#tables.write([
-      `UPDATE retention_changes SET signatures = json_set(signatures, ?, json(?)) WHERE wall_ms = ? AND state = 'pending'`,
-      `$."${by}"`,
-      JSON.stringify(approval),
-      wallMs,
+    await this.#store.writeOnce([
+      [
+        `UPDATE retention_changes SET signatures = json_set(signatures, ?, json(?)) WHERE wall_ms = ? AND state = 'pending'`,
+        `$."${by}"`,
+        JSON.stringify(approval),
+        wallMs,
+      ],
     ]);
     const pending = await this.#find('pending', 'weak');
     if (pending?.change.wallMs !== wallMs)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'pending change', id: String(wallMs) });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'pending change', id: String(wallMs) });
     identity.audit(by, 'retentionSigned', describeYears(pending.change.years), 'done', {});
     if (Object.keys(pending.signatures).length >= SIGNATURES_NEEDED) await this.#apply(pending, by);
   }
@@ -125,7 +127,7 @@ export class Periods {
   async withdraw(by: string): Promise<void> {
     const pending = await this.#find('pending', 'weak');
     if (pending === undefined) return;
-    await this.#tables.write([`${DROP_PENDING} AND wall_ms = ?`, pending.change.wallMs]);
+    await this.#store.writeOnce([[`${DROP_PENDING} AND wall_ms = ?`, pending.change.wallMs]]);
     this.#deps.identity.audit(by, 'retentionWithdrawn', describeYears(pending.change.years), 'done', {});
   }
 
@@ -156,15 +158,14 @@ export class Periods {
       reason,
     });
     if (!isAccepted) throw results[0]?.status === 'rejected' ? results[0].reason : keyErrors.KEYS_NO_VAULT();
-    await this.#tables.write([
-      "UPDATE retention_changes SET state = 'applied' WHERE wall_ms = ?",
-      change.wallMs,
+    await this.#store.writeOnce([
+      ["UPDATE retention_changes SET state = 'applied' WHERE wall_ms = ?", change.wallMs],
     ]);
     await vaults.refresh();
   }
 
   async #find(state: 'pending' | 'applied', level: ReadLevel): Promise<StoredChange | undefined> {
-    const [row] = await this.#tables.read<{ json: string }>(level, [SELECT, state]);
+    const [row] = await this.#store.readOnce<{ json: string }>([SELECT, state], level);
     return row === undefined ? undefined : (JSON.parse(row.json) as StoredChange);
   }
 }

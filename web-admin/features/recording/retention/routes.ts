@@ -1,6 +1,6 @@
 /** Routes and scheduled tasks for retention periods, legal holds and expiry. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
 import { ExpiryLedger } from './expiry-ledger.js';
@@ -77,7 +77,7 @@ function addExpiryRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { fingerprint, file } = params;
     const certificate = await ledger.findCertificate(fingerprint);
     if (certificate === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'certificate', id: fingerprint });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'certificate', id: fingerprint });
     const { statement, signature, publicKey } = certificate;
     const files = { 'statement.json': statement, 'statement.json.asc': signature, 'vault.asc': publicKey };
     const content = file === 'calls.txt' ? formatCallIds(await ledger.callIdsOf(fingerprint)) : files[file];

@@ -22,7 +22,6 @@ interface State {
 }
 
 const KIND = 'backup';
-const STORE_TIMEOUT_MS = 3000;
 const RECENT_COUNT = 10;
 /** A backup that was made under a wrong clock must not suspend the schedule until its date. */
 const CLOCK_TOLERANCE_MS = 3_600_000;
@@ -129,7 +128,7 @@ export class BackupJob implements Job {
   async #read(): Promise<State> {
     const { store, operations, clock } = this.#parts;
     const sql = "SELECT value FROM backup_settings WHERE name = 'schedule'";
-    const [row] = await store.query([sql], 'none', STORE_TIMEOUT_MS);
+    const [row] = await store.readReplica([sql]);
     const stored =
       row === undefined
         ? { schedule: DEFAULT_SCHEDULE, sinceWallMs: clock.wallMs() + FIRST_DELAY_MS }
@@ -146,6 +145,6 @@ export class BackupJob implements Job {
     const { store, clock } = this.#parts;
     const sql = `INSERT OR ${onConflict} INTO backup_settings (name, value) VALUES ('schedule', ?)`;
     const sinceWallMs = Math.floor(clock.wallMs()) + delayMs;
-    return store.execute([[sql, JSON.stringify({ schedule, sinceWallMs })]], STORE_TIMEOUT_MS);
+    return store.writeOnce([[sql, JSON.stringify({ schedule, sinceWallMs })]]);
   }
 }

@@ -18,7 +18,7 @@ import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 function openServices(parts: RouteParts): [BackupServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
   const folder = new BackupFolder(host.folder, host.nodeId);
-  const keyring = new Keyring({ host, store, dataKey, clock });
+  const keyring = new Keyring({ host, store: store.port, dataKey, clock });
   const copies: BackupCopies = new BackupCopies({
     host,
     folder,
@@ -36,11 +36,11 @@ function openServices(parts: RouteParts): [BackupServices, BackupJob] {
     folder,
     keyring,
     copies,
-    store,
+    store: store.port,
     dataKey,
     clock,
     seals: parts.seals,
-    replica: parts.replicaOf(host.nodeId),
+    replica: parts.replicaOf(host.nodeId).port,
     prompts: parts.promptFiles,
     release: settings.version,
     zone: settings.zone,

@@ -7,14 +7,15 @@ import { createHash, randomUUID, type Hash } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { ReplicaCheck } from './api.js';
 
 export interface ComparisonOptions {
   /** The node that runs the check. */
   readonly node: string;
   readonly nodeIds: readonly string[];
-  readonly store: StorePort;
+  readonly store: Store;
   /** Resolves to null if the replica has not applied the sample yet. */
   readonly findDigest: (nodeId: string, sampleId: string) => Promise<string | null>;
   readonly onTable: (table: string) => void;
@@ -30,7 +31,6 @@ interface Table {
 
 /** A sample delays other writes while it is copied, so it is small. */
 const SAMPLE = { rowsMax: 1000, bytesMax: 512 * 1024, pauseMs: 50 };
-const TIMEOUT_MS = 5000;
 const REPLICA_WAIT = { totalMs: 10_000, intervalMs: 50 };
 const SCHEMA: Table = { name: 'sqlite_master', key: ['name'], row: 'quote(name) || quote(sql)' };
 
@@ -40,9 +40,9 @@ const quoted = (name: unknown): string => `"${String(name).replaceAll('"', '""')
  * Returns the digest of a sample, or null if the replica does not have it.
  * @param replica One rqlited, without failover to another.
  */
-export async function findSampleDigest(replica: StorePort, sampleId: string): Promise<string | null> {
+export async function findSampleDigest(replica: Store, sampleId: string): Promise<string | null> {
   const sql = 'SELECT content FROM replica_samples WHERE sample_id = ?';
-  const [row] = await replica.query([sql, sampleId], 'none', TIMEOUT_MS);
+  const [row] = await replica.readReplica([sql, sampleId]);
   return row === undefined ? null : sha256Of(String(row['content']));
 }
 
@@ -86,7 +86,7 @@ class Comparison {
       await this.#compare(SCHEMA);
       for (const table of await this.#listTables()) await this.#compare(table);
     } finally {
-      await store.execute([['DELETE FROM replica_samples WHERE node = ?', node]], TIMEOUT_MS);
+      await store.writeOnce([['DELETE FROM replica_samples WHERE node = ?', node]]);
     }
   }
 
@@ -95,7 +95,7 @@ class Comparison {
     const sql = `SELECT t.name AS tbl, c.name AS col, c.pk AS pk FROM sqlite_master t, pragma_table_info(t.name) c
       WHERE t.name IN (SELECT name FROM pragma_table_list WHERE type = 'table')
         AND t.name NOT LIKE 'sqlite%' AND t.name != 'replica_samples' ORDER BY t.name, c.pk, c.cid`;
-    const columns = await this.#options.store.query([sql], 'weak', TIMEOUT_MS);
+    const columns = await this.#options.store.readOnce([sql]);
     return [...new Set(columns.map(({ tbl }) => String(tbl)))].map((name) => {
       const own = columns.filter(({ tbl }) => tbl === name);
       const key = own.filter(({ pk }) => Number(pk) > 0).map(({ col }) => quoted(col));
@@ -128,7 +128,7 @@ class Comparison {
     const keys = table.key.map((column, index) => `${column} AS k${String(index)}`).join(', ');
     const [range, ...bounds] = rangeOf(table, after);
     const sql = `SELECT ${keys}, length(${table.row}) AS bytes ${range} LIMIT ${String(SAMPLE.rowsMax)}`;
-    const rows = await this.#options.store.query([sql, ...bounds], 'weak', TIMEOUT_MS);
+    const rows = await this.#options.store.readOnce([sql, ...bounds]);
     let bytes = 0;
     const last =
       rows.find((row) => (bytes += Number(row['bytes'])) >= SAMPLE.bytesMax) ?? rows[SAMPLE.rowsMax - 1];
@@ -143,7 +143,7 @@ class Comparison {
     const sql = `INSERT OR REPLACE INTO replica_samples (node, sample_id, content)
       SELECT ?, ?, coalesce(group_concat(line, char(10)), '')
       FROM (SELECT ${table.row} AS line ${range} LIMIT ${String(10 * SAMPLE.rowsMax)})`;
-    await store.execute([[sql, node, sampleId, ...bounds]], TIMEOUT_MS);
+    await store.writeOnce([[sql, node, sampleId, ...bounds]]);
     return sampleId;
   }
 

@@ -42,7 +42,7 @@ export class ReplicaChecker {
   async refresh(): Promise<void> {
     const sql = 'SELECT body FROM replica_checks ORDER BY ended_wall_ms DESC LIMIT 1';
     const stored = await this.#parts.store
-      .query([sql], 'none', TIMEOUT_MS)
+      .readReplica([sql])
       .then(([row]) => row && (JSON.parse(String(row['body'])) as ReplicaCheck))
       .catch(() => undefined);
     if (stored !== undefined && stored.endedWallMs > (this.#last?.endedWallMs ?? 0)) this.#last = stored;
@@ -70,10 +70,7 @@ export class ReplicaChecker {
     this.#table = undefined;
     const sql = 'INSERT OR REPLACE INTO replica_checks (ended_wall_ms, body) VALUES (?, ?)';
     await store
-      .execute(
-        [['DELETE FROM replica_checks'], [sql, check.endedWallMs, JSON.stringify(this.#last)]],
-        TIMEOUT_MS,
-      )
+      .writeOnce([['DELETE FROM replica_checks'], [sql, check.endedWallMs, JSON.stringify(this.#last)]])
       .catch((error: unknown) => {
         log.warn({ err: error }, 'cannot store the result of the replica check');
       });

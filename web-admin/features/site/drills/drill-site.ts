@@ -1,7 +1,7 @@
 /** What the drills need from the site, and the checks that they share. */
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { StorePort } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { PeerCommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { Archives, Vaults } from '#web-admin/site-state/service-group.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
@@ -16,7 +16,7 @@ export interface DrillSite {
   readonly command: PeerCommandsPort['command'];
   readonly archives: Pick<Archives, 'refresh'>;
   readonly vaults: Pick<Vaults, 'refresh'>;
-  readonly store: StorePort;
+  readonly store: Store;
   readonly clock: Clock;
 }
 

@@ -41,10 +41,9 @@ export async function checkStore(
   const { store, clock, command } = site;
   const startMs = clock.monotonicMs();
   const marker = `${operationId} ${node} ${String(startMs)}`;
-  await store.execute(
-    [['INSERT OR REPLACE INTO drill_marker (id, marker) VALUES (1, ?)', marker]],
-    STORE_LAG_MS_MAX,
-  );
+  await store
+    .within(STORE_LAG_MS_MAX)
+    .writeOnce([['INSERT OR REPLACE INTO drill_marker (id, marker) VALUES (1, ?)', marker]]);
   while ((await command(node, 'admin', 'readMarker')).marker !== marker) {
     if (clock.monotonicMs() - startMs > STORE_LAG_MS_MAX)
       throw drillErrors.DRILL_REPLICA_BEHIND({ node, seconds: STORE_LAG_MS_MAX / 1000 });

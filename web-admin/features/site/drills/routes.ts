@@ -1,8 +1,8 @@
 /** Routes and local commands for drills, and the commands `wardline status` and `wardline drain`. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { expiresWallMsOf } from '#cluster/pki/credentials.js';
 import { DRILLS_CONTRACT, type SiteStatus } from '#ops/drill/contract.js';
 import type { Params } from '#ops/runner/plan.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
 import { describeKind, describeStep } from '../../platform/operations/model/describe-operation.js';
@@ -14,12 +14,11 @@ import { DrillJob } from './drill-job.js';
 
 /** Two of the polls that the panel makes while it has a listener. */
 const POLL_MS = 700;
-const STORE_TIMEOUT_MS = 3000;
 const DAYS_OF_WEEK = 7;
 
 function getDrill(kind: string): Drill {
   const drill = Object.hasOwn(DRILLS, kind) ? DRILLS[kind] : undefined;
-  if (drill === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'drill', id: kind });
+  if (drill === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'drill', id: kind });
   return drill;
 }
 
@@ -97,7 +96,7 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
     status: () => readStatus(parts, site),
     drain: async ({ node = settings.node, isDraining, by }) => {
       if (!site.snapshot().nodes.some(({ nodeId, role }) => nodeId === node && role === 'full'))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
       const result = await site.command(node, 'calls', 'drain', { isDraining });
       identity.audit(CONSOLE_ACTOR, isDraining ? 'nodeDrained' : 'nodeOpened', node, 'done', { name: by });
       return { ...result, node };
@@ -126,7 +125,7 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
     panelInstance: () => ({ instanceId }),
     clusterCertificate: async () => ({ expiresWallMs: expiresWallMsOf(await credentials()) }),
     readMarker: async () => {
-      const [row] = await store.query(['SELECT marker FROM drill_marker'], 'none', STORE_TIMEOUT_MS);
+      const [row] = await store.readReplica(['SELECT marker FROM drill_marker']);
       return { marker: row === undefined ? '' : String(row['marker']) };
     },
   });

@@ -16,7 +16,6 @@ const STEP_DEADLINE_MS = 180_000;
 const INSTANCE_DEADLINE_MS = 1_800_000;
 /** A request is repeated for this long, so that the drill survives a restart of the DR node's panel. */
 const PATIENCE_MS = 30_000;
-const STORE_TIMEOUT_MS = 3000;
 const COMPARED_MS = 30 * 86_400_000;
 const MIB = 1024 * 1024;
 /** The restored database and its snapshot, the two copies that the recovery writes, and one for growth. */
@@ -67,7 +66,7 @@ class ShadowDrill {
 
   async readProduction({ signal }: StepContext): Promise<Findings> {
     const countedSinceWallMs = Math.floor(this.#site.clock.wallMs()) - COMPARED_MS;
-    const summary = await this.#retry(signal, () => readSummary(this.#site.store, countedSinceWallMs));
+    const summary = await this.#retry(signal, () => readSummary(this.#site.store.port, countedSinceWallMs));
     return { countedSinceWallMs, ...summary };
   }
 
@@ -82,7 +81,9 @@ class ShadowDrill {
 
   async compare(context: StepContext): Promise<Findings> {
     const { readProduction: before = {}, restoreCopy: copy = {} } = context.findings;
-    const after = await this.#retry(context.signal, () => readSummary(this.#site.store, sinceOf(context)));
+    const after = await this.#retry(context.signal, () =>
+      readSummary(this.#site.store.port, sinceOf(context)),
+    );
     const differences = findDifferences(before, copy, after).map(
       (name) => `${name} ${String(copy[name])} ≠ ${String(after[name])}`,
     );
@@ -109,9 +110,7 @@ class ShadowDrill {
   }
 
   async removeMarker({ signal }: StepContext): Promise<void> {
-    await this.#retry(signal, () =>
-      this.#site.store.execute([['DELETE FROM drill_marker']], STORE_TIMEOUT_MS),
-    );
+    await this.#retry(signal, () => this.#site.store.writeOnce([['DELETE FROM drill_marker']]));
   }
 
   #retry<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {

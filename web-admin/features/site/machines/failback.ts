@@ -4,15 +4,13 @@ import { findFaults } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
 import { decideFailback, NO_FAILBACK } from './model/decide-failback.js';
 
-const STORE_TIMEOUT_MS = 3000;
-
 export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
   const { live, store, operations, peers, identity, settings, schedule, clock, log } = parts;
   const { node } = settings;
   let state = NO_FAILBACK;
 
   const readMinutes = async (): Promise<number> => {
-    const [row] = await store.query(['SELECT after_minutes FROM failback_setting'], 'none', STORE_TIMEOUT_MS);
+    const [row] = await store.readReplica(['SELECT after_minutes FROM failback_setting']);
     return Number(row?.['after_minutes'] ?? 0);
   };
 
@@ -50,7 +48,7 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/failback', async () => ({ afterMinutes: await readMinutes() }));
   routes.add('PUT /api/failback', async ({ body: { afterMinutes }, session }) => {
     const save = 'INSERT OR REPLACE INTO failback_setting (id, after_minutes) VALUES (1, ?)';
-    await store.execute([[save, afterMinutes]], STORE_TIMEOUT_MS);
+    await store.writeOnce([[save, afterMinutes]]);
     identity.audit(session.account.accountId, 'failbackChanged', settings.siteId, 'done', {
       afterMinutes: String(afterMinutes),
     });

@@ -2,8 +2,8 @@
  * Takes a node out of service and returns it, for a restart or an upgrade. It never ends a call: the calls move to the
  * partner, or it waits for them. Every method reads the site's state before it acts, and is safe to repeat.
  */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { votersOf } from '#cluster/base/site-layout.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import { findFaults, retryFor, type DrillSite } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
@@ -30,7 +30,7 @@ export const DRAIN_MS = 2 * MOVE_MS + CALLS_END_MS;
 /** @throws PANEL_NOT_FOUND for a witness too, which has no panel to reach its host service. */
 export function getFullNode({ nodes }: SiteSnapshot, id: string): SnapshotNode {
   const node = nodes.find(({ nodeId, role }) => nodeId === id && role === 'full');
-  if (node === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id });
+  if (node === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id });
   return node;
 }
 

@@ -1,6 +1,7 @@
 /** Routes for the live site state and for node and address commands. */
 import type { FastifyReply } from 'fastify';
 import type { MethodName } from '#cluster/base/contract.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { isWallBoard, CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
@@ -163,9 +164,9 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/peer/command', async ({ body }) => {
     const service = body.service;
     if (!PEER_COMMANDS[service].has(body.method))
-      throw panelErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
+      throw requestErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
     if (body.method === 'startDrOperation' && (body.params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
-      throw panelErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
+      throw requestErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
     return { result: await commands.forward(service, body.method, body.params) };
   });
 }
@@ -178,7 +179,7 @@ function addAddresses(
     const { homeNodeId } = params;
     const address = live.siteSnapshot().addresses.find((one) => one.homeNodeId === homeNodeId);
     if (address?.holder == null)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
     const { holder } = address;
     const command = { homeNodeId };
     await (holder === settings.node
@@ -192,7 +193,7 @@ function addAddresses(
 function addDrain(routes: RouteRegistry, { commands, peers, live, identity, settings }: RouteParts): void {
   routes.add('POST /api/nodes/:node/drain', async ({ params: { node }, body: { isDraining }, session }) => {
     if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
     const command = { isDraining };
     await (node === settings.node
       ? commands.ask('calls', 'drain', command)
@@ -206,7 +207,7 @@ function addRestart(routes: RouteRegistry, { commands, peers, live, identity, se
   routes.add('POST /api/nodes/:node/services/:service/restart', async ({ params, session }) => {
     const { node, service } = params;
     if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
     const command = { service };
     // Audit first, because the restarted service may be the panel itself.
     identity.audit(session.account.accountId, 'restartRequested', `${node} ${service}`, 'done', {});

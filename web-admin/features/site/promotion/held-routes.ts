@@ -8,16 +8,13 @@ import {
   type HeldKind,
 } from '#cluster/dr/held-work.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { Tables } from '../../recording/keys/tables.js';
 import type { HeldView } from './api.js';
 
 /** Releasing a large broadcast changes a row for each recipient. */
 const WRITE_TIMEOUT_MS = 60_000;
 
 async function listUnmerged({ store }: RouteParts): Promise<string[]> {
-  return (await new Tables(store).readForDisplay<{ nodeId: string }>(UNMERGED_NODES)).map(
-    ({ nodeId }) => nodeId,
-  );
+  return (await store.readLatest<{ nodeId: string }>(UNMERGED_NODES)).map(({ nodeId }) => nodeId);
 }
 
 export async function isUnmerged(parts: RouteParts, nodeId: string): Promise<boolean> {
@@ -25,16 +22,14 @@ export async function isUnmerged(parts: RouteParts, nodeId: string): Promise<boo
 }
 
 export function declareLost(parts: RouteParts, nodeId: string): Promise<void> {
-  return new Tables(parts.store).write(planEndMerge(nodeId, 'lost'));
+  return parts.store.writeOnce([planEndMerge(nodeId, 'lost')]);
 }
 
 export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { store, identity, live, schedule, isTaskRunner, clock } = parts;
   let hasHeld = false;
   const countHeld = async (): Promise<HeldView['held']> => {
-    const [counts] = await new Tables(store).readForDisplay<Record<HeldKind, number>>(
-      planCountHeld(clock.wallMs()),
-    );
+    const [counts] = await store.readLatest<Record<HeldKind, number>>(planCountHeld(clock.wallMs()));
     const held = HELD_KINDS.map((kind) => ({ kind, count: counts?.[kind] ?? 0 })).filter(
       ({ count }) => count > 0,
     );
@@ -57,7 +52,7 @@ export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('POST /api/promotion/held', async ({ body: { kind, decision }, session: { account } }) => {
     const count = (await countHeld()).find((one) => one.kind === kind)?.count ?? 0;
-    await store.execute(planHeldDecision(kind, decision, clock.wallMs()), WRITE_TIMEOUT_MS);
+    await store.within(WRITE_TIMEOUT_MS).writeOnce(planHeldDecision(kind, decision, clock.wallMs()));
     const action = decision === 'release' ? 'heldWorkReleased' : 'heldWorkDismissed';
     identity.audit(account.accountId, action, kind, 'done', { count: String(count) });
     return { done: true };

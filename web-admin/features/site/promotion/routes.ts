@@ -35,7 +35,6 @@ const COMMANDS: Readonly<Record<DrAction, string>> = {
 };
 const AUTOMATIC_KIND = 'automaticPromotion';
 const ALL_KINDS: readonly string[] = [...new Set(Object.values(KINDS)), AUTOMATIC_KIND];
-const STORE_TIMEOUT_MS = 5000;
 
 /** Returns the DR node that runs an operation: this one, or else the first that responds. */
 function findDrNodeId({ live, settings }: RouteParts): string {
@@ -185,7 +184,7 @@ function servicesOf({ commands, peers, live, store, settings, clock }: RoutePart
     countCdrs: async (sinceWallMs) => {
       const sql = `SELECT COUNT(*) AS calls, COUNT(CASE WHEN end_reason IN ('siteLost', 'processDied') THEN 1 END) AS cut_off
         FROM calls WHERE opened_wall_ms >= ?`;
-      const [row] = await store.query([sql, sinceWallMs], 'weak', STORE_TIMEOUT_MS);
+      const [row] = await store.readOnce([sql, sinceWallMs]);
       return { all: Number(row?.['calls']), cutOff: Number(row?.['cut_off']) };
     },
     clock,

@@ -1,9 +1,9 @@
 /** Limits a supervisor's changes to the agents of the supervisor's own departments. */
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { isOperator, mayManageAgent } from '#web-admin/auth/model/supervised.js';
 
 interface AgentChange {
@@ -37,7 +37,7 @@ export async function checkSupervisor(
   await live.refreshDirectory();
   const known = live.directory.agents.find(({ id }) => id === agentId);
   if (known === undefined && change === undefined)
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
   if (known !== undefined && !mayManageAgent(account, known.departments)) {
     identity.audit(
       account.accountId,

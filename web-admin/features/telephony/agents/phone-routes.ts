@@ -1,11 +1,11 @@
 /** The route with which an agent operates the desk phone. */
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { panelErrors } from '#web-admin/errors.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 
 const AUDIT_ACTIONS = {
   dial: 'phoneDialled',
@@ -27,7 +27,7 @@ export async function controlOwnPhone(
   const { live, identity } = parts;
   const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name)?.seatId;
   if (seat === undefined)
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of the account', id: account.name });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'seat of the account', id: account.name });
   const { outcome } = await commandPrimarySite(parts, 'controlPhone', { seat, command });
   if ('to' in command) {
     const { action, to } = command;

@@ -1,4 +1,5 @@
 /** Routes for agents, seats and the logged-in user's own seat. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
@@ -84,12 +85,13 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
    */
   const params = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
     const own = findAgent(live.directory, account);
-    if (own === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
+    if (own === undefined)
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
     const seat =
       command.kind === 'login'
         ? command.seatId
         : findOwnSeat(live.directory, live.siteSnapshot(), account)?.seatId;
-    if (seat === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
+    if (seat === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
     // At the phone, an agent sees which colleague is being replaced. From the panel, one user could log out all the
     // others.
     if (command.kind === 'login' && isOccupiedByOther(live.siteSnapshot(), seat, own.id))

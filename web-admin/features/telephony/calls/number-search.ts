@@ -1,10 +1,11 @@
 /** Prepares a search by phone number, for CDRs and recordings. */
+import { maskNumber, searchKindOf } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { commonDigits } from '#cluster/base/telephone-number.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { maskNumber, searchKindOf, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 
 /** Normalises a number with the number plan. Until call control has supplied the plan, the number is used as it is. */
 export function digitsOfNumber({ live }: RouteParts, typed: string): string {
@@ -24,7 +25,7 @@ export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: s
   if (kind === 'partial') {
     const problem = 'it is an incomplete number';
     const fix = 'Enter the whole phone number, or only its last four digits.';
-    throw panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'number', problem, fix }] });
+    throw requestErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'number', problem, fix }] });
   }
   if (kind === 'whole')
     parts.identity.audit(account.accountId, 'numberSearched', maskNumber(digits), 'done', {});

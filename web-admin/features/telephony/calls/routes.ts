@@ -1,4 +1,5 @@
 /** Routes for CDRs and for commands on active calls. */
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import {
@@ -7,7 +8,6 @@ import {
   type CallHistory,
   type Cdr,
 } from '#cluster/store/cdr/cdr-read-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { handlersOf } from '#web-admin/site-state/model/own-seat.js';
@@ -108,7 +108,7 @@ async function* findPages(
  */
 function getLiveCall({ live }: RouteParts, session: Session, callId: string): { readonly node: string } {
   const call = live.snapshotOf(session.account).calls.find((one) => one.callId === callId);
-  if (call === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+  if (call === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
   return call;
 }
 
@@ -116,7 +116,7 @@ function getLiveCall({ live }: RouteParts, session: Session, callId: string): { 
 async function getHistory(parts: RouteParts, session: Session, callId: string): Promise<CallHistory> {
   const history = await parts.records.findCall(callId);
   if (history === undefined || !maySee(parts, session, history))
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
   // Agents read CDRs, and must not see how a caller has rated them.
   const steps = history.steps.map((step) => (step.kind === 'surveyExit' ? { ...step, detail: {} } : step));
   return { ...history, steps };
@@ -132,7 +132,7 @@ async function getFullNumber(parts: RouteParts, session: Session, callId: string
     : undefined;
   if (call !== undefined) return findExternalNumber(call) ?? '';
   if (!mayRevealPastCalls(session.account.roles))
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
   return findRecordedNumber((await getHistory(parts, session, callId)).call) ?? '';
 }
 

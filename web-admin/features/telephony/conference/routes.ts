@@ -1,11 +1,11 @@
 /** Routes for conferences and call monitoring. The node that has the call executes the commands. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent, findOwnSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 import { sendCallCommand } from '../calls/routes.js';
 import { monitorErrors } from './errors.js';
 import {
@@ -29,7 +29,7 @@ function getOwnCall(
   const call = findCall(parts, callId);
   const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name);
   if (call === undefined || seat === undefined || !isConnectedAt(call, seat.seatId))
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
   return [call, seat];
 }
 
@@ -74,7 +74,7 @@ function addGuestRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const [{ node, conference }] = getOwnCall(parts, session.account, callId);
     // An agent cannot hang up a supervisor.
     if (conference?.guests.find((one) => one.guestId === guestId)?.role !== 'participant')
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'guest', id: guestId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'guest', id: guestId });
     return sendCallCommand(parts, node, 'removeGuest', { call: callId, guest: guestId });
   });
 }
@@ -87,7 +87,7 @@ function addMonitorRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const call = findCall(parts, callId);
     const agentSeat = live.siteSnapshot().seats.find(({ seatId }) => seatId === agentSeatId);
     if (call === undefined || agentSeat === undefined || !isConnectedAt(call, agentSeatId))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
     if (!isOwnDepartment(account, call, agentSeat)) {
       identity.audit(accountId, 'monitoringFailed', callId, 'refused', { why: 'MONITOR_OTHER_DEPARTMENT' });
       throw monitorErrors.MONITOR_OTHER_DEPARTMENT();

@@ -1,5 +1,5 @@
 /** Counts from the CDRs how many calls reach and leave each step of a flow. */
-import type { Tables } from '../../recording/keys/tables.js';
+import type { Store } from '#cluster/store/store.js';
 import type { FlowCounts } from './api.js';
 
 /** CROSS JOIN makes SQLite start from the index of call times, instead of scanning all steps. */
@@ -20,12 +20,8 @@ GROUP BY stepId ORDER BY stepId`;
  * Reads the local replica. A call counts once per step, even if it returns to the step or two nodes recorded it.
  * @throws STORE_UNAVAILABLE or another store error.
  */
-export async function countCalls(tables: Tables, flowId: string, fromWallMs: number): Promise<FlowCounts> {
-  const steps = await tables.read<FlowCounts['steps'][number]>('none', [
-    COUNT,
-    Math.floor(fromWallMs),
-    flowId,
-  ]);
+export async function countCalls(store: Store, flowId: string, fromWallMs: number): Promise<FlowCounts> {
+  const steps = await store.readReplica<FlowCounts['steps'][number]>([COUNT, Math.floor(fromWallMs), flowId]);
   const calls = steps.reduce((sum, one) => sum + one.hungUp + one.agent + one.emergency + one.routed, 0);
   return { calls, steps };
 }

@@ -1,37 +1,38 @@
 /** Routes for IVR flows. Call control validates and applies versions; the panel keeps the drafts. */
 import { DAY_MS } from '#cluster/base/durations.js';
+import type { Store } from '#cluster/store/store.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { audited, readConfig } from '../../platform/config-versions/routes.js';
-import { Tables } from '../../recording/keys/tables.js';
 import type { FlowsDraft } from './api.js';
 import { countCalls } from './count-calls.js';
 
-function addDrafts(routes: RouteRegistry, tables: Tables): void {
+function addDrafts(routes: RouteRegistry, store: Store): void {
   routes.add('GET /api/flows/draft', async ({ session }) => {
-    const [row] = await tables.readForDisplay<{ readonly json: string }>([
+    const [row] = await store.readLatest<{ readonly json: string }>([
       'SELECT json FROM flow_drafts WHERE account_id = ?',
       session.account.accountId,
     ]);
     return { draft: row === undefined ? null : (JSON.parse(row.json) as FlowsDraft) };
   });
   routes.add('POST /api/flows/draft', async ({ body, session }) => {
-    await tables.write([
-      'INSERT OR REPLACE INTO flow_drafts (account_id, json) VALUES (?, ?)',
-      session.account.accountId,
-      JSON.stringify(body),
+    await store.writeOnce([
+      [
+        'INSERT OR REPLACE INTO flow_drafts (account_id, json) VALUES (?, ?)',
+        session.account.accountId,
+        JSON.stringify(body),
+      ],
     ]);
     return { done: true };
   });
   routes.add('DELETE /api/flows/draft', async ({ session }) => {
-    await tables.write(['DELETE FROM flow_drafts WHERE account_id = ?', session.account.accountId]);
+    await store.writeOnce([['DELETE FROM flow_drafts WHERE account_id = ?', session.account.accountId]]);
     return { done: true };
   });
 }
 
 export function addFlowRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, clock, store } = parts;
-  const tables = new Tables(store);
-  addDrafts(routes, tables);
+  addDrafts(routes, store);
   routes.add('GET /api/flows', () =>
     readConfig(async () => {
       const [status, versions] = await Promise.all([
@@ -56,7 +57,7 @@ export function addFlowRoutes(routes: RouteRegistry, parts: RouteParts): void {
     );
   });
   routes.add('GET /api/flows/:flowId/counts', ({ params, query }) =>
-    countCalls(tables, params.flowId, clock.wallMs() - query.days * DAY_MS),
+    countCalls(store, params.flowId, clock.wallMs() - query.days * DAY_MS),
   );
   routes.add('GET /api/flows/versions/:version', async ({ params }) => ({
     config: await commands.ask('calls', 'flowsVersion', params),

@@ -15,7 +15,6 @@ import { deviceErrors } from './errors.js';
 import { findMac, renderPhoneFile, type Phone } from './model/phone-files.js';
 
 const APPROVAL_MS = 1_800_000;
-const DEADLINE_MS = 3000;
 /** Anyone can send these requests, and each one reaches call control and the store. */
 const PER_SECOND_MAX = { address: 10, all: 50 };
 /** Further unknown devices of the same second share one commit, so that a flood cannot occupy the store. */
@@ -131,7 +130,7 @@ class Provisioning {
     const [keyId, nowMs] = [keyIdOf(phone), clock.wallMs()];
     // A panel of release 1.0 keeps the approval only in the request.
     const query: Statement = [IS_APPROVED, phone.mac, address, keyId, nowMs];
-    if (seals.isOpen) return (await store.query(query, 'weak', DEADLINE_MS).catch(() => [])).length > 0;
+    if (seals.isOpen) return (await store.readOnce(query).catch(() => [])).length > 0;
     const approval = (await seals.read('phone_approvals', 'weak').catch(() => [])).find(
       ({ mac }) => mac === phone.mac,
     );
@@ -155,7 +154,7 @@ class Provisioning {
   /** A device with its key is served even while the store is read-only. */
   async #write(statements: readonly Statement[]): Promise<void> {
     const { store, log } = this.#parts;
-    await store.execute(statements, DEADLINE_MS).catch((error: unknown) => {
+    await store.writeOnce(statements).catch((error: unknown) => {
       log.warn({ err: error }, 'cannot record a provisioning request');
     });
   }
@@ -181,21 +180,16 @@ export function addProvisioningRoutes(routes: RouteRegistry, parts: RouteParts):
       key_id: keyIdOf(phone),
       until_wall_ms: nowMs + APPROVAL_MS,
     });
-    await store.execute(
-      [
-        [END_APPROVALS, mac],
-        [APPROVE, mac, address, nowMs, keyIdOf(phone), nowMs + APPROVAL_MS],
-      ],
-      DEADLINE_MS,
-    );
+    await store.writeOnce([
+      [END_APPROVALS, mac],
+      [APPROVE, mac, address, nowMs, keyIdOf(phone), nowMs + APPROVAL_MS],
+    ]);
     identity.audit(session.account.accountId, 'phoneApproved', id, 'done', { mac, deviceAddress: address });
     return { done: true };
   });
   routes.add('GET /api/provisioning/requests', async () => {
     const query: Statement = [`SELECT * FROM ${TABLE} ORDER BY seen_wall_ms DESC`];
-    const rows = await store
-      .query(query, 'weak', DEADLINE_MS)
-      .catch(() => store.query(query, 'none', DEADLINE_MS));
+    const rows = await store.readLatest(query);
     return rows.map((row): DeviceRequest => {
       const isApproved = Number(row['approved_until_wall_ms']) > clock.wallMs();
       return {

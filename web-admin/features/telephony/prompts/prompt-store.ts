@@ -4,8 +4,9 @@
  * until it has the complete recording. Playback needs neither the store nor the panel.
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
-import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
+import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { hashedCollection, type FilePeers } from '#cluster/files/hashed-files.js';
 import { pullFile } from '#cluster/files/replicate.js';
@@ -131,7 +132,7 @@ export class PromptStore implements PromptsPort {
     const { builtIn, folder, clock } = this.#options;
     const isCustom = isCustomPrompt(prompt.name) && findSpokenLanguage(prompt.language) !== undefined;
     if (!isCustom && (await builtIn.find(prompt)) === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'prompt', id: keyOf(prompt) });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'prompt', id: keyOf(prompt) });
     if (!(keyOf(prompt) in this.#recordings) && Object.keys(this.#recordings).length >= RECORDINGS_MAX)
       throw panelErrors.PANEL_TOO_MANY_PROMPTS({ count: RECORDINGS_MAX });
     const wav = writeWav(readWav(given));

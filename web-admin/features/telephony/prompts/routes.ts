@@ -1,10 +1,10 @@
 /** Routes for prompts and custom recordings. */
-import { panelErrors } from '#web-admin/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { findSpokenLanguage, isCustomPrompt } from './model/custom-prompt.js';
 
 function badText(problem: string, fix: string): Error {
-  return panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'text', problem, fix }] });
+  return requestErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'text', problem, fix }] });
 }
 
 const nothingToSay = (): Error =>
@@ -14,12 +14,13 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
   routes.add('GET /api/prompts', async () => [...(await prompts.list())]);
   routes.add('GET /api/prompts/:language/:name', async ({ params, reply }) => {
     const wav = await prompts.find(params);
-    if (wav === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'prompt', id: params.name });
+    if (wav === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'prompt', id: params.name });
     return reply.type('audio/wav').send(wav);
   });
   routes.add('POST /api/prompts/:language/:name', async ({ params, body, session }) => {
     // JSON bodies are parsed on every route, but are not audio.
-    if (!Buffer.isBuffer(body)) throw panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not audio/wav' });
+    if (!Buffer.isBuffer(body))
+      throw requestErrors.PANEL_BAD_REQUEST({ problem: 'the body is not audio/wav' });
     const { accountId, name } = session.account;
     await prompts.replace(params, body, name);
     identity.audit(accountId, 'promptReplaced', `${params.language}/${params.name}`, 'done', {});
@@ -34,7 +35,7 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
   routes.add('PUT /api/prompts/:language/:name', async ({ params, body: { text }, session }) => {
     const subject = `${params.language}/${params.name}`;
     const language = findSpokenLanguage(params.language);
-    if (language === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'spoken prompt', id: subject });
+    if (language === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'spoken prompt', id: subject });
     const { wav, readings } = await prompts.speak(language, text);
     if (wav === undefined) throw nothingToSay();
     const unreadable = readings.flatMap(({ source, isUnreadable }) => (isUnreadable ? source : []));
@@ -59,7 +60,7 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
   });
   routes.add('GET /api/peer/recordings/:sha256', async ({ params: { sha256 } }) => {
     const wav = await prompts.findRecording(sha256);
-    if (wav === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'recording', id: sha256 });
+    if (wav === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: sha256 });
     return { base64: wav.toString('base64') };
   });
 }

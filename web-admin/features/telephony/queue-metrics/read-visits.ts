@@ -1,8 +1,6 @@
 /** Reads queue visits from the CDRs in the local replica, so it needs no leader and adds no load to it. */
-import type { StorePort } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import { VISIT_STEPS, visitsOf, type QueuedCall, type QueueVisit } from './model/queue-visits.js';
-
-const TIMEOUT_MS = 10_000;
 
 const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
   WHERE call_id = calls.call_id AND kind IN (${VISIT_STEPS.map((kind) => `'${kind}'`).join(', ')})
@@ -17,11 +15,11 @@ const CALLS = `SELECT call_id, ended_wall_ms, end_reason,
  * @throws STORE_UNAVAILABLE, STORE_NO_TABLES
  */
 export async function readVisits(
-  store: StorePort,
+  store: Store,
   fromWallMs: number,
   toWallMs: number,
 ): Promise<Map<string, readonly QueueVisit[]>> {
-  const rows = await store.query([CALLS, fromWallMs, toWallMs], 'none', TIMEOUT_MS);
+  const rows = await store.scan([CALLS, fromWallMs, toWallMs]);
   return new Map(
     rows.map((row) => [
       String(row['call_id']),

@@ -1,8 +1,8 @@
 /** Routes for today's queue metrics and the service level targets. */
+import { requestErrors } from '#cluster/base/request-errors.js';
+import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { DepartmentSetting } from '../../workforce/supervision/department-settings.js';
 import { supervises } from '#web-admin/auth/model/supervised.js';
 import { sumCounts, type ServiceTarget } from './model/queue-metrics.js';
 import { Today } from './today.js';
@@ -32,7 +32,7 @@ export function addQueueMetricsRoutes(routes: RouteRegistry, parts: RouteParts):
   routes.add('POST /api/queue-metrics/targets/:department', async ({ params, body, session }) => {
     const { department } = params;
     if (!live.directory.departments.some(({ id }) => id === department))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'department', id: department });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id: department });
     const { revision, percent, seconds } = body;
     try {
       await targets.save(department, { revision, value: { percent, seconds } });

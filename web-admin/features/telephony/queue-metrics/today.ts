@@ -3,8 +3,8 @@
  * does no work.
  */
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
+import type { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { DepartmentSetting } from '../../workforce/supervision/department-settings.js';
 import type { DepartmentToday } from './api.js';
 import {
   countVisit,

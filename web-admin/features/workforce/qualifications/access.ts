@@ -1,13 +1,13 @@
 /** Decides whose qualifications an account may see, and guards changes that would stop calls. */
+import { nowOf } from '#cluster/base/clock.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { listBarredQueues, type Qualifications, type Queue } from '#cluster/qualifications/eligibility.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findAgent } from '#web-admin/site-state/model/own-seat.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
 import { qualificationErrors } from './errors.js';
-import { nowOf, readFacts } from './qualification-store.js';
+import { readFacts } from './qualification-store.js';
 
 export interface QualifiedAgent {
   readonly agentId: string;
@@ -48,7 +48,7 @@ export function listVisibleAgents(parts: RouteParts, account: AccountRecord): re
 /** @throws PANEL_NOT_FOUND, also for an agent whom the account may not see. */
 export function getAgent(parts: RouteParts, account: AccountRecord, agentId: string): VisibleAgent {
   const agent = listVisibleAgents(parts, account).find((one) => one.agentId === agentId);
-  if (agent === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
+  if (agent === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
   return agent;
 }
 
@@ -76,8 +76,8 @@ export async function checkImpact(
   const before = await readFacts(parts);
   const after = { ...before, ...change(before) };
   const affected = listAgents(parts).filter(({ agentId, queues }) => {
-    const barred = listBarredQueues(before, agentId, queues, nowOf(parts));
-    return listBarredQueues(after, agentId, queues, nowOf(parts)).some((id) => !barred.includes(id));
+    const barred = listBarredQueues(before, agentId, queues, nowOf(parts.clock));
+    return listBarredQueues(after, agentId, queues, nowOf(parts.clock)).some((id) => !barred.includes(id));
   });
   const count = String(affected.length);
   if (affected.length === 0 || isConfirmed) return count;

@@ -1,20 +1,19 @@
 /** Routes for courses, quizzes and completion records. */
 import { endOfDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { QUIZ_ATTEMPTS_PER_DAY } from '#firmware-config/schema/qualifications.js';
-import { panelErrors } from '#web-admin/errors.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent } from '#web-admin/site-state/model/own-seat.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { read, readBack, write } from '../../patients/tickets/ticket-store.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';
 import type { CourseView } from './api.js';
 import { qualificationErrors } from './errors.js';
 import { VERIFIERS } from './model/roles.js';
-import { nowOf, readFacts, TOUCH } from './qualification-store.js';
+import { readFacts, TOUCH } from './qualification-store.js';
 
 export type CourseInput = Body<'PUT /api/courses/:courseId'>;
 
@@ -48,11 +47,21 @@ export function planCourse(courseId: string, course: CourseInput, changedWallMs:
 
 export function planAttempt(parts: RouteParts, attempt: Attempt): Statement {
   const { attemptId, agentId, courseId, wallMs, percent, isPassed, recordedBy } = attempt;
-  return [ATTEMPT, nowOf(parts), attemptId, agentId, courseId, wallMs, percent, Number(isPassed), recordedBy];
+  return [
+    ATTEMPT,
+    nowOf(parts.clock),
+    attemptId,
+    agentId,
+    courseId,
+    wallMs,
+    percent,
+    Number(isPassed),
+    recordedBy,
+  ];
 }
 
 export async function findCourse(parts: RouteParts, courseId: string): Promise<CourseView | undefined> {
-  const [row] = await read(parts, ['SELECT * FROM courses WHERE course_id = ?', courseId]);
+  const [row] = await parts.store.readLatest(['SELECT * FROM courses WHERE course_id = ?', courseId]);
   if (row === undefined) return undefined;
   return {
     title: String(row['title']),
@@ -67,7 +76,7 @@ export async function findCourse(parts: RouteParts, courseId: string): Promise<C
 
 async function getCourse(parts: RouteParts, courseId: string): Promise<CourseView> {
   const course = await findCourse(parts, courseId);
-  if (course === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'course', id: courseId });
+  if (course === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'course', id: courseId });
   return course;
 }
 
@@ -100,13 +109,13 @@ async function saveCourse(
     ({ courses }) => ({ courses: [{ courseId, validDays: course.validDays ?? null }, ...courses] }),
     course.isConfirmed,
   );
-  const revision = Math.max(nowOf(parts), course.revision + 1);
-  await write(parts, [planCourse(courseId, course, revision)]);
-  const [saved] = await readBack(parts, [
+  const revision = Math.max(nowOf(parts.clock), course.revision + 1);
+  await parts.store.write([planCourse(courseId, course, revision)]);
+  const [saved] = await parts.store.read([
     'SELECT changed_wall_ms FROM courses WHERE course_id = ?',
     courseId,
   ]);
-  if (saved?.['changed_wall_ms'] !== revision) throw panelErrors.PANEL_CONFLICT({ what: 'the course' });
+  if (saved?.['changed_wall_ms'] !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the course' });
   parts.identity.audit(account.accountId, 'courseSaved', course.title, 'done', { barredAgents });
 }
 
@@ -117,11 +126,11 @@ function addQuizRoute(routes: RouteRegistry, parts: RouteParts): void {
     async ({ params: { courseId }, body, session: { account } }) => {
       const agentId = findAgent(live.directory, account.name)?.id;
       if (agentId === undefined)
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account.name });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account.name });
       const { title, questions, passPercent, revision, isArchived } = await getCourse(parts, courseId);
       if (isArchived || questions.length === 0)
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'quiz', id: courseId });
-      if (body.revision !== revision) throw panelErrors.PANEL_CONFLICT({ what: 'the course' });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'quiz', id: courseId });
+      if (body.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the course' });
       if (body.answers.length !== questions.length)
         throw badField('answers', 'the number of answers is wrong', 'Answer every question.');
       const correct = questions.filter(({ answer }, index) => answer === body.answers[index]).length;
@@ -129,10 +138,17 @@ function addQuizRoute(routes: RouteRegistry, parts: RouteParts): void {
       const result = { percent, isPassed: percent >= passPercent };
       const attemptId = identity.options.nextId();
       const recordedBy = account.accountId;
-      await write(parts, [
-        planAttempt(parts, { ...result, attemptId, agentId, courseId, wallMs: nowOf(parts), recordedBy }),
+      await parts.store.write([
+        planAttempt(parts, {
+          ...result,
+          attemptId,
+          agentId,
+          courseId,
+          wallMs: nowOf(parts.clock),
+          recordedBy,
+        }),
       ]);
-      const saved = await readBack(parts, [
+      const saved = await parts.store.read([
         'SELECT 1 AS found FROM course_attempts WHERE attempt_id = ?',
         attemptId,
       ]);
@@ -152,7 +168,7 @@ function addRecordRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { agentId } = getAgent(parts, account, params.agentId);
     const sql =
       'SELECT * FROM course_attempts WHERE agent_id = ? ORDER BY wall_ms DESC, rowid DESC LIMIT 200';
-    return (await read(parts, [sql, agentId])).map((row) => ({
+    return (await parts.store.readLatest([sql, agentId])).map((row) => ({
       attemptId: String(row['attempt_id']),
       courseId: String(row['course_id']),
       wallMs: Number(row['wall_ms']),
@@ -169,7 +185,7 @@ function addRecordRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const { courseId, completedOn } = body;
       const { title } = await getCourse(parts, courseId);
       const wallMs = endOfDay(completedOn, settings.zone) - DAY_MS / 2;
-      if (wallMs - DAY_MS / 2 > nowOf(parts))
+      if (wallMs - DAY_MS / 2 > nowOf(parts.clock))
         throw badField('completedOn', 'it is in the future', 'Enter today or an earlier date.');
       const attempt = {
         attemptId: identity.options.nextId(),
@@ -177,10 +193,10 @@ function addRecordRoutes(routes: RouteRegistry, parts: RouteParts): void {
         courseId,
         recordedBy: account.accountId,
       };
-      await write(parts, [
+      await parts.store.write([
         planAttempt(parts, {
           ...attempt,
-          wallMs: Math.min(wallMs, nowOf(parts)),
+          wallMs: Math.min(wallMs, nowOf(parts.clock)),
           percent: null,
           isPassed: true,
         }),
@@ -199,11 +215,15 @@ function addRecordRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const { agentId } = getAgent(parts, account, params.agentId);
       const find =
         'SELECT title FROM course_attempts JOIN courses USING (course_id) WHERE attempt_id = ? AND agent_id = ? AND percent IS NULL';
-      const [row] = await read(parts, [find, attemptId, agentId]);
+      const [row] = await parts.store.readLatest([find, attemptId, agentId]);
       if (row === undefined)
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'recorded completion', id: attemptId });
-      await write(parts, [
-        [`UPDATE course_attempts SET is_passed = 0, ${TOUCH} WHERE attempt_id = ?2`, nowOf(parts), attemptId],
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'recorded completion', id: attemptId });
+      await parts.store.write([
+        [
+          `UPDATE course_attempts SET is_passed = 0, ${TOUCH} WHERE attempt_id = ?2`,
+          nowOf(parts.clock),
+          attemptId,
+        ],
       ]);
       identity.audit(account.accountId, 'completionWithdrawn', agentId, 'done', {
         course: String(row['title']),

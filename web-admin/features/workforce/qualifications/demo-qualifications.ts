@@ -3,14 +3,14 @@
  * of agent 1010 has expired. None of the samples raises an alarm on the first day.
  */
 import { dayOf, endOfDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { NO_QUALIFICATIONS, type QueueRule } from '#cluster/qualifications/eligibility.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { NOTICE_DAYS, type LicenceScope } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
 import { planAttempt, planCourse, type CourseInput } from './course-routes.js';
-import { nowOf, planSetting, prepareLicence } from './qualification-store.js';
+import { planSetting, prepareLicence } from './qualification-store.js';
 
 /** A licence without `verifiedDaysAgo` awaits verification. */
 type Sample = readonly [agentId: string, scope: LicenceScope, daysLeft: number, verifiedDaysAgo?: number];
@@ -109,7 +109,7 @@ export function sampleCertificate(lines: readonly string[]): Buffer {
 async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonly Statement[]> {
   const [agentId, scope, daysLeft, verifiedDaysAgo] = sample;
   const { zone } = parts.settings;
-  const expiresOn = dayOf(nowOf(parts) + daysLeft * DAY_MS, zone);
+  const expiresOn = dayOf(nowOf(parts.clock) + daysLeft * DAY_MS, zone);
   const [licenceId, number] = [`demo-${agentId}`, `DEMO2021${agentId}`];
   const add = await prepareLicence(parts, {
     licenceId,
@@ -129,13 +129,16 @@ async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonl
   });
   if (verifiedDaysAgo === undefined) return add;
   const noticeDays = NOTICE_DAYS.find((days) => daysLeft <= days) ?? null;
-  return [...add, [VERIFY, nowOf(parts) - verifiedDaysAgo * DAY_MS, licenceId, noticeDays]];
+  return [...add, [VERIFY, nowOf(parts.clock) - verifiedDaysAgo * DAY_MS, licenceId, noticeDays]];
 }
 
 /** Adds the samples once, in one transaction, which also ends the transition period. */
 export async function addDemoQualifications(parts: RouteParts): Promise<void> {
-  if ((await read(parts, ['SELECT 1 AS found FROM courses UNION SELECT 1 FROM licences'])).length > 0) return;
-  const nowWallMs = nowOf(parts);
+  if (
+    (await parts.store.readLatest(['SELECT 1 AS found FROM courses UNION SELECT 1 FROM licences'])).length > 0
+  )
+    return;
+  const nowWallMs = nowOf(parts.clock);
   const licences = await Promise.all(LICENCES.map((sample) => prepareSample(parts, sample)));
   const courses = Object.entries(COURSES).map(([courseId, course]) =>
     planCourse(courseId, { ...course, isArchived: false, revision: 0 }, nowWallMs),
@@ -154,7 +157,7 @@ export async function addDemoQualifications(parts: RouteParts): Promise<void> {
     ),
   );
   const policy = { ...NO_QUALIFICATIONS.policy, transitionEndsWallMs: nowWallMs - 30 * DAY_MS };
-  await write(parts, [
+  await parts.store.write([
     ...licences.flat(),
     ...courses,
     ...attempts,

@@ -1,16 +1,16 @@
 /** Routes for licences. Audit entries name the agent and the licence's ID, never its number. */
 import { endOfDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { LicenceState } from '#firmware-config/schema/qualifications.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { openAttachment, readAttachments } from '../../patients/tickets/attachment-routes.js';
 import { ticketErrors } from '../../patients/tickets/errors.js';
 import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-types.js';
-import { readBack, write } from '../../patients/tickets/ticket-store.js';
 import { getAgent, listVisibleAgents, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
 import { qualificationErrors } from './errors.js';
@@ -18,14 +18,12 @@ import { FILE_FIX } from './model/fixes-zh.js';
 import {
   detailsOf,
   fileOwnerOf,
-  nowOf,
   prepareLicence,
   readLicences,
   TOUCH,
   type LicenceRow,
 } from './qualification-store.js';
 import { checkWithRegistry, findRegistry } from './registry.js';
-import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 
 type Decision = Body<'POST /api/licences/:licenceId/decision'>;
 
@@ -55,7 +53,7 @@ async function getLicence(
   const [licence] = await readLicences(parts, ["licence_id = ? AND sealed <> ''", licenceId]);
   const agent = listVisibleAgents(parts, account).find(({ agentId }) => agentId === licence?.agent_id);
   if (licence === undefined || agent === undefined)
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'licence', id: licenceId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'licence', id: licenceId });
   return { licence, agent };
 }
 
@@ -71,7 +69,7 @@ async function decide(
   const { to, audit, from: allowed } = TRANSITIONS[action];
   const comment = decision.comment?.trim() ?? '';
   if (licence.state !== from || !allowed.includes(from))
-    throw panelErrors.PANEL_CONFLICT({ what: 'the licence' });
+    throw requestErrors.PANEL_CONFLICT({ what: 'the licence' });
   if (action === 'verify')
     assertSecondPerson(parts.identity, {
       decision: 'licence',
@@ -80,15 +78,19 @@ async function decide(
       requesterIds: [agent.isOwn ? accountId : licence.uploaded_by],
       subject: agent.agentId,
     });
-  if (action === 'verify' && licence.expires_wall_ms <= nowOf(parts))
+  if (action === 'verify' && licence.expires_wall_ms <= nowOf(parts.clock))
     throw qualificationErrors.LICENCE_EXPIRED();
   if (comment === '' && (action !== 'verify' || from === 'revoked'))
     throw badField('comment', 'a reason is required', 'Give a reason of at most 500 characters.');
-  const replace: readonly Statement[] = to === 'verified' ? [[REPLACE_EARLIER, nowOf(parts), licenceId]] : [];
-  await write(parts, [[DECIDE, nowOf(parts), licenceId, from, to, accountId, comment], ...replace]);
+  const replace: readonly Statement[] =
+    to === 'verified' ? [[REPLACE_EARLIER, nowOf(parts.clock), licenceId]] : [];
+  await parts.store.write([
+    [DECIDE, nowOf(parts.clock), licenceId, from, to, accountId, comment],
+    ...replace,
+  ]);
   const saved = 'SELECT 1 AS found FROM licences WHERE licence_id = ? AND state = ? AND decided_by = ?';
-  if ((await readBack(parts, [saved, licenceId, to, accountId])).length === 0)
-    throw panelErrors.PANEL_CONFLICT({ what: 'the licence' });
+  if ((await parts.store.read([saved, licenceId, to, accountId])).length === 0)
+    throw requestErrors.PANEL_CONFLICT({ what: 'the licence' });
   const detail = { licence: licenceId, ...(comment !== '' && { qualificationReason: comment }) };
   parts.identity.audit(accountId, audit, agent.agentId, 'done', detail);
 }
@@ -101,7 +103,7 @@ export function addLicenceRoutes(routes: RouteRegistry, parts: RouteParts): void
       const { agentId } = getAgent(parts, account, params.agentId);
       const { base64, ...fields } = body;
       const expiresWallMs = endOfDay(fields.expiresOn, settings.zone);
-      if (expiresWallMs <= nowOf(parts))
+      if (expiresWallMs <= nowOf(parts.clock))
         throw badField(
           'expiresOn',
           'it is in the past',
@@ -113,8 +115,7 @@ export function addLicenceRoutes(routes: RouteRegistry, parts: RouteParts): void
         throw badField('base64', 'the file is too large, or is not a PDF or image', FILE_FIX);
       const licenceId = identity.options.nextId();
       const uploadedBy = account.accountId;
-      await write(
-        parts,
+      await parts.store.write(
         await prepareLicence(parts, {
           ...fields,
           licenceId,

@@ -1,5 +1,6 @@
 /** Describes licences, training and eligibility for an account. */
 import { dayOf, daysLeftUntil } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import {
   decideEligibility,
   findCourseValidUntil,
@@ -10,17 +11,9 @@ import {
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { read } from '../../patients/tickets/ticket-store.js';
 import { listVisibleAgents, type VisibleAgent } from './access.js';
 import type { AgentView, LicenceView, Notice, Overview, QueueStanding } from './api.js';
-import {
-  findRecheck,
-  nowOf,
-  readFacts,
-  readLicences,
-  showDetails,
-  type LicenceRow,
-} from './qualification-store.js';
+import { findRecheck, readFacts, readLicences, showDetails, type LicenceRow } from './qualification-store.js';
 import { hasRegistry } from './registry.js';
 
 type Courses = Overview['courses'];
@@ -28,7 +21,7 @@ type Courses = Overview['courses'];
 async function readCourses(parts: RouteParts): Promise<Courses> {
   const sql = `SELECT course_id, title, valid_days, is_archived, json_array_length(questions) AS count
     FROM courses ORDER BY is_archived, title`;
-  return (await read(parts, [sql])).map((row) => ({
+  return (await parts.store.readLatest([sql])).map((row) => ({
     courseId: String(row['course_id']),
     title: String(row['title']),
     validDays: row['valid_days'] === null ? null : Number(row['valid_days']),
@@ -70,7 +63,7 @@ function describeLicence(
   mayVerify: boolean,
 ): LicenceView {
   const { cache } = parts.identity.options;
-  const nowWallMs = nowOf(parts);
+  const nowWallMs = nowOf(parts.clock);
   const { number, fileType } = showDetails(parts, row);
   const recheck = findRecheck(row, policy, nowWallMs);
   return {
@@ -108,12 +101,12 @@ function describeCompletions(
 
 export async function readOverview(parts: RouteParts, account: AccountRecord): Promise<Overview> {
   const { live, identity, settings } = parts;
-  const nowWallMs = nowOf(parts);
+  const nowWallMs = nowOf(parts.clock);
   const [facts, courses, licences, overrides, isRegistrySet] = await Promise.all([
     readFacts(parts),
     readCourses(parts),
     readLicences(parts, ["sealed <> ''"]),
-    read(parts, ['SELECT * FROM qualification_overrides WHERE until_wall_ms > ?', nowWallMs]),
+    parts.store.readLatest(['SELECT * FROM qualification_overrides WHERE until_wall_ms > ?', nowWallMs]),
     hasRegistry(parts),
   ]);
   const { transitionEndsWallMs: endsWallMs, recheckDays, isRecheckEnforced } = facts.policy;
@@ -158,7 +151,7 @@ export async function readOverview(parts: RouteParts, account: AccountRecord): P
 
 /** Every open page of an agent polls this, so it reads no licence rows and decrypts nothing. */
 export async function readNotices(parts: RouteParts, account: AccountRecord): Promise<readonly Notice[]> {
-  const nowWallMs = nowOf(parts);
+  const nowWallMs = nowOf(parts.clock);
   const facts = await readFacts(parts);
   const courses = facts.rules.some(({ courseIds }) => courseIds.length > 0) ? await readCourses(parts) : [];
   const describe = (agent: VisibleAgent): Notice => ({

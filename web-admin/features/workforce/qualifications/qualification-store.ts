@@ -1,4 +1,5 @@
 /** Reads and writes the tables of licences and training. */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import {
@@ -11,7 +12,6 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { LicenceScope, LicenceState, RegistryResult } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { storeAttachment } from '../../patients/tickets/attachment-routes.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
 import type { CertificateType } from './certificate-file.js';
 
 export interface LicenceRow {
@@ -61,11 +61,9 @@ const RECHECK_LEAD_MS = 7 * DAY_MS;
 
 const lastRead = new WeakMap<RouteParts, Qualifications>();
 
-export const nowOf = ({ clock }: RouteParts): number => Math.floor(clock.wallMs());
-
 export async function readFacts(parts: RouteParts): Promise<Qualifications> {
   const facts = await readQualifications(
-    (statement) => read(parts, statement),
+    (statement) => parts.store.readLatest(statement),
     lastRead.get(parts) ?? NO_QUALIFICATIONS,
   );
   lastRead.set(parts, facts);
@@ -78,7 +76,7 @@ export async function readLicences(
   [condition, ...values]: Statement,
 ): Promise<readonly LicenceRow[]> {
   const sql = `SELECT * FROM licences WHERE ${condition} ORDER BY uploaded_wall_ms DESC, rowid DESC`;
-  return (await read(parts, [sql, ...values])) as unknown as readonly LicenceRow[];
+  return (await parts.store.readLatest([sql, ...values])) as unknown as readonly LicenceRow[];
 }
 
 /** @throws DATA_KEY_WRONG, DATA_KEY_DAMAGED_VALUE */
@@ -109,7 +107,7 @@ export function findRecheck(
 
 export function planSetting(parts: RouteParts, name: string, json: string): Statement {
   const sql = `INSERT INTO qualification_settings VALUES (?2, ?3, ?1) ON CONFLICT (name) DO UPDATE SET json = ?3, ${TOUCH}`;
-  return [sql, nowOf(parts), name, json];
+  return [sql, nowOf(parts.clock), name, json];
 }
 
 /** The owner under which a certificate is kept with the other encrypted attachments. */
@@ -123,7 +121,7 @@ function planErasure(parts: RouteParts, [condition, ...values]: Statement): read
   const files = `UPDATE ticket_attachments SET removed_wall_ms = ?1, sealed = '' WHERE removed_wall_ms IS NULL
     AND ticket_id IN (SELECT '${fileOwnerOf('')}' || licence_id FROM licences WHERE ${condition})`;
   const licences = `UPDATE licences SET state = 'replaced', sealed = '', comment = '', ${TOUCH} WHERE ${condition}`;
-  return [files, licences].map((sql) => [sql, nowOf(parts), ...values]);
+  return [files, licences].map((sql) => [sql, nowOf(parts.clock), ...values]);
 }
 
 /** Stores the certificate, and returns the transaction that adds the licence in place of an unverified one of its scope. */
@@ -138,15 +136,15 @@ export async function prepareLicence(parts: RouteParts, licence: NewLicence): Pr
     expires_wall_ms, uploaded_by, sealed) VALUES (?1, ?1, 'pending', ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT DO NOTHING`;
   return [
     ...planErasure(parts, [unverified, agentId, scope, licenceId]),
-    [insert, nowOf(parts), licenceId, agentId, scope, expiresOn, expiresWallMs, uploadedBy, sealed],
+    [insert, nowOf(parts.clock), licenceId, agentId, scope, expiresOn, expiresWallMs, uploadedBy, sealed],
     add,
   ];
 }
 
 /** Voids the records of a deleted agent, so that the next agent with that ID does not inherit them. */
 export function retireQualifications(parts: RouteParts, agentId: string): Promise<void> {
-  const values = [nowOf(parts), agentId] as const;
-  return write(parts, [
+  const values = [nowOf(parts.clock), agentId] as const;
+  return parts.store.write([
     ...planErasure(parts, ['agent_id = ?2', agentId]),
     [`UPDATE course_attempts SET agent_id = 'former-' || agent_id, ${TOUCH} WHERE agent_id = ?2`, ...values],
     [`UPDATE qualification_overrides SET until_wall_ms = 0, ${TOUCH} WHERE agent_id = ?2`, ...values],

@@ -1,11 +1,11 @@
 /** Checks licences against the hospital's registry endpoint (docs/integrator/licence-registry.md). */
+import { nowOf } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { sendHttp } from '#cluster/outbound/http.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RegistryResult } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { read, write } from '../../patients/tickets/ticket-store.js';
-import { detailsOf, nowOf, planSetting, TOUCH, type LicenceRow } from './qualification-store.js';
+import { detailsOf, planSetting, TOUCH, type LicenceRow } from './qualification-store.js';
 
 export interface Registry {
   readonly url: string;
@@ -26,12 +26,12 @@ const RESPONSE_BYTES_MAX = 64 * 1024;
 const SELECT = "SELECT json FROM qualification_settings WHERE name = 'registry' AND json <> ''";
 
 export async function hasRegistry(parts: RouteParts): Promise<boolean> {
-  return (await read(parts, [SELECT])).length > 0;
+  return (await parts.store.readLatest([SELECT])).length > 0;
 }
 
 /** @throws DATA_KEY_WRONG, DATA_KEY_DAMAGED_VALUE */
 export async function findRegistry(parts: RouteParts): Promise<Registry | undefined> {
-  const [row] = await read(parts, [SELECT]);
+  const [row] = await parts.store.readLatest([SELECT]);
   return (
     row && (JSON.parse(parts.dataKey.decrypt('qualification_settings.json', String(row['json']))) as Registry)
   );
@@ -41,7 +41,7 @@ export async function findRegistry(parts: RouteParts): Promise<Registry | undefi
 export function saveRegistry(parts: RouteParts, registry: Registry): Promise<void> {
   const json =
     registry.url === '' ? '' : parts.dataKey.encrypt('qualification_settings.json', JSON.stringify(registry));
-  return write(parts, [planSetting(parts, 'registry', json)]);
+  return parts.store.write([planSetting(parts, 'registry', json)]);
 }
 
 export async function askRegistry(
@@ -110,7 +110,7 @@ export async function checkWithRegistry(
     }));
   const update = (changes: string, condition: string): Statement => [
     `UPDATE licences SET ${changes}, ${TOUCH} WHERE licence_id = ?2 AND ${condition}`,
-    nowOf(parts),
+    nowOf(parts.clock),
     licence.licence_id,
   ];
   const effects: Partial<Record<RegistryResult, Statement>> = {
@@ -118,7 +118,7 @@ export async function checkWithRegistry(
     revoked: update("state = 'revoked', decided_by = '', comment = ''", "state IN ('pending', 'verified')"),
   };
   const effect = effects[result];
-  await write(parts, [
+  await parts.store.write([
     update(`registry_result = '${result}', registry_wall_ms = ?1`, 'true'),
     ...(effect ? [effect] : []),
   ]);

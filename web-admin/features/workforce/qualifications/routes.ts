@@ -1,20 +1,19 @@
 /** Routes for the qualifications overview, the requirements and overrides. */
 import { endOfDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
-import { decideEligibility, type Queue } from '#cluster/qualifications/eligibility.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
+import { decideEligibility, type Queue } from '#cluster/qualifications/eligibility.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { supervises } from '#web-admin/auth/model/supervised.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
-import { write } from '../../patients/tickets/ticket-store.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';
 import { addCourseRoutes, findCourse } from './course-routes.js';
 import { addLicenceRoutes } from './licence-routes.js';
 import { readNotices, readOverview } from './overview.js';
-import { nowOf, planSetting, readFacts, TOUCH } from './qualification-store.js';
+import { planSetting, readFacts, TOUCH } from './qualification-store.js';
 import { findRegistry, saveRegistry } from './registry.js';
 import { QualificationUpkeep } from './upkeep.js';
 
@@ -27,7 +26,7 @@ const END_OVERRIDE = `UPDATE qualification_overrides SET until_wall_ms = 0, ${TO
 function getQueue({ live }: RouteParts, departmentId: string, supervisor?: AccountRecord): Queue {
   const queue = live.directory.departments.find(({ id }) => id === departmentId);
   if (queue === undefined || (supervisor !== undefined && !supervises(supervisor, [departmentId])))
-    throw panelErrors.PANEL_NOT_FOUND({ what: 'department', id: departmentId });
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id: departmentId });
   return queue;
 }
 
@@ -39,10 +38,10 @@ function addOverrideRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const { agentId, isOwn } = getAgent(parts, account, params.agentId);
       const queue = getQueue(parts, params.departmentId, account);
       if (isOwn) throw refuseSelfApproval(parts, account, 'overrideGranted', agentId);
-      const nowWallMs = nowOf(parts);
+      const nowWallMs = nowOf(parts.clock);
       const { gaps } = decideEligibility(await readFacts(parts), agentId, queue, nowWallMs);
       const { hours, reason } = body;
-      await write(parts, [
+      await parts.store.write([
         [OVERRIDE, nowWallMs, agentId, queue.id, nowWallMs + hours * HOUR_MS, account.accountId, reason],
       ]);
       identity.audit(account.accountId, 'overrideGranted', agentId, 'done', {
@@ -59,7 +58,7 @@ function addOverrideRoutes(routes: RouteRegistry, parts: RouteParts): void {
     async ({ params, session: { account } }) => {
       const { agentId } = getAgent(parts, account, params.agentId);
       const queue = getQueue(parts, params.departmentId, account);
-      await write(parts, [[END_OVERRIDE, nowOf(parts), agentId, queue.id]]);
+      await parts.store.write([[END_OVERRIDE, nowOf(parts.clock), agentId, queue.id]]);
       identity.audit(account.accountId, 'overrideEnded', agentId, 'done', { qualificationQueue: queue.id });
       return { done: true };
     },
@@ -76,7 +75,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts): void {
       transitionEndsWallMs: endOfDay(transitionEndsOn, settings.zone),
     };
     const barredAgents = await checkImpact(parts, () => ({ policy }), isConfirmed);
-    await write(parts, [planSetting(parts, 'policy', JSON.stringify(policy))]);
+    await parts.store.write([planSetting(parts, 'policy', JSON.stringify(policy))]);
     const detail = { qualificationSettings: JSON.stringify(given), barredAgents };
     identity.audit(account.accountId, 'qualificationPolicySaved', '', 'done', detail);
     return { done: true };
@@ -98,7 +97,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts): void {
         ({ rules }) => ({ rules: [rule, ...rules] }),
         isConfirmed,
       );
-      await write(parts, [planSetting(parts, `queue:${rule.departmentId}`, JSON.stringify(rule))]);
+      await parts.store.write([planSetting(parts, `queue:${rule.departmentId}`, JSON.stringify(rule))]);
       const detail = { qualificationSettings: JSON.stringify(given), barredAgents };
       identity.audit(account.accountId, 'queueRequirementsSaved', rule.departmentId, 'done', detail);
       return { done: true };

@@ -3,17 +3,16 @@
  * each step is audited. Every panel derives the same alarms from the store, so each is alerted once.
  */
 import { dayOf, daysLeftUntil, endOfDay, localTimeOf } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { decideEligibility, type Qualifications } from '#cluster/qualifications/eligibility.js';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { write } from '../../patients/tickets/ticket-store.js';
 import { listAgents } from './access.js';
 import {
   findRecheck,
-  nowOf,
   readFacts,
   readLicences,
   showDetails,
@@ -54,19 +53,19 @@ export class QualificationUpkeep {
 
   /** The row does not depend on the time of day, so that two sites which both add it do not differ at a failback. */
   async #startTransition({ policy }: Qualifications): Promise<void> {
-    const lastDay = dayOf(nowOf(this.#parts) + TRANSITION_DAYS * DAY_MS, this.#parts.settings.zone);
+    const lastDay = dayOf(nowOf(this.#parts.clock) + TRANSITION_DAYS * DAY_MS, this.#parts.settings.zone);
     const json = JSON.stringify({
       ...policy,
       transitionEndsWallMs: endOfDay(lastDay, this.#parts.settings.zone),
     });
-    await write(this.#parts, [
+    await this.#parts.store.write([
       ["INSERT INTO qualification_settings VALUES ('policy', ?, 1) ON CONFLICT DO NOTHING", json],
     ]);
   }
 
   async #sendNotices(licences: readonly LicenceRow[]): Promise<void> {
     const parts = this.#parts;
-    const nowWallMs = nowOf(parts);
+    const nowWallMs = nowOf(parts.clock);
     const { minutes } = localTimeOf(nowWallMs, this.#parts.settings.zone);
     if (minutes < NOTICE_MINUTES.from || minutes >= NOTICE_MINUTES.to) return;
     const due = licences.flatMap((licence) => {
@@ -78,7 +77,7 @@ export class QualificationUpkeep {
     for (const { licence, days } of due.slice(0, BATCH)) {
       const noticeSms = await this.#sendSms(licence, days);
       const sql = `UPDATE licences SET notice_days = ?3, notice_wall_ms = ?1, ${TOUCH} WHERE licence_id = ?2`;
-      await write(parts, [[sql, nowWallMs, licence.licence_id, days]]);
+      await parts.store.write([[sql, nowWallMs, licence.licence_id, days]]);
       const detail = {
         licence: licence.licence_id,
         noticeDays: String(days),
@@ -116,7 +115,7 @@ export class QualificationUpkeep {
   /** A licence is asked about again after an hour if the registry failed, and otherwise after a day. */
   async #recheck({ policy }: Qualifications, licences: readonly LicenceRow[]): Promise<void> {
     const parts = this.#parts;
-    const nowWallMs = nowOf(parts);
+    const nowWallMs = nowOf(parts.clock);
     const due = licences.filter(
       (row) =>
         (findRecheck(row, policy, nowWallMs)?.dueWallMs ?? Infinity) <= nowWallMs &&
@@ -136,7 +135,7 @@ export class QualificationUpkeep {
 
   /** Wallboards show alarms, so these name no agent. Those about an event last a day. */
   #licenceAlarms({ policy }: Qualifications, licences: readonly LicenceRow[]): readonly FeatureAlarm[] {
-    const nowWallMs = nowOf(this.#parts);
+    const nowWallMs = nowOf(this.#parts.clock);
     const isRecent = (wallMs: number | null): boolean => wallMs !== null && nowWallMs - wallMs < DAY_MS;
     const expiring = licences
       .filter((row) => row.state === 'verified' && isRecent(row.notice_wall_ms))
@@ -165,7 +164,7 @@ export class QualificationUpkeep {
   }
 
   #transitionAlarms(facts: Qualifications): readonly FeatureAlarm[] {
-    const nowWallMs = nowOf(this.#parts);
+    const nowWallMs = nowOf(this.#parts.clock);
     const endsWallMs = facts.policy.transitionEndsWallMs ?? Infinity;
     if (endsWallMs - nowWallMs > TRANSITION_ALARM_DAYS * DAY_MS) return [];
     const exempt = listAgents(this.#parts).filter(({ agentId, queues }) =>

@@ -1,7 +1,6 @@
 /** Invented reviews for the demo hospital, so that its scores and trends have content. Their calls do not exist. */
 import { seededRng } from '#cluster/base/rng.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
 import { DEFAULT_FORM, scoreOf, type Rating } from './model/review-form.js';
 import { planChange, planSample } from './review-store.js';
 
@@ -38,5 +37,5 @@ export async function addDemoReviews({ store, live, dataKey, clock }: RouteParts
       return [planSample(call, DEFAULT_FORM, 'demo-supervisor', nowWallMs), planChange(scored, nowWallMs)];
     }).flat(),
   );
-  if (statements.length > 0) await store.execute(statements, STORE_TIMEOUT_MS);
+  if (statements.length > 0) await store.writeOnce(statements);
 }

@@ -1,13 +1,12 @@
 /** The `quality_reviews` table. A call has at most one review, which holds its own copy of the form. */
-import type { SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
-import { queryLatest, STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import { LISTED, type Store } from '#cluster/store/store.js';
 import type { AgentScores } from './api.js';
 import type { ReviewForm } from './model/review-form.js';
 
 /** Shorter calls are mostly wrong numbers and transfers, with nothing to score. */
 const TALKED_MS_MIN = 10_000;
 const WEEK_MS = 7 * 86_400_000;
-const LISTED = '(SELECT value FROM json_each(?))';
 
 export interface SampledCall {
   readonly call_id: string;
@@ -44,7 +43,7 @@ export interface ReviewFilter {
 
 /** Chooses recorded queue calls at random. A call that two agents shared is left out, because a score has one owner. */
 export async function chooseCalls(
-  store: StorePort,
+  store: Store,
   filter: ReviewFilter,
   count: number,
 ): Promise<readonly SampledCall[]> {
@@ -58,7 +57,7 @@ export async function chooseCalls(
         AND json_extract(detail, '$.agent') <> calls.agent)
     ORDER BY random() LIMIT ?`;
   const values = [from, to, JSON.stringify(departmentIds), agentId, ownAgentId, TALKED_MS_MIN, count];
-  return (await store.query([sql, ...values], 'none', STORE_TIMEOUT_MS)) as unknown as readonly SampledCall[];
+  return (await store.readReplica([sql, ...values])) as unknown as readonly SampledCall[];
 }
 
 /** Plans a pending review. It has no effect if the call has been sampled in the meantime. */
@@ -96,19 +95,19 @@ export function planChange(change: ReviewChange, wallMs: number): Statement {
 }
 
 async function select(
-  store: StorePort,
+  store: Store,
   condition: string,
   ...values: readonly SqlValue[]
 ): Promise<readonly ReviewRow[]> {
-  const rows = await queryLatest(store, [`SELECT * FROM quality_reviews WHERE ${condition}`, ...values]);
+  const rows = await store.readLatest([`SELECT * FROM quality_reviews WHERE ${condition}`, ...values]);
   return rows as unknown as readonly ReviewRow[];
 }
 
-export async function findReview(store: StorePort, callId: string): Promise<ReviewRow | undefined> {
+export async function findReview(store: Store, callId: string): Promise<ReviewRow | undefined> {
   return (await select(store, 'call_id = ?', callId))[0];
 }
 
-export function listPending(store: StorePort, reviewer: string): Promise<readonly ReviewRow[]> {
+export function listPending(store: Store, reviewer: string): Promise<readonly ReviewRow[]> {
   return select(store, "state = 'pending' AND reviewer = ? ORDER BY call_wall_ms", reviewer);
 }
 
@@ -124,7 +123,7 @@ function scoredIn({ from, to, departmentIds, agentId, ownAgentId }: ReviewFilter
   ];
 }
 
-export function listScored(store: StorePort, filter: ReviewFilter): Promise<readonly ReviewRow[]> {
+export function listScored(store: Store, filter: ReviewFilter): Promise<readonly ReviewRow[]> {
   const [condition, ...values] = scoredIn(filter);
   return select(store, `${condition} ORDER BY call_wall_ms DESC LIMIT 200`, ...values);
 }
@@ -137,15 +136,12 @@ interface WeekRow {
   readonly total: number;
 }
 
-export async function summariseScores(
-  store: StorePort,
-  filter: ReviewFilter,
-): Promise<readonly AgentScores[]> {
+export async function summariseScores(store: Store, filter: ReviewFilter): Promise<readonly AgentScores[]> {
   const [condition, ...values] = scoredIn(filter);
   const sql = `SELECT agent, CAST((call_wall_ms - ?) / ? AS INTEGER) AS week, COUNT(*) AS reviews,
       SUM(score >= pass_mark) AS passed, SUM(score) AS total
     FROM quality_reviews WHERE ${condition} GROUP BY agent, week ORDER BY agent, week`;
-  const rows = (await queryLatest(store, [
+  const rows = (await store.readLatest([
     sql,
     filter.from,
     WEEK_MS,

@@ -1,13 +1,14 @@
 /** Routes for quality reviews: the forms, sampling, scoring and the results. */
 import { DAY_MS } from '#cluster/base/durations.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { supervises } from '#web-admin/auth/model/supervised.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent } from '#web-admin/site-state/model/own-seat.js';
-import { badField, recentRequests } from '../../recording/recordings/access-rules.js';
+import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { requestsFor, stateOf } from '../../recording/recordings/model/access-request.js';
-import { DepartmentSetting, STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
 import type { ReviewSummary } from './api.js';
 import { addDemoReviews } from './demo-reviews.js';
 import { DEFAULT_FORM, scoreOf, type Criterion, type Rating, type ReviewForm } from './model/review-form.js';
@@ -85,7 +86,7 @@ function addForms(
 ): void {
   const checkDepartment = (account: AccountRecord, id: string): void => {
     if (!supervises(account, [id]) || !live.directory.departments.some((one) => one.id === id))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'department', id });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id });
   };
   routes.add('GET /api/quality/forms/:department', async ({ params: { department }, session }) => {
     checkDepartment(session.account, department);
@@ -120,7 +121,7 @@ function addSampling(routes: RouteRegistry, parts: RouteParts, forms: Department
     const statements = calls.map((call) =>
       planSample(call, stored.get(call.department)?.value ?? DEFAULT_FORM, accountId, clock.wallMs()),
     );
-    await store.execute(statements, STORE_TIMEOUT_MS);
+    await store.writeOnce(statements);
     const sampled = (await listPending(store, accountId)).length - before;
     identity.audit(accountId, 'callsSampled', body.agent ?? body.department ?? '', 'done', {
       sampled: String(sampled),
@@ -145,15 +146,15 @@ function addReviews(routes: RouteRegistry, parts: RouteParts): void {
   const getReview = async (callId: string, isAllowed: (row: ReviewRow) => boolean): Promise<ReviewRow> => {
     const row = await findReview(store, callId);
     if (row === undefined || row.state === 'skipped' || !isAllowed(row))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'review', id: callId });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'review', id: callId });
     return row;
   };
   const change = async (changed: ReviewRow): Promise<void> => {
-    await store.execute([planChange(changed, clock.wallMs())], STORE_TIMEOUT_MS);
+    await store.writeOnce([planChange(changed, clock.wallMs())]);
     // Every encryption gives a different value, so the comment identifies this write.
     const stored = await findReview(store, changed.call_id);
     if (stored?.comment !== changed.comment || stored.state !== changed.state)
-      throw panelErrors.PANEL_CONFLICT({ what: 'the review' });
+      throw requestErrors.PANEL_CONFLICT({ what: 'the review' });
   };
   routes.add('GET /api/quality/reviews/:callId', async ({ params, session: { account } }) => {
     const row = await getReview(

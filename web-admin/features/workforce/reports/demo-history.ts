@@ -6,7 +6,6 @@ import { ensureDemoSurveys } from '../../channels/surveys/demo-surveys.js';
 import { DemoDay } from './model/demo-day.js';
 import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
 import { planDay, planSegments } from './plan-roll-up.js';
-import { readReplica } from './read-history.js';
 import { readQueueRules } from './roll-up.js';
 
 const DAYS = 90;
@@ -30,7 +29,7 @@ async function addMissingDays(parts: RouteParts): Promise<void> {
   const { agents } = live.directory;
   if (agents.length === 0) throw new Error('call control has not reported its agents yet');
   const today = dayOf(clock.wallMs(), zone);
-  const present = await readReplica(store, ['SELECT DISTINCT day FROM report_days WHERE demo_rows > 0']);
+  const present = await store.scan(['SELECT DISTINCT day FROM report_days WHERE demo_rows > 0']);
   const missing = listDays([addDays(today, -DAYS), addDays(today, -1)]).filter((day) =>
     present.every((row) => row['day'] !== day),
   );
@@ -46,7 +45,8 @@ async function addMissingDays(parts: RouteParts): Promise<void> {
       ...planDay(day, zone),
     ];
   };
-  while (missing.length > 0) await store.execute(missing.splice(-DAYS_PER_WRITE).flatMap(plan), TIMEOUT_MS);
+  while (missing.length > 0)
+    await store.within(TIMEOUT_MS).writeOnce(missing.splice(-DAYS_PER_WRITE).flatMap(plan));
 }
 
 const started = new WeakMap<RouteParts, Promise<void>>();

@@ -1,28 +1,22 @@
 /** Checks a report's filter, and turns it and the account's departments into an SQL condition. */
+import { addDays, isDay } from '#cluster/base/calendar.js';
+import { badField } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { CallerScope } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
-import { DAY_FIX, type Filter } from './api.js';
-import { addDays, isDay } from '#cluster/base/calendar.js';
 import { checkDepartment } from '#web-admin/http/check-department.js';
+import { DAY_FIX, type Filter } from './api.js';
 
 const DAYS_MAX = 366;
-
-export function badField(path: string, fix: string): Error {
-  return panelErrors.PANEL_BAD_REQUEST({
-    problem: `wrong: ${path}`,
-    problems: [{ path, problem: 'is not valid', fix }],
-  });
-}
 
 /** @throws PANEL_BAD_REQUEST */
 export function checkFilter(filter: Filter, scope: CallerScope): void {
   for (const field of ['first', 'last'] as const) {
-    if (!isDay(filter[field])) throw badField(field, DAY_FIX);
+    if (!isDay(filter[field])) throw badField(field, 'is not valid', DAY_FIX);
   }
   if (filter.last < filter.first || filter.last >= addDays(filter.first, DAYS_MAX))
     throw badField(
       'last',
+      'is not valid',
       'Choose a last day that is not before the first, and a period of at most 366 days.',
     );
   checkDepartment(filter.department, scope);

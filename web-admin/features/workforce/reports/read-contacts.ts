@@ -1,14 +1,15 @@
 /** Lists the segments behind a figure, newest first, from the local replica. */
+import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { badField } from '#cluster/base/request-errors.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { callerScopeOf } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { maskNumber, seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { CURSOR_FIX, type Contact, type Drill } from './api.js';
-import { allOf, badField, conditionsOf, equals } from './filter.js';
-import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { allOf, conditionsOf, equals } from './filter.js';
 import { COUNTS, WAIT_CLASSES } from './model/measures.js';
-import { readReplica } from './read-history.js';
 
 type Parts = Pick<RouteParts, 'store' | 'dataKey' | 'settings'>;
 type Account = Parameters<typeof callerScopeOf>[0];
@@ -70,7 +71,7 @@ function contactOf({ dataKey }: Parts, row: Row, isMasked: boolean): Contact {
 /** @throws PANEL_BAD_REQUEST */
 function parseCursor(cursor: string): Key {
   const [, wallMs, part, kind, contactId] = /^(\d{1,15}) (\d{1,6}) (\w+) (.+)$/.exec(cursor) ?? [];
-  if (kind === undefined || contactId === undefined) throw badField('cursor', CURSOR_FIX);
+  if (kind === undefined || contactId === undefined) throw badField('cursor', 'is not valid', CURSOR_FIX);
   return [Number(wallMs), contactId, kind, Number(part)];
 }
 
@@ -105,7 +106,7 @@ export async function readContacts(
   for (const { from, to } of rangesOf(drill, parts.settings.zone)) {
     const end = Math.min(to, before?.[0] ?? to);
     if (from <= end && rows.length <= limit)
-      rows.push(...(await readReplica(parts.store, [sql, from, end, ...values, limit + 1 - rows.length])));
+      rows.push(...(await parts.store.scan([sql, from, end, ...values, limit + 1 - rows.length])));
   }
   const contacts = rows.slice(0, limit).map((row) => contactOf(parts, row, !seesFullNumbers(account.roles)));
   const last = rows.length > limit ? contacts.at(-1) : undefined;

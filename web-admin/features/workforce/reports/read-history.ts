@@ -1,13 +1,8 @@
 /** The history from which staffing is planned. It is read from the local replica. Every function throws the store's errors. */
 import type { Days } from '#cluster/base/calendar.js';
-import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Row } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import type { Channel } from './model/segment.js';
-
-const TIMEOUT_MS = 10_000;
-
-export function readReplica(store: StorePort, statement: Statement): Promise<readonly Row[]> {
-  return store.query(statement, 'none', TIMEOUT_MS);
-}
 
 export interface HalfHour {
   /** In the hospital's time zone, such as `2026-12-24`. */
@@ -27,11 +22,11 @@ export interface HalfHour {
 
 /** Returns the half hours that had contacts, in time order. */
 export async function readHalfHours(
-  store: StorePort,
+  store: Store,
   [first, last]: Days,
   channel: Channel = 'voice',
 ): Promise<readonly HalfHour[]> {
   const sql = `SELECT day, slot, department AS departmentId, offered, answered, abandoned, wait_ms AS waitMs,
     handle_ms AS handleMs FROM report_half_hours WHERE day BETWEEN ? AND ? AND channel = ? ORDER BY day, slot`;
-  return (await readReplica(store, [sql, first, last, channel])) as readonly (Row & HalfHour)[];
+  return (await store.scan([sql, first, last, channel])) as readonly (Row & HalfHour)[];
 }

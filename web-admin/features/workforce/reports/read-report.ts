@@ -10,7 +10,6 @@ import type { AgentTime } from './model/metrics.js';
 import { columnOf } from './model/segment.js';
 import { hourText } from './model/sheets.js';
 import { ALL_AGENTS, HOUR_COLUMNS, slotAt, TIMES_IN_STATES, totalOf, WAIT_COLUMNS } from './plan-roll-up.js';
-import { readReplica } from './read-history.js';
 
 type Parts = Pick<RouteParts, 'store' | 'live' | 'settings' | 'clock'>;
 
@@ -129,7 +128,7 @@ class ReportReader {
     const [columns, ...first] = typeof source === 'string' ? [source] : source;
     const [condition, ...values] = allOf(conditions);
     const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}`;
-    return readReplica(this.#parts.store, [sql, ...first, ...values]);
+    return this.#parts.store.scan([sql, ...first, ...values]);
   }
 
   #agentsOf(isWanted: (departmentId: string) => boolean): readonly string[] {
@@ -198,7 +197,7 @@ class ReportReader {
     const { from, to } = periodOf([this.#filter.first, this.#filter.last], settings.zone);
     const sql = `SELECT COUNT(*) AS pending FROM report_periods INDEXED BY report_periods_pending
       WHERE changes > rolled_up AND start_wall_ms BETWEEN ? AND ?`;
-    const rows = await readReplica(store, [sql, from, Math.min(to, Math.floor(clock.wallMs()) - LAG_MS)]);
+    const rows = await store.scan([sql, from, Math.min(to, Math.floor(clock.wallMs()) - LAG_MS)]);
     return total(rows, 'pending') > BACKLOG_PERIODS;
   }
 }

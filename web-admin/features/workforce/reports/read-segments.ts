@@ -1,6 +1,7 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Row, StorePort } from '#cluster/store/store-port.js';
+import type { Row } from '#cluster/store/store-port.js';
+import type { Store } from '#cluster/store/store.js';
 import { SEGMENT_STEPS, segmentsOfCall, type EndedCall, type QueueRules } from './model/call-segments.js';
 import { CHANNELS, type Segment } from './model/segment.js';
 
@@ -117,12 +118,12 @@ function ratingOf(row: Row): Segment {
  * @throws The store's errors.
  */
 export async function readSegments(
-  store: StorePort,
+  store: Store,
   [fromWallMs, toWallMs]: readonly [number, number],
   rules: QueueRules,
 ): Promise<readonly Segment[]> {
   const read = (sql: string): Promise<readonly Row[]> =>
-    store.query([sql, fromWallMs, toWallMs], 'weak', TIMEOUT_MS);
+    store.within(TIMEOUT_MS).readOnce([sql, fromWallMs, toWallMs]);
   return [
     ...(await read(CALLS)).flatMap((row) => segmentsOfCall(callOf(row), rules)),
     ...(await read(CONVERSATIONS)).map((row) => conversationOf(row, rules)),

@@ -5,14 +5,14 @@
  * Two nodes may do so at once: each records the count that it had read, so a node that writes outdated segments also makes
  * the period pending again.
  */
+import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
+import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
-import { DepartmentSetting } from '../supervision/department-settings.js';
 import type { QueueRules } from './model/call-segments.js';
-import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
-import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { planDay, planSegments } from './plan-roll-up.js';
 import { readSegments } from './read-segments.js';
 
@@ -112,10 +112,9 @@ export class RollUp {
       periods += 1;
       segmentCount += segments.length;
     }
-    await store.execute(
-      [...statements, ...[...days].flatMap((day) => planDay(day, settings.zone))],
-      TIMEOUT_MS,
-    );
+    await store
+      .within(TIMEOUT_MS)
+      .writeOnce([...statements, ...[...days].flatMap((day) => planDay(day, settings.zone))]);
     return periods < pending.length || periods === BATCH.periods;
   }
 
@@ -131,12 +130,12 @@ export class RollUp {
     }
     const [day] = this.#outdatedDays;
     if (day === undefined) return false;
-    await store.execute(planDay(day, settings.zone), TIMEOUT_MS);
+    await store.within(TIMEOUT_MS).writeOnce(planDay(day, settings.zone));
     this.#outdatedDays.shift();
     return true;
   }
 
   #read(statement: Statement): Promise<readonly Row[]> {
-    return this.#parts.store.query(statement, 'weak', TIMEOUT_MS);
+    return this.#parts.store.within(TIMEOUT_MS).readOnce(statement);
   }
 }

@@ -1,16 +1,16 @@
 /** Routes and scheduled tasks of the reports. */
-import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
+import { Readable } from 'node:stream';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
-import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
+import { callerScopeOf } from '#web-admin/auth/model/roles.js';
 import { checkDepartment } from '#web-admin/http/check-department.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { MAIL_SERVER_FIX, type Filter, type Format, type Report, type Schedule } from './api.js';
 import { ensureDemoHistory } from './demo-history.js';
 import { exportContacts, exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
-import { badField, checkFilter } from './filter.js';
+import { checkFilter } from './filter.js';
 import { readContacts } from './read-contacts.js';
 import { readReport } from './read-report.js';
 import { RollUp } from './roll-up.js';
@@ -79,7 +79,7 @@ function addScheduleRoutes(routes: RouteRegistry, parts: RouteParts, schedules: 
   const { identity, alerts } = parts;
   const mayManage = ({ account }: Session, { accountId }: Schedule): boolean =>
     accountId === account.accountId || callerScopeOf(account).kind === 'all';
-  const notFound = (id: string): Error => panelErrors.PANEL_NOT_FOUND({ what: 'scheduled report', id });
+  const notFound = (id: string): Error => requestErrors.PANEL_NOT_FOUND({ what: 'scheduled report', id });
   const getSchedule = async (session: Session, scheduleId: string): Promise<Schedule> => {
     const schedule = (await schedules.list()).find((one) => one.scheduleId === scheduleId);
     if (schedule === undefined || !mayManage(session, schedule)) throw notFound(scheduleId);
@@ -101,10 +101,10 @@ function addScheduleRoutes(routes: RouteRegistry, parts: RouteParts, schedules: 
     const before = all.find((one) => one.scheduleId === scheduleId);
     if (before !== undefined && !mayManage(session, before)) throw notFound(scheduleId);
     if (before === undefined && all.length >= SCHEDULES_MAX)
-      throw badField('name', 'Delete a schedule first: a site can have at most 100.');
+      throw badField('name', 'is not valid', 'Delete a schedule first: a site can have at most 100.');
     checkDepartment(body.department, callerScopeOf(account));
     if (!(await listMailServers()).some(({ id }) => id === body.mailServerId))
-      throw badField('mailServerId', MAIL_SERVER_FIX);
+      throw badField('mailServerId', 'is not valid', MAIL_SERVER_FIX);
     await schedules.save(scheduleId, account.accountId, body);
     identity.audit(account.accountId, 'reportScheduled', body.name, 'done', { mailTo: body.to.join(', ') });
     return { done: true };

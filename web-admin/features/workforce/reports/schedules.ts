@@ -10,13 +10,11 @@ import type { Row, Statement } from '#cluster/store/store-port.js';
 import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { sendMessage } from '../../platform/alerts/send-message.js';
-import { queryLatest, STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
 import type { Schedule, ScheduleInput, SendProblem } from './api.js';
 import { exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
 import { BREAKDOWNS } from './model/metrics.js';
 import { REPORT_READERS } from './model/roles.js';
 import { coveredDays, nextDueWallMs } from './model/schedule-times.js';
-import { readReplica } from './read-history.js';
 import { readReport } from './read-report.js';
 
 const RETRY_MS = 10 * 60_000;
@@ -29,7 +27,7 @@ export class Schedules {
   }
 
   async list(): Promise<readonly Schedule[]> {
-    const rows = await queryLatest(this.#parts.store, ['SELECT * FROM report_schedules ORDER BY rowid']);
+    const rows = await this.#parts.store.readLatest(['SELECT * FROM report_schedules ORDER BY rowid']);
     return rows.map((row) => this.#scheduleOf(row));
   }
 
@@ -52,12 +50,8 @@ export class Schedules {
     const { store, clock, live } = this.#parts;
     // A report names the departments, which are unknown until call control has answered.
     if (live.directory.departments.length === 0) return AGAIN;
-    const leader = {
-      write: (statements: readonly Statement[]) => store.execute(statements, STORE_TIMEOUT_MS),
-      read: (statement: Statement) => store.query(statement, 'weak', STORE_TIMEOUT_MS),
-    };
     const due = 'SELECT * FROM report_schedules WHERE due_wall_ms <= ?';
-    for (const row of await readReplica(store, [due, Math.floor(clock.wallMs())])) {
+    for (const row of await store.scan([due, Math.floor(clock.wallMs())])) {
       const schedule = this.#scheduleOf(row);
       const { scheduleId, settings, dueWallMs } = schedule;
       const nextWallMs = this.#nextDue(settings);
@@ -67,7 +61,7 @@ export class Schedules {
         ? nextWallMs
         : Math.min(nextWallMs, Math.floor(clock.wallMs()) + RETRY_MS);
       const work = { table: 'report_schedules', onExpiry: 'retry', untilWallMs: retryWallMs } as const;
-      const { claim, rows } = await claimDue(leader, work, Math.floor(clock.wallMs()), {
+      const { claim, rows } = await claimDue(store, work, Math.floor(clock.wallMs()), {
         selections: [{ where: ['schedule_id = ? AND due_wall_ms = ?', scheduleId, dueWallMs] }],
       });
       if (isRestored || rows.length === 0) continue;
@@ -77,7 +71,7 @@ export class Schedules {
       if (problem === null || problem.kind === 'partial')
         await this.#write(['UPDATE report_schedules SET due_wall_ms = ? WHERE claim = ?', nextWallMs, claim]);
     }
-    const [next] = await readReplica(store, ['SELECT MIN(due_wall_ms) AS due FROM report_schedules']);
+    const [next] = await store.scan(['SELECT MIN(due_wall_ms) AS due FROM report_schedules']);
     return Number(next?.['due'] ?? IDLE);
   }
 
@@ -172,6 +166,6 @@ export class Schedules {
   }
 
   #write(statement: Statement): Promise<void> {
-    return this.#parts.store.execute([statement], STORE_TIMEOUT_MS);
+    return this.#parts.store.writeOnce([statement]);
   }
 }

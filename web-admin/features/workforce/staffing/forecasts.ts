@@ -1,11 +1,11 @@
 /** Builds each department's demand for a week from the call history, the business hours and the service level targets. */
 import { isOpen } from '#cluster/base/business-hours.js';
+import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
+import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from '../../telephony/queue-metrics/model/queue-metrics.js';
-import { addDays, dayOf } from '#cluster/base/calendar.js';
-import { DepartmentSetting } from '../supervision/department-settings.js';
 import type { Forecast, ForecastQuery } from './api.js';
 import { readCallHistory, type DepartmentHistory } from './history.js';
 import { erlangsOf, planStaffing, type Demand } from './model/demand.js';

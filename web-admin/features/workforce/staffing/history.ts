@@ -1,10 +1,10 @@
 /** Reads the history for forecasts, adherence and suggestions from the report roll-ups in the local replica. */
+import { addDays, listDays, periodOf, type Days } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { ensureDemoHistory } from '../reports/demo-history.js';
-import { addDays, listDays, periodOf, type Days } from '#cluster/base/calendar.js';
-import { readHalfHours, readReplica, type HalfHour } from '../reports/read-history.js';
+import { readHalfHours, type HalfHour } from '../reports/read-history.js';
 import type { LoggedIn, Period } from './model/adherence.js';
 import type { History } from './model/forecast.js';
 import type { CallGroup } from './model/suggestions.js';
@@ -79,12 +79,7 @@ export async function readAgentStates(
 ): Promise<ReadonlyMap<string, readonly LoggedIn[]>> {
   const { store, live, clock } = parts;
   await ensureDemoHistory(parts);
-  const rows = await readReplica(store, [
-    STATES,
-    fromWallMs - PIECE_MS_MAX,
-    toWallMs,
-    JSON.stringify(agentIds),
-  ]);
+  const rows = await store.scan([STATES, fromWallMs - PIECE_MS_MAX, toWallMs, JSON.stringify(agentIds)]);
   const states = new Map(agentIds.map((id): [string, LoggedIn[]] => [id, []]));
   for (const row of rows)
     states.get(String(row['agent']))?.push({
@@ -110,5 +105,5 @@ const CALL_GROUPS = `SELECT department AS departmentId, COALESCE(enquiry, '') AS
 export async function readCallGroups(parts: RouteParts, period: Days): Promise<readonly CallGroup[]> {
   await ensureDemoHistory(parts);
   const { from, to } = periodOf(period, parts.settings.zone);
-  return (await readReplica(parts.store, [CALL_GROUPS, from, to])) as readonly (Row & CallGroup)[];
+  return (await parts.store.scan([CALL_GROUPS, from, to])) as readonly (Row & CallGroup)[];
 }

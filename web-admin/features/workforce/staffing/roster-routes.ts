@@ -1,12 +1,11 @@
 /** Routes for rosters, availability, rest rules and adherence. */
+import { addDays, instantOf, periodOf, weekdayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { mayManageAgent, maySee } from '#web-admin/auth/model/supervised.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent } from '#web-admin/site-state/model/own-seat.js';
-import { badField } from '../../recording/recordings/access-rules.js';
-import { addDays, instantOf, periodOf, weekdayOf } from '#cluster/base/calendar.js';
-import { mayManageAgent, maySee } from '#web-admin/auth/model/supervised.js';
 import { DATE_FIX, MONDAY_FIX, type AdherenceView } from './api.js';
 import { staffingErrors } from './errors.js';
 import type { Forecasts } from './forecasts.js';
@@ -205,7 +204,7 @@ export function addRosterChanges(routes: RouteRegistry, parts: RouteParts, forec
     const week = parseWeek(params);
     const { managed } = await readManaged(account, week);
     const member = managed.find(({ agentId }) => agentId === params.agentId);
-    if (member === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agent', id: params.agentId });
+    if (member === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'agent', id: params.agentId });
     checkDraft(week, body.shifts, member.neighbours);
     await saveRosters(store, week, [withDraft(member, body.shifts)], body.revision, clock.wallMs());
     identity.audit(account.accountId, 'shiftsChanged', member.agentId, 'done', { rosterWeek: week });
@@ -249,7 +248,7 @@ export function addRosterChanges(routes: RouteRegistry, parts: RouteParts, forec
       const { revision, ...value } = body;
       const agent = parts.live.directory.agents.find(({ id }) => id === agentId);
       if (agent === undefined || !mayManageAgent(account, agent.departments))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'agent', id: agentId });
       checkHours('unavailable', value.unavailable);
       for (const [at, { first, last }] of value.leave.entries()) {
         const path = `leave.${String(at)}`;

@@ -1,8 +1,7 @@
 /** Stores one row for each agent and week, so that the supervisors of different teams never conflict. */
-import type { StorePort } from '#cluster/store/store-port.js';
-import { panelErrors } from '#web-admin/errors.js';
 import { addDays } from '#cluster/base/calendar.js';
-import { queryLatest, STORE_TIMEOUT_MS } from '../supervision/department-settings.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
+import type { Store } from '#cluster/store/store.js';
 import type { Shift } from './model/shifts.js';
 
 export interface RosterRow {
@@ -26,9 +25,9 @@ const SAVE = `INSERT INTO rosters (week, agent, revision, draft, published, publ
     published_wall_ms = excluded.published_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
 
 /** Returns the rows of a week and of the weeks before and after it, which the rest rules depend on. */
-export async function readRosters(store: StorePort, week: string): Promise<readonly RosterRow[]> {
+export async function readRosters(store: Store, week: string): Promise<readonly RosterRow[]> {
   const sql = 'SELECT * FROM rosters WHERE week BETWEEN ? AND ? ORDER BY week';
-  const rows = await queryLatest(store, [sql, addDays(week, -7), addDays(week, 7)]);
+  const rows = await store.readLatest([sql, addDays(week, -7), addDays(week, 7)]);
   return rows.map((row) => ({
     week: String(row['week']),
     agentId: String(row['agent']),
@@ -45,16 +44,16 @@ export async function readRosters(store: StorePort, week: string): Promise<reado
  * @throws PANEL_CONFLICT
  */
 export async function saveRosters(
-  store: StorePort,
+  store: Store,
   week: string,
   changes: readonly RosterChange[],
   revision: number,
   nowWallMs: number,
 ): Promise<void> {
-  await store.execute([[SAVE, week, JSON.stringify(changes), revision, nowWallMs]], STORE_TIMEOUT_MS);
+  await store.writeOnce([[SAVE, week, JSON.stringify(changes), revision, nowWallMs]]);
   const contentOf = (row: RosterChange | undefined): string => JSON.stringify([row?.draft, row?.published]);
   const stored = (await readRosters(store, week)).filter((row) => row.week === week);
   const isSaved = (change: RosterChange): boolean =>
     contentOf(change) === contentOf(stored.find(({ agentId }) => agentId === change.agentId));
-  if (!changes.every(isSaved)) throw panelErrors.PANEL_CONFLICT({ what: 'the roster' });
+  if (!changes.every(isSaved)) throw requestErrors.PANEL_CONFLICT({ what: 'the roster' });
 }

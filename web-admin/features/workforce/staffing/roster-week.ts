@@ -1,12 +1,10 @@
 /** One week's roster together with everything that it is checked against. */
-// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 import { setImmediate } from 'node:timers/promises';
+import { addDays, periodOf } from '#cluster/base/calendar.js';
 import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
+import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { addDays, periodOf } from '#cluster/base/calendar.js';
-import { readReplica } from '../reports/read-history.js';
-import { DepartmentSetting, type Revised } from '../supervision/department-settings.js';
 import type { RosterAgent, RosterView } from './api.js';
 import { Coverage } from './model/coverage.js';
 import type { Demand } from './model/demand.js';
@@ -23,6 +21,7 @@ import {
 } from './model/shifts.js';
 import { datesOf, range, WEEK_SLOTS } from './model/week.js';
 import { readRosters, type RosterRow } from './roster-store.js';
+// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 
 /** The rules belong to no department, so their document has an empty key. */
 export const SITE_WIDE = '';
@@ -58,7 +57,7 @@ export async function readRosterWeek(parts: RouteParts, week: string): Promise<R
     readRules(parts),
     availabilitySetting(parts).readAll(),
     readRosters(parts.store, week),
-    readQualifications((statement) => readReplica(parts.store, statement)),
+    readQualifications((statement) => parts.store.scan(statement)),
   ]);
   // A licence or course must be valid until the end of the day.
   const dayEnds = datesOf(week).map((date) => periodOf([date, date], parts.settings.zone).to);

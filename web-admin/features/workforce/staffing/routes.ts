@@ -1,10 +1,9 @@
 /** Routes for forecasts, rosters and routing suggestions. Everything is computed on request; nothing runs in the background. */
-import { sum } from '#cluster/base/lists.js';
-import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../../recording/recordings/access-rules.js';
 import { addDays } from '#cluster/base/calendar.js';
+import { sum } from '#cluster/base/lists.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { maySee } from '#web-admin/auth/model/supervised.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { addDemoRosters } from './demo-rosters.js';
 import { Forecasts } from './forecasts.js';
 import { readCallGroups } from './history.js';
@@ -34,7 +33,7 @@ export function addStaffingRoutes(routes: RouteRegistry, parts: RouteParts): voi
       wanted !== undefined &&
       !(live.directory.departments.some(({ id }) => id === wanted) && maySee(account, [wanted]))
     )
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'department', id: wanted });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id: wanted });
     if (lostNode !== undefined && !live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === lostNode))
       throw badField('lostNode', 'the node does not exist', 'Choose one of the listed values.');
     const [all, rules] = await Promise.all([forecasts.getWeek(week), readRules(parts)]);

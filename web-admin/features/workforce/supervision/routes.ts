@@ -1,5 +1,5 @@
 /** Routes of the supervisor console and of agents' requests for help. */
-import { panelErrors } from '#web-admin/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
@@ -20,7 +20,7 @@ function addForcedState(routes: RouteRegistry, parts: RouteParts): void {
       const { agentId } = params;
       const seat = findSeatOf(live.siteSnapshot().seats, agentId);
       if (seat === undefined || !supervises(account, seat.departmentIds))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'logged-in agent', id: agentId });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'logged-in agent', id: agentId });
       const { command, success } = COMMANDS[body.state];
       const numbers = body.state === 'notReady' && body.reason !== undefined ? [body.reason] : [];
       const { outcome } = await commandPrimarySite(parts, 'commandSeat', {
@@ -41,7 +41,7 @@ function addHelpRequests(routes: RouteRegistry, { live, identity }: RouteParts):
   const getAgent = (accountName: string) => {
     const agent = findAgent(live.directory, accountName);
     if (agent === undefined)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: accountName });
+      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: accountName });
     return agent;
   };
   routes.add('POST /api/help-request', ({ session: { account } }) => {
@@ -68,7 +68,7 @@ function addHelpRequests(routes: RouteRegistry, { live, identity }: RouteParts):
     ({ params: { agentId }, session: { account } }) => {
       const request = helpRequests.findOpen(agentId);
       if (request === undefined || !supervises(account, request.departmentIds))
-        throw panelErrors.PANEL_NOT_FOUND({ what: 'open help request of agent', id: agentId });
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'open help request of agent', id: agentId });
       helpRequests.close(request, 'acknowledged', account.displayName);
       identity.audit(account.accountId, 'helpAcknowledged', agentId, 'done', {});
       return { done: true };

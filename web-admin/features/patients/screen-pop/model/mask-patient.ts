@@ -1,7 +1,7 @@
 /** Reduces a patient to what an agent sees without a grant. Pure. */
+import { maskNumber } from '#cluster/base/masks.js';
 import { ageRangeOf } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 import type { PatientSummary } from '../api.js';
 
 const SHOWN_CHARACTERS = 2;
@@ -12,11 +12,6 @@ function maskIdentifier(identifier: string): string {
   const start = identifier.length < LONG_IDENTIFIER ? '' : identifier.slice(0, SHOWN_CHARACTERS);
   const end = identifier.length > 2 * SHOWN_CHARACTERS ? identifier.slice(-SHOWN_CHARACTERS) : '';
   return start.padEnd(identifier.length - end.length, '*') + end;
-}
-
-/** Keeps the first character of a name: `张**`. */
-export function maskName(name: string): string {
-  return name.replace(/(?<=^.).*/u, '**');
 }
 
 /** Null if a year or a month of birth leaves the age open. */

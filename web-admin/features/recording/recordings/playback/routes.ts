@@ -1,9 +1,9 @@
 /** Routes that stream and export audio and transcripts. Plaintext exists only in memory, a few seconds at a time. */
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
+import { badField } from '#cluster/base/request-errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { badField } from '../access-rules.js';
 import type { PlaybackView } from '../api.js';
 import { streamArchive } from './export-archive.js';
 import { PlaybackSessions, type PlaybackSession } from './playback-sessions.js';

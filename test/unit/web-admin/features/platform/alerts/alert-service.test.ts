@@ -1,6 +1,7 @@
 /** Runs the alert services of three panels on virtual time, with no store. */
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { Store } from '#cluster/store/store.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { AlertService } from '#web-admin/features/platform/alerts/alert-service.js';
@@ -73,7 +74,7 @@ class Panels {
       peers: {
         request: async ({ nodeId, path }) => this.running.get(nodeId)!.describeForPeer(path.split('=')[1]!),
       },
-      store,
+      store: new Store(store, this.clock),
       seals: createSeals(store),
       dataKey,
       file: {

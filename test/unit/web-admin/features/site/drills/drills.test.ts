@@ -2,6 +2,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { clusterErrors } from '#cluster/errors.js';
+import { Store } from '#cluster/store/store.js';
 import type { Operation, Params } from '#ops/runner/plan.js';
 import { Runner } from '#ops/runner/runner.js';
 import type { DrillSite } from '#web-admin/features/site/drills/drill-site.js';
@@ -122,12 +123,15 @@ class Site {
         commandsOver(async (_service, method, params) => this.#answer(node, method, params)).ask(...request),
       archives: services(() => ({ backlog: [] })),
       vaults: services(() => ({ state: this.vaultState, alarms: [] })),
-      store: {
-        query: async () => [],
-        execute: async ([statement]) => {
-          this.#marker = statement?.[1];
+      store: new Store(
+        {
+          query: async () => [],
+          execute: async ([statement]) => {
+            this.#marker = statement?.[1];
+          },
         },
-      },
+        clock,
+      ),
       clock,
     };
   }

@@ -1,6 +1,6 @@
 /** Checks that phone numbers are masked by role on every route that returns them. */
+import { isMasked, maskNumber } from '#cluster/base/masks.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
-import { isMasked, maskNumber } from '#web-admin/auth/model/mask-numbers.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 

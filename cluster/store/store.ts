@@ -1,0 +1,77 @@
+/** The store as the features use it: with typed rows, deadlines, and retries that outlast a leader election. */
+import type { Clock } from '../base/clock.js';
+import { RqliteConfigVersions } from './config/rqlite-config-versions.js';
+import { retryDuringElection } from './retry-during-election.js';
+import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
+
+const DEADLINE_MS = 5000;
+const SCAN_DEADLINE_MS = 10_000;
+/** How long a read waits for the leader if the replica can answer instead. */
+const LEADER_DEADLINE_MS = 2000;
+
+/** Matches the values of a JSON array that is passed as one parameter: `WHERE id IN ${LISTED}`. */
+export const LISTED = '(SELECT value FROM json_each(?))';
+
+/**
+ * Each method throws the errors of `StorePort`. The type parameter of a read describes the statement's columns, and is
+ * not checked.
+ */
+export class Store {
+  /** For code that sets its own deadlines, such as backup and re-encryption. */
+  readonly port: StorePort;
+  readonly configVersions: RqliteConfigVersions;
+  readonly #clock: Clock;
+  readonly #deadlineMs: number;
+
+  constructor(port: StorePort, clock: Clock, deadlineMs = DEADLINE_MS) {
+    this.port = port;
+    this.configVersions = new RqliteConfigVersions({ store: port, clock, deadlineMs });
+    this.#clock = clock;
+    this.#deadlineMs = deadlineMs;
+  }
+
+  /** Returns the same store with another deadline for each request. */
+  within(deadlineMs: number): Store {
+    return new Store(this.port, this.#clock, deadlineMs);
+  }
+
+  /** Executes one transaction, which must be safe to repeat: it is retried during an election. */
+  write(statements: readonly Statement[]): Promise<void> {
+    return retryDuringElection(this.#clock, () => this.writeOnce(statements));
+  }
+
+  /** Executes one transaction without a retry. If this rejects, the transaction may still have been committed. */
+  writeOnce(statements: readonly Statement[]): Promise<void> {
+    return this.port.execute(statements, this.#deadlineMs);
+  }
+
+  /** Reads from the leader, and waits for one during an election. Use it to read the result of a write. */
+  read<T = Row>(statement: Statement): Promise<readonly T[]> {
+    return retryDuringElection(this.#clock, () => this.readOnce<T>(statement));
+  }
+
+  /** Reads without a retry, by default from the leader. */
+  readOnce<T = Row>(statement: Statement, level: ReadLevel = 'weak'): Promise<readonly T[]> {
+    return this.#query(statement, level, this.#deadlineMs);
+  }
+
+  /** Reads from this node's replica, which needs no leader and may lack the latest writes. */
+  readReplica<T = Row>(statement: Statement): Promise<readonly T[]> {
+    return this.#query(statement, 'none', this.#deadlineMs);
+  }
+
+  /** Reads from the leader, so that users see their own changes, or from the replica if that fails. */
+  readLatest<T = Row>(statement: Statement): Promise<readonly T[]> {
+    const deadlineMs = Math.min(this.#deadlineMs, LEADER_DEADLINE_MS);
+    return this.#query<T>(statement, 'weak', deadlineMs).catch(() => this.readReplica<T>(statement));
+  }
+
+  /** Reads from the replica, with enough time for a report over many rows. */
+  scan<T = Row>(statement: Statement): Promise<readonly T[]> {
+    return this.#query(statement, 'none', Math.max(this.#deadlineMs, SCAN_DEADLINE_MS));
+  }
+
+  #query<T>(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly T[]> {
+    return this.port.query(statement, level, deadlineMs) as Promise<readonly T[]>;
+  }
+}
