@@ -336,7 +336,7 @@ module.exports = {
         CONTRACTS,
         '^cluster/(openpgp|pki)/',
         '^cluster/sm/(sm2|sm4|recording-envelope)[.]ts$',
-        '^cluster/audit/(verify[^/]*|audit-types)[.]ts$',
+        '^cluster/audit/verify[^/]*[.]ts$',
         '^firmware-config/',
       ],
     ),

@@ -17,11 +17,16 @@ import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
 import { votersOf } from './base/site-layout.js';
 import { implement, socketClient, type Handlers } from './base/contract.js';
-import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
+import {
+  NODE_SERVICE_CONTRACT,
+  type NodeReport,
+  type NodeServiceContract,
+  type PeerStatus,
+} from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '#firmware-config/derive/site-nodes.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
 import { epochFiles } from '#firmware-config/paths/epoch-files.js';
-import { raftLoopback } from '#firmware-config/render/rqlited-arguments.js';
+import { raftLoopback } from '#firmware-config/services/rqlited-arguments.js';
 import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
 import { restartFolder } from '#firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
@@ -32,8 +37,8 @@ import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
 import { DrControl } from './dr/dr-control.js';
 import { EpochFile } from './dr/epoch-file.js';
-import { EpochKeeper, type PeerStatus } from './dr/epoch-keeper.js';
-import { SiteLease } from './dr/site-lease.js';
+import { EpochKeeper } from './dr/epoch-keeper.js';
+import { SiteLease } from './site-role/site-lease.js';
 import { clusterErrors } from './errors.js';
 import {
   HealthMonitor,
@@ -49,7 +54,7 @@ import { Readiness } from './health/readiness.js';
 import { PersistentFailureDetector } from './health/persistent-failure.js';
 import { QuorumMonitor } from './health/quorum-monitor.js';
 import { ReplicaMonitor } from './health/replica-monitor.js';
-import { describeNode, writeNodeReport, type NodeReport } from './health/node-report.js';
+import { describeNode, writeNodeReport } from './health/node-report.js';
 import { requestRestart } from './health/restart-command.js';
 import { RelayStallDetector } from './health/stuck-relay.js';
 import { ReplicaGuard } from './live-state/retained-replica.js';

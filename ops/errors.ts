@@ -1,7 +1,17 @@
-/** Error catalogue of `ops`: errors from starting or operating a lab site, each with the operator's next action. */
+/** Error catalogue of `ops`: errors of the host service, the commands and the lab, each with the operator's next action. */
 import { defineErrors } from '#cluster/base/errors.js';
 
 export const opsErrors = defineErrors({
+  HOST_BAD_COMMAND: {
+    message: '{field}: {problem}',
+    action: 'Correct the field and try again. Nothing was changed.',
+    retryable: false,
+  },
+  HOST_CAPACITY_FAILED: {
+    message: 'the call capacity could not be measured: {problem}',
+    action: 'Check that the media relay is up and the machine is idle, then measure again.',
+    retryable: true,
+  },
   VAULT_PIN_INPUT: {
     message: 'cannot read the PIN: {problem}',
     action: 'Type the PIN at the prompt, or pass it as one line on standard input.',

@@ -7,7 +7,6 @@ import type { Log } from '../base/log.js';
 import { implement } from '../base/contract.js';
 import { every } from '../base/every.js';
 import type { Credentials } from '../pki/credentials.js';
-import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { StorePort } from '../store/store-port.js';
 import type {
   AccessReport,
@@ -18,7 +17,7 @@ import type {
   VerificationState,
 } from './audit-port.js';
 import { AuditStore } from './audit-store.js';
-import type { AuditProof, StoredEntry } from './audit-types.js';
+import type { AuditEntry, AuditProof, StoredEntry } from '../contracts/audit.js';
 import { Auditor, isDamaged, type AuditorOptions } from './auditor.js';
 import { collectEvidence } from './collect-evidence.js';
 import { Cosigner, EARLIER_ROOTS_MAX } from './cosigner.js';

@@ -1,6 +1,5 @@
 /** The audit log, as the panel's features use it. */
-import type { AuditEntry } from '../store/identity/identity-port.js';
-import type { AuditProof, SignedHead, TreeHead } from './audit-types.js';
+import type { AuditEntry, AuditProof, SignedHead, TreeHead } from '../contracts/audit.js';
 
 export type { AuditProof };
 

@@ -4,10 +4,9 @@
  */
 import { findJson } from '../base/json.js';
 import { findInvalidParam } from '../base/params.js';
-import type { AuditEntry } from '../store/identity/identity-port.js';
+import type { AuditEntry, SignedHead, StoredEntry } from '../contracts/audit.js';
 import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { AuditFilter } from './audit-port.js';
-import type { SignedHead, StoredEntry } from './audit-types.js';
 import { signedHeadSchema } from './verify-proof.js';
 
 const DEADLINE_MS = 5000;

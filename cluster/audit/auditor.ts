@@ -5,7 +5,7 @@
 import { describeErrorChain } from '../base/errors.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditReport, FoundEntry, LogReport, VerificationState } from './audit-port.js';
-import type { SignedHead, StoredEntry } from './audit-types.js';
+import type { SignedHead, StoredEntry } from '../contracts/audit.js';
 import { collectEvidence, type CollectedLog, type EvidenceSources } from './collect-evidence.js';
 import {
   ACCESS_ACTIONS,

@@ -2,7 +2,7 @@
 import { waitAtMost, type Clock } from '../base/clock.js';
 import type { VaultStatus } from '../contracts/key-vault.js';
 import type { AuditStore } from './audit-store.js';
-import type { Evidence, LogEvidence, SignedHead } from './audit-types.js';
+import type { Evidence, LogEvidence, SignedHead } from '../contracts/audit.js';
 import type { KnownHeads } from './peer-contract.js';
 
 export interface HeadSource<Answer> {

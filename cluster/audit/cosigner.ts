@@ -6,7 +6,7 @@ import { withoutRetiredCas } from '../base/ca-file.js';
 import { createSerialQueue } from '../base/serial-queue.js';
 import type { Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';
-import type { SignedHead, TreeHead } from './audit-types.js';
+import type { SignedHead, TreeHead } from '../contracts/audit.js';
 import { findFileText, replaceFile } from '../base/durable-file.js';
 import { auditErrors } from './errors.js';
 import { isConsistent } from './merkle.js';

@@ -20,7 +20,7 @@ import { allCasOf } from '../base/ca-file.js';
 import type { Credentials } from '../pki/credentials.js';
 import { signValue, type Signature } from '../pki/signature.js';
 import type { AuditStore } from './audit-store.js';
-import type { Evidence, StoredEntry } from './audit-types.js';
+import type { Evidence, StoredEntry } from '../contracts/audit.js';
 import type { CollectedEvidence } from './collect-evidence.js';
 import { auditErrors } from './errors.js';
 import { signatureSchema, signedHeadSchema } from './verify-proof.js';

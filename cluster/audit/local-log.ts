@@ -3,8 +3,8 @@ import { canonicalize } from 'json-canonicalize';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { Rng } from '../base/rng.js';
+import type { AuditEntry } from '../contracts/audit.js';
 import { JobRunner } from '../jobs/job.js';
-import type { AuditEntry } from '../store/identity/identity-port.js';
 import { auditErrors } from './errors.js';
 import { BATCH_MAX, LogFile } from './log-file.js';
 

@@ -5,7 +5,7 @@ import type { Client } from '../base/contract.js';
 import { JobRunner } from '../jobs/job.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { Signature } from '../pki/signature.js';
-import type { SignedHead } from './audit-types.js';
+import type { SignedHead } from '../contracts/audit.js';
 import type { LocalLog } from './local-log.js';
 import { proveConsistency } from './merkle.js';
 import type { AuditPeerContract } from './peer-contract.js';

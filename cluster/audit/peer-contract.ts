@@ -2,7 +2,7 @@
 import { method } from '../base/contract.js';
 import { array, integer, text } from '../base/params.js';
 import type { Signature } from '../pki/signature.js';
-import type { EarlierRoot, SignedHead } from './audit-types.js';
+import type { EarlierRoot, SignedHead } from '../contracts/audit.js';
 import { signedHeadSchema } from './verify-proof.js';
 
 export type CosignAnswer =

@@ -9,7 +9,7 @@ import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditStore } from './audit-store.js';
-import type { SignedHead } from './audit-types.js';
+import type { SignedHead } from '../contracts/audit.js';
 import { findFileText } from '../base/durable-file.js';
 import { JobRunner } from '../jobs/job.js';
 import type { LocalLog } from './local-log.js';

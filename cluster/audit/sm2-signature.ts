@@ -5,7 +5,7 @@
 import type { Credentials } from '../pki/credentials.js';
 import { findSigner, signedBytes, signValue, type Signature } from '../pki/signature.js';
 import { deriveSm2Key, isSm2Signature, signSm2, sm2PublicKeyOf } from '../sm/sm2.js';
-import type { Sm2Signature, TreeHead } from './audit-types.js';
+import type { Sm2Signature, TreeHead } from '../contracts/audit.js';
 
 const PURPOSE = 'audit head';
 const KEY_PURPOSE = 'audit SM2 key';

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { formatServiceName } from '../pki/credentials.js';
 import { findSigner } from '../pki/signature.js';
 import type { AuditReport, FoundEntry, LogReport } from './audit-port.js';
-import type { LogEvidence, StoredEntry } from './audit-types.js';
+import type { LogEvidence, StoredEntry } from '../contracts/audit.js';
 import { auditErrors } from './errors.js';
 import { MANIFEST_PURPOSE, readExportEntries, readExportHeader, type ExportHeader } from './export-file.js';
 import { ACCESS_ACTIONS, isVerified, LogVerifier, summarise, toFoundEntry } from './verify-log.js';

@@ -1,9 +1,15 @@
 /** Verifies a stream of entries against signed heads, and locates the first problem. The panel and the CLI share it. Pure. */
 import { findJson } from '../base/json.js';
 import { findInvalidParam } from '../base/params.js';
-import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { AuditReport, FoundEntry, LogProblem, LogReport } from './audit-port.js';
-import type { EarlierRoot, Evidence, LogEvidence, StoredEntry, TreeHead } from './audit-types.js';
+import type {
+  AuditEntry,
+  EarlierRoot,
+  Evidence,
+  LogEvidence,
+  StoredEntry,
+  TreeHead,
+} from '../contracts/audit.js';
 import { Frontier, hashLeaf } from './merkle.js';
 import { SealChecker } from './seal.js';
 import { entrySchema, findHeadSigners, nodeOfLog, type HeadSigners } from './verify-proof.js';

@@ -3,7 +3,7 @@ import { canonicalize } from 'json-canonicalize';
 import { array, findInvalidParam, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import { formatServiceName, type Credentials } from '../pki/credentials.js';
 import { findSigner, signValue, type Signature } from '../pki/signature.js';
-import type { AuditProof, SignedHead, TreeHead } from './audit-types.js';
+import type { AuditProof, SignedHead, TreeHead } from '../contracts/audit.js';
 import { hashLeaf, isConsistent, isIncluded } from './merkle.js';
 import { isSm2HeadSignature } from './sm2-signature.js';
 

@@ -7,6 +7,22 @@ import type {
   TelephonyTrunk,
 } from '#firmware-config/schema/telephony.js';
 
+export interface ConfigVersion {
+  readonly kind: string;
+  /** Sequential within its kind, starting at 1. */
+  readonly version: number;
+  /** SHA-256 of `json`, in hexadecimal. */
+  readonly sha256: string;
+  readonly createdBy: string;
+  readonly createdWallMs: number;
+  readonly isActive: boolean;
+  readonly activatedBy: string | null;
+  /** Time of the most recent activation. */
+  readonly activatedWallMs: number | null;
+  /** This version was rolled back and has not been activated since. Later rollbacks skip it. */
+  readonly isRolledBack: boolean;
+}
+
 /** The version of a configuration that a node is using. */
 export interface ControlConfig<Config> {
   /** 0 means that the initial setup is in use. */
@@ -111,3 +127,4 @@ export interface ControlDryRun {
     readonly emergenciesLost: readonly string[];
   };
 }
+//use

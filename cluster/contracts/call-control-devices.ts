@@ -3,7 +3,6 @@ import type { DeviceChange, DeviceOptions } from '#firmware-config/schema/device
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';
 import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
-import type { ConfigVersion } from '../store/config/config-versions-port.js';
 import { method } from '../base/contract.js';
 import {
   anyValue,
@@ -17,6 +16,7 @@ import {
   text,
   type Schema,
 } from '../base/params.js';
+import type { ConfigVersion } from './call-control-config.js';
 
 interface Listed {
   /** A fingerprint that the client sends back with a change, to detect concurrent edits. */

@@ -2,10 +2,15 @@
  * Results of call control's status methods. A panel also receives them from the other nodes, which may run another
  * release: it ignores unknown fields, and fields that older releases lack are optional.
  */
-import type { LiveRecordsStatus } from '../live-state/live-records-port.js';
 import type { ControlConference } from './call-control-conference.js';
 import type { ServiceAlarm } from './recorder.js';
 import type { SpeechStatus } from './speech.js';
+
+export interface LiveRecordsStatus {
+  readonly isReachable: boolean;
+  /** Number of records whose latest value has not been written to Redis. */
+  readonly unsent: number;
+}
 
 export interface ControlParty {
   readonly kind: 'trunk' | 'seat';
@@ -266,3 +271,4 @@ export interface ControlSnapshot {
   readonly trunks: readonly ControlTrunk[];
   readonly queue: readonly ControlEntry[];
 }
+//use

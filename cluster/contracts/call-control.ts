@@ -3,8 +3,13 @@ import type { Flows } from '#firmware-config/flows/model/flow-types.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';
 import type { StaffChange } from '#firmware-config/schema/telephony.js';
-import type { ConfigVersion } from '../store/config/config-versions-port.js';
-import type { ControlConfig, ControlDirectory, ControlDryRun, RuleReason } from './call-control-config.js';
+import type {
+  ConfigVersion,
+  ControlConfig,
+  ControlDirectory,
+  ControlDryRun,
+  RuleReason,
+} from './call-control-config.js';
 import type {
   ControlCall,
   ControlDrStatus,

@@ -4,7 +4,7 @@
  * A person signs a statement by signing the UTF-8 bytes of its canonical JSON (RFC 8785). With a passkey, the WebAuthn
  * challenge is the SHA-256 of those bytes.
  */
-import type { AuditProof, TreeHead } from '../audit/audit-types.js';
+import type { AuditProof, TreeHead } from './audit.js';
 import type { Signature } from '../pki/signature.js';
 import { method } from '../base/contract.js';
 import {

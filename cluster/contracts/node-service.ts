@@ -1,11 +1,170 @@
 /** The contract of the node service's admin socket. An invalid parameter is rejected with NODE_BAD_COMMAND. */
-import type { PeerStatus } from '../dr/epoch-keeper.js';
-import type { EpochReport } from '../dr/epoch-state.js';
-import type { NodeReport } from '../health/node-report.js';
-import type { LossWindow } from '../health/replica-monitor.js';
-import type { OwnershipStatus } from '../ownership/ownership.js';
 import { method } from '../base/contract.js';
 import { boolean, oneOf, optional, string, text } from '../base/params.js';
+
+/** cluster/ownership/ownership-state.ts describes the states. */
+export type OwnershipStateName =
+  | 'Other'
+  | 'Preparing'
+  | 'Doubting'
+  | 'Yielding'
+  | 'Taker'
+  | 'Settled'
+  | 'Offering'
+  | 'Leaving'
+  | 'Superseded';
+
+/**
+ * - promoting: the old site may no longer write, and the store is being recovered.
+ * - returning: the voters are being restored.
+ * - handingBack: the fence is lifted. The DR site accepts calls until the primary site does.
+ */
+export type DrPhase = 'waiting' | 'promoting' | 'serving' | 'returning' | 'handingBack';
+
+/**
+ * - sole: recovered from this node's replica as the only voter.
+ * - salvage: the outdated replica is open on private ports, and its records are being merged.
+ * - replica: a non-voter, so that a site that fails again cannot take the quorum from the DR site.
+ */
+export type StoreMode = 'voter' | 'sole' | 'salvage' | 'replica';
+
+/** Rows of an outdated replica that were not merged, and that the current store lacks or has in another version. */
+export interface UnmergedRows {
+  readonly table: string;
+  readonly count: number;
+  /** The primary keys of the first few. */
+  readonly keys: readonly string[];
+}
+
+export interface SalvageReport {
+  readonly mergedRows: number;
+  readonly unmerged: readonly UnmergedRows[];
+}
+
+export interface EpochState {
+  readonly epoch: number;
+  /** The epoch in which the Raft directory in use was created. Older directories are kept. */
+  readonly folderEpoch: number;
+  readonly storeMode: StoreMode;
+  /** Always `waiting` at the primary site. */
+  readonly phase: DrPhase;
+  /** The DR site was serving when this node last heard from it. */
+  readonly isFenced: boolean;
+  /** The start of the newest call that the DR replica had at the promotion; 0 if unknown. */
+  readonly replicatedWallMs: number;
+  /** The operation that promoted this node. */
+  readonly promotionId?: string;
+  /** That promotion is a drill, so the primary site keeps its calls and callbacks. */
+  readonly isDrill?: boolean;
+  /**
+   * The unfinished work that this node has inherited is not held yet (dr/held-work.ts), so the node must send nothing. In a
+   * drill this lasts until the failback, unless the primary site stops responding.
+   */
+  readonly mustHoldWork?: boolean;
+  readonly salvage?: SalvageReport;
+}
+
+/** What a node tells the other nodes. */
+export interface EpochReport extends EpochState {
+  readonly wallMs: number;
+  /** rqlited runs with the identity that the state requires, has a leader and has caught up. */
+  readonly isStoreReady: boolean;
+  /** Why the node is not making progress. */
+  readonly problem?: string;
+}
+
+export interface OwnershipStatus {
+  readonly homeNodeId: string;
+  readonly address: string;
+  readonly state: OwnershipStateName;
+  readonly generation: number;
+  readonly holder: string;
+  readonly isMaster: boolean;
+  readonly isOnInterface: boolean;
+  /**
+   * This node is yielding the address because the partner is alive but its advertisements have not arrived for a
+   * second.
+   */
+  readonly isPathLost: boolean;
+  /** Time since the partner's heartbeat last advanced. Absent if it never has. */
+  readonly partnerSilentMs?: number;
+  /** Why the partner is not ready to receive the address. Absent if it is ready. */
+  readonly partnerUnreadyReason?: string;
+}
+
+export interface DaemonHealth {
+  readonly name: string;
+  /** `starting` means that the daemon responds but is not ready yet. */
+  readonly state: 'up' | 'starting' | 'down';
+  /** Human-readable detail, such as "leader of term 3" or "replica of 10.77.0.2 in sync". */
+  readonly detail: string;
+  /** When the daemon entered this state, as far as this process or the daemon knows. */
+  readonly sinceWallMs?: number;
+  /** Set if the daemon is down although its process exists: it accepts connections but does not respond. */
+  readonly isSilent?: true;
+}
+
+/** What was measured about the loss of some nodes. */
+export interface LossWindow {
+  /** Since the last of those nodes responded. */
+  readonly respondedMs: number;
+  /** An upper bound: from the last moment at which the replica had every write, to the first poll that they all missed. */
+  readonly rpoMs: number | null;
+}
+
+export interface ReplicaStatus {
+  readonly nodeId: string;
+  /** The store has answered within the last few seconds, with or without a leader. */
+  readonly isResponding: boolean;
+  /** The time and content of its last answer. */
+  readonly answeredWallMs: number;
+  readonly isLeader: boolean;
+  readonly term: number;
+  readonly appliedIndex: number;
+  /** Log entries that the last known leader had applied and this replica has not. */
+  readonly behindEntries: number;
+  /** The age of the oldest of those entries, accurate to one poll interval. */
+  readonly lagMs: number;
+}
+
+export interface ReportedAddress {
+  readonly address: string;
+  /** Whether this node currently holds the address. */
+  readonly isHeld: boolean;
+  /** The partner holds the address, but its VRRP advertisements do not reach this node. */
+  readonly isPathLost?: boolean;
+  /** Incremented at each change of owner. Absent if the address is not shared with a partner. */
+  readonly generation?: number;
+}
+
+/** A voting-only node, as seen from this node. */
+export interface ReportedVoter {
+  readonly nodeId: string;
+  readonly isUp: boolean;
+}
+
+export interface NodeReport {
+  readonly summary: string;
+  readonly daemons: readonly DaemonHealth[];
+  readonly serviceAddresses: readonly ReportedAddress[];
+  readonly voters: readonly ReportedVoter[];
+  /** The stores of all nodes, as seen from this node. */
+  readonly replicas?: readonly ReplicaStatus[];
+  /** When this node became isolated (cluster/site-role), or null if it is not isolated. */
+  readonly isolatedSinceWallMs: number | null;
+  /** Whether this node is fenced because the DR site serves the hospital. */
+  readonly isFenced: boolean;
+}
+
+export interface PeerStatus {
+  readonly nodeId: string;
+  /** The time since the last response; null if there has been none since the node service started. */
+  readonly silentMs: number | null;
+  /** How far the peer's clock was ahead of this node's. */
+  readonly clockAheadMs: number;
+  /** Null unless the peer has responded within the last few seconds. */
+  readonly report: EpochReport | null;
+}
 
 export interface NodeServiceStatus extends NodeReport {
   /** Empty if the node has no partner. */
@@ -55,3 +214,10 @@ export const NODE_SERVICE_CONTRACT = {
 };
 
 export type NodeServiceContract = typeof NODE_SERVICE_CONTRACT;
+//use
+//use
+//use
+//use
+//use
+//use
+//use

@@ -6,9 +6,9 @@
  * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts), or of transcript lines.
  */
 import type { Signature } from '../pki/signature.js';
-import type { CryptoProfile } from '../store/crypto-profile.js';
 import { method } from '../base/contract.js';
 import { array, integer, object, oneOf, optional, text, type Schema } from '../base/params.js';
+import type { CryptoProfile } from './crypto-profiles.js';
 import { transcriptLine } from './transcript.js';
 
 export const RETENTION_CLASSES = ['emergency', 'outpatient', 'inpatient'] as const;

@@ -64,3 +64,10 @@ export const UPGRADE_CONTRACT = {
 
 export type UpgradeContract = typeof UPGRADE_CONTRACT;
 export type UpgradeRequest = ParamsOf<UpgradeContract['advanceUpgrade']>;
+
+/** Whether the machine is between two releases. The job runs during the whole of these phases. */
+export function isUnsettled({ phase }: UpgradeAttempt): boolean {
+  return phase === 'switching' || phase === 'trial' || phase === 'rollingBack';
+}
+
+//use

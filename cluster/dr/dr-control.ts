@@ -2,12 +2,10 @@
 import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
-import type { DrStatus } from '../contracts/node-service.js';
-import type { LossWindow } from '../health/replica-monitor.js';
+import type { DrPhase, DrStatus, LossWindow, PeerStatus } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import type { EpochKeeper, PeerStatus } from './epoch-keeper.js';
-import type { DrPhase } from './epoch-state.js';
+import type { EpochKeeper } from './epoch-keeper.js';
 import { drErrors } from './errors.js';
 import { assertMayFailBack, assertMayPromote, assertIsDrNode } from './preconditions.js';
 

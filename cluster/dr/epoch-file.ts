@@ -3,8 +3,9 @@
  * two in disagreement. A node that has never seen a promotion has no such file.
  */
 import { findFileText, replaceFile } from '../base/durable-file.js';
+import type { EpochState } from '../contracts/node-service.js';
 import { drErrors } from './errors.js';
-import { FIRST_EPOCH, renderLaunch, type EpochState, type StoreTopology } from './epoch-state.js';
+import { FIRST_EPOCH, renderLaunch, type StoreTopology } from './epoch-state.js';
 
 /** The user of rqlited reads the file. */
 const MODE = 0o644;

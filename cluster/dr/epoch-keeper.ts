@@ -7,9 +7,10 @@ import { findFileText } from '../base/durable-file.js';
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
 import type { Log } from '../base/log.js';
+import type { EpochReport, PeerStatus } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import { decideAfterReport, raftIdOf, type EpochReport, type StoreTopology } from './epoch-state.js';
+import { decideAfterReport, raftIdOf, type StoreTopology } from './epoch-state.js';
 import { HOLD_UNFINISHED, planEndMerge } from './held-work.js';
 import { salvageRecords } from './salvage.js';
 
@@ -31,16 +32,6 @@ export interface EpochKeeperOptions {
   readonly onFenceChanged: (isFenced: boolean) => void;
   readonly clock: Clock;
   readonly log: Log;
-}
-
-export interface PeerStatus {
-  readonly nodeId: string;
-  /** The time since the last response; null if there has been none since the node service started. */
-  readonly silentMs: number | null;
-  /** How far the peer's clock was ahead of this node's. */
-  readonly clockAheadMs: number;
-  /** Null unless the peer has responded within the last few seconds. */
-  readonly report: EpochReport | null;
 }
 
 const POLL_INTERVAL_MS = 1500;

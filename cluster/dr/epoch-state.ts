@@ -10,60 +10,11 @@
  *     other nodes:  voter ──higher epoch──► salvage ──merged──► replica ──failback──► voter
  */
 import { epochPorts, salvagePorts } from '../base/epoch-ports.js';
-
-/**
- * - promoting: the old site may no longer write, and the store is being recovered.
- * - returning: the voters are being restored.
- * - handingBack: the fence is lifted. The DR site accepts calls until the primary site does.
- */
-export type DrPhase = 'waiting' | 'promoting' | 'serving' | 'returning' | 'handingBack';
+import type { DrPhase, EpochState } from '../contracts/node-service.js';
 
 /** Whether the primary site may serve the hospital while the DR site is in this phase. */
 export function isPrimarySiteActive(phase: DrPhase): boolean {
   return phase === 'waiting' || phase === 'handingBack';
-}
-
-/**
- * - sole: recovered from this node's replica as the only voter.
- * - salvage: the outdated replica is open on private ports, and its records are being merged.
- * - replica: a non-voter, so that a site that fails again cannot take the quorum from the DR site.
- */
-export type StoreMode = 'voter' | 'sole' | 'salvage' | 'replica';
-
-/** Rows of an outdated replica that were not merged, and that the current store lacks or has in another version. */
-export interface UnmergedRows {
-  readonly table: string;
-  readonly count: number;
-  /** The primary keys of the first few. */
-  readonly keys: readonly string[];
-}
-
-export interface SalvageReport {
-  readonly mergedRows: number;
-  readonly unmerged: readonly UnmergedRows[];
-}
-
-export interface EpochState {
-  readonly epoch: number;
-  /** The epoch in which the Raft directory in use was created. Older directories are kept. */
-  readonly folderEpoch: number;
-  readonly storeMode: StoreMode;
-  /** Always `waiting` at the primary site. */
-  readonly phase: DrPhase;
-  /** The DR site was serving when this node last heard from it. */
-  readonly isFenced: boolean;
-  /** The start of the newest call that the DR replica had at the promotion; 0 if unknown. */
-  readonly replicatedWallMs: number;
-  /** The operation that promoted this node. */
-  readonly promotionId?: string;
-  /** That promotion is a drill, so the primary site keeps its calls and callbacks. */
-  readonly isDrill?: boolean;
-  /**
-   * The unfinished work that this node has inherited is not held yet (held-work.ts), so the node must send nothing. In a
-   * drill this lasts until the failback, unless the primary site stops responding.
-   */
-  readonly mustHoldWork?: boolean;
-  readonly salvage?: SalvageReport;
 }
 
 export const FIRST_EPOCH: EpochState = {
@@ -74,15 +25,6 @@ export const FIRST_EPOCH: EpochState = {
   isFenced: false,
   replicatedWallMs: 0,
 };
-
-/** What a node tells the other nodes. */
-export interface EpochReport extends EpochState {
-  readonly wallMs: number;
-  /** rqlited runs with the identity that the state requires, has a leader and has caught up. */
-  readonly isStoreReady: boolean;
-  /** Why the node is not making progress. */
-  readonly problem?: string;
-}
 
 /** Returns the state of a node that has heard from another node. */
 export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNode: boolean): EpochState {

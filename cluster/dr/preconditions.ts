@@ -1,6 +1,5 @@
 /** Decides whether a promotion or a failback may proceed. The panel and the node service both check. Pure. */
-import type { DrStatus } from '../contracts/node-service.js';
-import type { PeerStatus } from './epoch-keeper.js';
+import type { DrStatus, PeerStatus } from '../contracts/node-service.js';
 import { drErrors } from './errors.js';
 
 const MIB = 1024 * 1024;

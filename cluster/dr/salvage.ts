@@ -3,8 +3,8 @@
  * Safe to repeat. What protects a person or a recording is merged first and wins. Settings, and changes that end a
  * protection, are only listed, because a person must decide which version applies.
  */
+import type { SalvageReport, UnmergedRows } from '../contracts/node-service.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
-import type { SalvageReport, UnmergedRows } from './epoch-state.js';
 import { HOLD_UNFINISHED, OUTBOX_RANK, RECIPIENT_RANK } from './held-work.js';
 import { dropOtherPeople, dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
 import { dropErased, planAccount } from './merge-protections.js';

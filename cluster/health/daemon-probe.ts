@@ -6,19 +6,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { createConnection, type NetConnectOpts } from 'node:net';
 import type { Clock, Timer } from '../base/clock.js';
+import type { DaemonHealth } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
-
-export interface DaemonHealth {
-  readonly name: string;
-  /** `starting` means that the daemon responds but is not ready yet. */
-  readonly state: 'up' | 'starting' | 'down';
-  /** Human-readable detail, such as "leader of term 3" or "replica of 10.77.0.2 in sync". */
-  readonly detail: string;
-  /** When the daemon entered this state, as far as this process or the daemon knows. */
-  readonly sinceWallMs?: number;
-  /** Set if the daemon is down although its process exists: it accepts connections but does not respond. */
-  readonly isSilent?: true;
-}
 
 export interface DaemonProbe {
   readonly name: string;

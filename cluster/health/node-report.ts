@@ -3,37 +3,7 @@
  * partial report.
  */
 import { renameSync, writeFileSync } from 'node:fs';
-import type { DaemonHealth } from './daemon-probe.js';
-import type { ReplicaStatus } from './replica-monitor.js';
-
-export interface ReportedAddress {
-  readonly address: string;
-  /** Whether this node currently holds the address. */
-  readonly isHeld: boolean;
-  /** The partner holds the address, but its VRRP advertisements do not reach this node. */
-  readonly isPathLost?: boolean;
-  /** Incremented at each change of owner. Absent if the address is not shared with a partner. */
-  readonly generation?: number;
-}
-
-/** A voting-only node, as seen from this node. */
-export interface ReportedVoter {
-  readonly nodeId: string;
-  readonly isUp: boolean;
-}
-
-export interface NodeReport {
-  readonly summary: string;
-  readonly daemons: readonly DaemonHealth[];
-  readonly serviceAddresses: readonly ReportedAddress[];
-  readonly voters: readonly ReportedVoter[];
-  /** The stores of all nodes, as seen from this node. */
-  readonly replicas?: readonly ReplicaStatus[];
-  /** When this node became isolated (cluster/site-role), or null if it is not isolated. */
-  readonly isolatedSinceWallMs: number | null;
-  /** Whether this node is fenced because the DR site serves the hospital. */
-  readonly isFenced: boolean;
-}
+import type { DaemonHealth, NodeReport, ReportedAddress } from '../contracts/node-service.js';
 
 function listed(words: readonly string[]): string {
   return words.join(' and ');

@@ -3,7 +3,7 @@
  * moving the addresses. If restarts do not help, the node would hold an address without answering calls
  * (docs/adr/0037).
  */
-import type { DaemonHealth } from './daemon-probe.js';
+import type { DaemonHealth } from '../contracts/node-service.js';
 
 /** A node cannot serve calls if any of these is down. */
 const SERVICES = ['sip-engine', 'rtpengine', 'calls'] as const;

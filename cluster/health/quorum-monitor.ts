@@ -1,6 +1,6 @@
 /** Tracks whether this node can reach a quorum. Without one, its store has no leader. */
 import type { Clock } from '../base/clock.js';
-import type { DaemonHealth } from './daemon-probe.js';
+import type { DaemonHealth } from '../contracts/node-service.js';
 
 /** Longer than a leader election. */
 const CUT_OFF_MS = 3000;

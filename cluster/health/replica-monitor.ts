@@ -3,34 +3,12 @@
  * runs in the node service, so its results do not depend on any admin process. No failover decision uses them.
  */
 import type { Clock } from '../base/clock.js';
+import type { LossWindow, ReplicaStatus } from '../contracts/node-service.js';
 import type { RaftStatus } from '../store/rqlite-client.js';
-
-export interface ReplicaStatus {
-  readonly nodeId: string;
-  /** The store has answered within the last few seconds, with or without a leader. */
-  readonly isResponding: boolean;
-  /** The time and content of its last answer. */
-  readonly answeredWallMs: number;
-  readonly isLeader: boolean;
-  readonly term: number;
-  readonly appliedIndex: number;
-  /** Log entries that the last known leader had applied and this replica has not. */
-  readonly behindEntries: number;
-  /** The age of the oldest of those entries, accurate to one poll interval. */
-  readonly lagMs: number;
-}
 
 export interface WatchedReplica {
   readonly id: string;
   readonly store: { raftStatus(deadlineMs: number): Promise<RaftStatus> };
-}
-
-/** What was measured about the loss of some nodes. */
-export interface LossWindow {
-  /** Since the last of those nodes responded. */
-  readonly respondedMs: number;
-  /** An upper bound: from the last moment at which the replica had every write, to the first poll that they all missed. */
-  readonly rpoMs: number | null;
 }
 
 const POLL_INTERVAL_MS = 1000;

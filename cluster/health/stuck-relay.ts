@@ -4,7 +4,7 @@
  * for good, even if the process resumes (docs/adr/0036). After a restart it restores all of them within half a second.
  */
 import type { Clock } from '../base/clock.js';
-import type { DaemonHealth } from './daemon-probe.js';
+import type { DaemonHealth } from '../contracts/node-service.js';
 
 /**
  * A 208 KiB socket buffer holds 277 G.711 packets (20 ms, 160 bytes of payload, 768 bytes of buffer each), or 5.5 s of

@@ -3,6 +3,7 @@
  * restart, and by the partner, whose replica has them a millisecond later. Each record is JSON in a format defined by
  * its writer.
  */
+import type { LiveRecordsStatus } from '../contracts/call-control-status.js';
 
 /**
  * Record kinds and their keys: `call` and `queueEntry` by call ID, `seat` by seat ID, `pinAttempts` by the subject
@@ -29,12 +30,6 @@ export const LIVE_RECORD_KINDS: readonly LiveRecordKind[] = [
 
 /** Format version of all records. Increment it for any change that a reader must know about. */
 export const LIVE_RECORDS_VERSION = 1;
-
-export interface LiveRecordsStatus {
-  readonly isReachable: boolean;
-  /** Number of records whose latest value has not been written to Redis. */
-  readonly unsent: number;
-}
 
 export interface LiveRecordsPort {
   /**

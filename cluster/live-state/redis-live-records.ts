@@ -4,12 +4,12 @@
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
+import type { LiveRecordsStatus } from '../contracts/call-control-status.js';
 import {
   LIVE_RECORDS_VERSION,
   LIVE_RECORD_KINDS,
   type LiveRecordKind,
   type LiveRecordsPort,
-  type LiveRecordsStatus,
 } from './live-records-port.js';
 import { RedisConnection, type RedisAccess } from './redis-connection.js';
 

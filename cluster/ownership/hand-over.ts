@@ -5,8 +5,9 @@
  * node may still serve some callers, and every move disturbs them.
  */
 import type { Log } from '../base/log.js';
+import type { OwnershipStatus } from '../contracts/node-service.js';
 import type { PersistentFailureDetector } from '../health/persistent-failure.js';
-import type { Ownership, OwnershipStatus } from './ownership.js';
+import type { Ownership } from './ownership.js';
 import { DEAD_MS_MIN } from './ownership-state.js';
 
 export type HandOverView = Pick<OwnershipStatus, 'state' | 'partnerSilentMs' | 'partnerUnreadyReason'>;

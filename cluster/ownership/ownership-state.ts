@@ -38,18 +38,8 @@
  * Every state except Yielding returns to Other when VRRP reports that this node is not master. Leaving first waits for
  * the partner's claim.
  */
+import type { OwnershipStateName } from '../contracts/node-service.js';
 import type { OwnershipClaim } from './ownership-record.js';
-
-export type OwnershipStateName =
-  | 'Other'
-  | 'Preparing'
-  | 'Doubting'
-  | 'Yielding'
-  | 'Taker'
-  | 'Settled'
-  | 'Offering'
-  | 'Leaving'
-  | 'Superseded';
 
 export interface OwnershipState {
   readonly name: OwnershipStateName;

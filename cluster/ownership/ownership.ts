@@ -10,6 +10,7 @@
  */
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
+import type { OwnershipStatus } from '../contracts/node-service.js';
 import { clusterErrors } from '../errors.js';
 import type { Beacon, BeaconPort } from './beacon-port.js';
 import type { HeartbeatPort } from './heartbeat-port.js';
@@ -98,25 +99,6 @@ export interface OwnershipOptions {
   readonly canTake: (homeNodeId: string) => boolean;
   readonly clock: Clock;
   readonly log: Log;
-}
-
-export interface OwnershipStatus {
-  readonly homeNodeId: string;
-  readonly address: string;
-  readonly state: OwnershipState['name'];
-  readonly generation: number;
-  readonly holder: string;
-  readonly isMaster: boolean;
-  readonly isOnInterface: boolean;
-  /**
-   * This node is yielding the address because the partner is alive but its advertisements have not arrived for a
-   * second.
-   */
-  readonly isPathLost: boolean;
-  /** Time since the partner's heartbeat last advanced. Absent if it never has. */
-  readonly partnerSilentMs?: number;
-  /** Why the partner is not ready to receive the address. Absent if it is ready. */
-  readonly partnerUnreadyReason?: string;
 }
 
 interface Move {

@@ -1,19 +1,12 @@
 /** How the risk rules find a telephone number without storing it in clear. */
 import { matchesNumber, type NumberPlan } from '../base/telephone-number.js';
 import { INTERNATIONAL, type RiskList } from '#firmware-config/schema/risk.js';
+import { numberKeys } from '../store/cdr/call-numbers.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
 import type { Statement } from '../store/store-port.js';
 
 /** With the country code. A shorter prefix could block a whole carrier or city by mistake. */
 export const PREFIX_DIGITS_MIN = 7;
-
-/**
- * Returns the keyed hashes of a normalised number or prefix. Store the first, and search for all.
- * @throws DATA_KEY_MISSING
- */
-export function numberKeys(dataKey: DataKeyPort, pattern: string): readonly string[] {
-  return dataKey.hashes(`risk ${pattern}`);
-}
 
 /** Returns the keys of all list entries that could match a normalised number, most specific first. */
 export function matchingKeys(dataKey: DataKeyPort, number: string): readonly string[] {

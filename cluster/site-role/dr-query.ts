@@ -6,7 +6,8 @@ import { createHmac } from 'node:crypto';
 import { connect, createServer, type ConnectionOptions } from 'node:tls';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { FIRST_EPOCH, isPrimarySiteActive, type EpochReport } from '../dr/epoch-state.js';
+import type { EpochReport } from '../contracts/node-service.js';
+import { FIRST_EPOCH, isPrimarySiteActive } from '../dr/epoch-state.js';
 import { LINK_TLS } from '../node-link/node-link.js';
 import type { DrRole } from './decide-site-role.js';
 

@@ -1,9 +1,7 @@
 /** The site's cryptography profile. It decides only what is written: each stored object names its own algorithm. */
 import type { Clock } from '../base/clock.js';
+import { CRYPTO_PROFILES, type CryptoProfile } from '../contracts/crypto-profiles.js';
 import type { Statement, StorePort } from './store-port.js';
-
-export const CRYPTO_PROFILES = ['international', 'sm'] as const;
-export type CryptoProfile = (typeof CRYPTO_PROFILES)[number];
 
 export const RESTART_REENCRYPTION: Statement = [
   "UPDATE crypto_profile SET fields = 'null', attachments_left = '{}'",

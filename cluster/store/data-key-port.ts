@@ -1,5 +1,5 @@
 /** Field encryption with the site data key (docs/adr/0054). */
-import type { CryptoProfile } from './crypto-profile.js';
+import type { CryptoProfile } from '../contracts/crypto-profiles.js';
 
 /** Finds ciphertexts in a text. The groups are the key ID, and `sm4:` unless the algorithm is AES-256-GCM. */
 export const CIPHERTEXT = /enc:([0-9a-f]{8}):(sm4:)?[\w-]{38,}/g;

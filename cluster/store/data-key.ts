@@ -14,9 +14,10 @@ import {
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { dataKeyId } from '../base/data-key-file.js';
+import type { CryptoProfile } from '../contracts/crypto-profiles.js';
 import { clusterErrors } from '../errors.js';
 import { RELOAD_INTERVAL_MS } from '../pki/credentials.js';
-import { followProfile, type CryptoProfile } from './crypto-profile.js';
+import { followProfile } from './crypto-profile.js';
 import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
 import type { StorePort } from './store-port.js';

@@ -3,8 +3,7 @@
  * stolen key would reveal its number. Pure.
  */
 import { isOperatingError } from '../base/errors.js';
-import { numberKeys } from '../risk/numbers.js';
-import { endingsOf, partyHashes } from './cdr/call-numbers.js';
+import { endingsOf, numberKeys, partyHashes } from './cdr/call-numbers.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
 import type { Row, Statement } from './store-port.js';
 

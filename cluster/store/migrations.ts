@@ -371,7 +371,7 @@ const BACKUPS = [
   'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
 ];
 
-/** One row, which only the two-two-one layout uses (cluster/dr/site-lease.ts). */
+/** One row, which only the two-two-one layout uses (cluster/site-role/site-lease.ts). */
 const SITE_LEASE = [
   `CREATE TABLE site_lease (
   id INTEGER PRIMARY KEY CHECK (id = 1),

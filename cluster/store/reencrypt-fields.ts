@@ -4,11 +4,11 @@
  * safe beside any other writer.
  */
 import { isOperatingError } from '../base/errors.js';
+import type { CryptoProfile } from '../contracts/crypto-profiles.js';
 import { CIPHERTEXT, ENCRYPTED_FIELDS, type DataKeyPort } from './data-key-port.js';
 import { HASHED_TABLES, planRehash } from './lookup-hashes.js';
 import type { Row, SqlValue, Statement, StorePort } from './store-port.js';
 import { isSealedTable } from './seals/sealed-tables.js';
-import type { CryptoProfile } from './crypto-profile.js';
 
 export interface FieldProgress {
   /** The tables that remain, of which the first is being read. */

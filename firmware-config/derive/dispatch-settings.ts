@@ -1,5 +1,5 @@
 /** Derives the ACD settings from the telephony and routing configs. Pure. */
-import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '../schema/telephony-defaults.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony, TelephonyQueue, TelephonySeat } from '../schema/telephony.js';
 

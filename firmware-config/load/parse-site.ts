@@ -6,7 +6,7 @@ import { isTimeZone } from '#cluster/base/calendar.js';
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import { deepFreeze } from '#cluster/base/json.js';
 import { countNodesAt, layoutOf, LAYOUTS } from '#cluster/base/site-layout.js';
-import { DEFAULTS } from '../defaults/defaults.js';
+import { DEFAULTS } from '../schema/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { checkSignIn } from '../validate/check-sign-in.js';

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { runAsOwner } from '#cluster/base/run-as-owner.js';
-import { checkTogether } from '../validate/check-together.js';
+import { checkTogether } from '../changes/check-together.js';
 import { configErrors } from '../errors.js';
 import { devicesOf } from '../derive/devices.js';
 import { staffOf } from '../derive/staff.js';

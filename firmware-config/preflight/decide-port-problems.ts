@@ -1,6 +1,6 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
-import type { DEFAULTS } from '../defaults/defaults.js';
+import type { DEFAULTS } from '../schema/defaults.js';
 import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';

@@ -7,7 +7,7 @@
  * minutes before it reconnects. Pure.
  */
 import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
-import { HL7_PORTS } from '../defaults/hl7-ports.js';
+import { HL7_PORTS } from '../schema/hl7-ports.js';
 import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
@@ -15,7 +15,7 @@ import { mediaNetworksOf } from '../derive/media-networks.js';
 import { findPartner, getHost, getNode, hostsOf, type Site } from '../derive/site-nodes.js';
 import { findVault, vaultsOf } from '../derive/vaults.js';
 import { planServices } from '../services/plan-services.js';
-import { raftLoopback } from './rqlited-arguments.js';
+import { raftLoopback } from '../services/rqlited-arguments.js';
 
 /** Path of the file on a node, from which the packet filter unit loads it. */
 export function nftablesPath(node: NodeConfig): string {

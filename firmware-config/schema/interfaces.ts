@@ -3,7 +3,7 @@
  * `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
-import { HL7_PORTS } from '../defaults/hl7-ports.js';
+import { HL7_PORTS } from './hl7-ports.js';
 import { flag, id, milliseconds, name, port, strict } from './fields.js';
 import { SOAP_OPERATION_NAMES } from './soap-operations.js';
 

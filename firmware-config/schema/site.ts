@@ -4,7 +4,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { LAYOUT_NAMES } from '#cluster/base/site-layout.js';
-import { DEFAULTS } from '../defaults/defaults.js';
+import { DEFAULTS } from './defaults.js';
 import { address, count, milliseconds, path, port, strict, version } from './fields.js';
 import { SignInSchema } from './sign-in.js';
 

@@ -5,7 +5,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
-import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from './telephony-defaults.js';
 import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
 
 const digits = (what: string, most: number, example: string) =>

@@ -11,7 +11,7 @@
  */
 import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
-import { raftGuardArguments, rqlitedArguments } from '../render/rqlited-arguments.js';
+import { raftGuardArguments, rqlitedArguments } from './rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
 import { epochFiles } from '../paths/epoch-files.js';
 import { liveStateFiles } from '../paths/live-state-files.js';

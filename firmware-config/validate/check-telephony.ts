@@ -4,7 +4,7 @@
  */
 import { matchesNumber, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { checkDuplicates, isInCycle } from './check-lists.js';
-import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '../schema/telephony-defaults.js';
 import type { Problem } from '../schema/problems.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';

@@ -6,7 +6,7 @@ import { Option, type Command } from 'commander';
 import { findFileText } from '#cluster/base/durable-file.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { hostsOf } from '#firmware-config/derive/site-nodes.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { readSite } from '#firmware-config/load/read-config.js';

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { socketClient, type Client, type Contract } from '#cluster/base/contract.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { DescribedOperation, OperationsContract, StepText } from '../runner/contract.js';
 import { isFinished } from '../runner/plan.js';
 

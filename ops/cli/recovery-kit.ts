@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
 import { findFileText } from '#cluster/base/durable-file.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { BackupContract, KitFiles } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';

@@ -7,7 +7,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { socketClient } from '#cluster/base/contract.js';
 import type { HostContract } from '#cluster/contracts/host.js';
 import { SPEECH_PRIORITIES, type SpeechContract, type SpeechStatus } from '#cluster/contracts/speech.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { speechFiles } from '#firmware-config/paths/speech-files.js';

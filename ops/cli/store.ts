@@ -3,11 +3,11 @@ import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { openStoreNode } from '#cluster/store/open-store.js';
 import type { ReadLevel, Row } from '#cluster/store/store-port.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { repairSnapshot } from '../upgrade/repair-snapshot.js';
+import { repairSnapshot } from '../membership/repair-snapshot.js';
 import { LATEST_NUMBERS, withPlainNumbers } from './plain-numbers.js';
 
 const DEADLINE_MS = 30_000;

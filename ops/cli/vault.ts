@@ -3,7 +3,7 @@ import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { socketClient, type Client } from '#cluster/base/contract.js';
 import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { opsErrors } from '../errors.js';
 import { readSecret } from './read-secret.js';
 import {

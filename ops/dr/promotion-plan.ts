@@ -2,7 +2,7 @@
 import type { DrStatus } from '#cluster/contracts/node-service.js';
 import { drErrors } from '#cluster/dr/errors.js';
 import { assertMayPromote, decideClockErrorMs } from '#cluster/dr/preconditions.js';
-import { LEASE_MS } from '#cluster/dr/site-lease.js';
+import { LEASE_MS } from '#cluster/site-role/site-lease.js';
 import type { Findings, Plan, Step, StepContext } from '../runner/plan.js';
 import { retryingStep, type DrServices } from './dr-steps.js';
 
@@ -147,7 +147,7 @@ export function promotionPlan(services: DrServices): Plan {
   };
 }
 
-/** Checks and records a promotion that the node service has made by itself (cluster/dr/site-lease.ts). */
+/** Checks and records a promotion that the node service has made by itself (cluster/site-role/site-lease.ts). */
 export function automaticPromotionPlan(services: DrServices): Plan {
   const evidence = retryingStep(services, 'recordEvidence', 15_000, async () => {
     const { loss, ...status } = await services.node('drStatus');

@@ -3,8 +3,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { callRpc, type RpcParams } from '#cluster/base/local-rpc.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { HostServiceStatus } from '#cluster/contracts/host.js';
-import { machineLayout } from '../lab/machine/machine-layout.js';
-import type { ServiceStatus } from '../lab/machine/supervisor.js';
+import { supervisorFiles, type ServiceStatus } from './lab-supervisor-port.js';
 import type { ServiceManager } from './service-manager-port.js';
 
 const DEADLINE_MS = 5000;
@@ -20,7 +19,7 @@ const STATES: Readonly<Record<ServiceStatus['state'], HostServiceStatus['state']
 
 /** @param stateFolder The machine's state folder, which the supervisor passes in WARDLINE_LAB_MACHINE. */
 export function labManager(stateFolder: string, clock: Clock): ServiceManager {
-  const { socket: path, logs } = machineLayout(stateFolder);
+  const { socket: path, logs } = supervisorFiles(stateFolder);
   const ask = (method: string, params: RpcParams = {}): Promise<unknown> =>
     callRpc({ path, method, params, deadlineMs: DEADLINE_MS, clock });
   return {

@@ -5,7 +5,7 @@ import { replaceFile } from '#cluster/base/durable-file.js';
 import type { HostStatus, MeasuredCapacity } from '#cluster/contracts/host.js';
 import { relayLoopbackOf } from '#firmware-config/derive/site-nodes.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
-import { hostErrors } from './errors.js';
+import { opsErrors } from '../errors.js';
 import { startGuards } from './guards.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 import { measureCapacity } from './measure-capacity.js';
@@ -28,7 +28,7 @@ function capacityFile({ node }: HostContext): string {
 async function measureNode(context: HostContext): Promise<MeasuredCapacity> {
   const { site, node, manager, clock, log } = context;
   const [relay] = await manager.status(['rtpengine']);
-  if (relay?.pid == null) throw hostErrors.HOST_CAPACITY_FAILED({ problem: 'rtpengine is not running' });
+  if (relay?.pid == null) throw opsErrors.HOST_CAPACITY_FAILED({ problem: 'rtpengine is not running' });
   const interfaceName = relayLoopbackOf(node.nodeId);
   const capacity = await measureCapacity({
     port: site.ports.rtpengineHttp,
@@ -76,7 +76,7 @@ export function machineMethods(
     readLog: async ({ service, lines }) => {
       const known = [...services, 'packet-filter'];
       if (!known.includes(service))
-        throw hostErrors.HOST_BAD_COMMAND({
+        throw opsErrors.HOST_BAD_COMMAND({
           field: 'service',
           problem: `expected one of ${known.join(', ')}`,
         });

@@ -18,7 +18,7 @@ import { HOST_CONTRACT, type HostContract } from '#cluster/contracts/host.js';
 import { readHostConfigs } from '#firmware-config/load/read-config.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
-import { hostErrors } from './errors.js';
+import { opsErrors } from '../errors.js';
 import type { HostContext } from './host-context.js';
 import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
@@ -50,7 +50,7 @@ async function main(): Promise<void> {
     ...usageMonitor(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>
-    hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),
+    opsErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),
   );
   const server = await serveRpc(hostFiles(node).socket, methods, 0o660);
 

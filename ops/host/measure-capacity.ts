@@ -12,7 +12,7 @@ import { request, type IncomingMessage } from 'node:http';
 import { availableParallelism, totalmem } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
 import type { MeasuredCapacity } from '#cluster/contracts/host.js';
-import { hostErrors } from './errors.js';
+import { opsErrors } from '../errors.js';
 
 export interface CapacityOptions {
   /** rtpengine's HTTP port, process ID and loopback interface. */
@@ -161,7 +161,7 @@ export async function measureCapacity(options: CapacityOptions): Promise<Measure
       measuredWallMs: Math.floor(clock.wallMs()),
     };
   } catch (error) {
-    throw hostErrors.HOST_CAPACITY_FAILED({ problem: error instanceof Error ? error.message : '' }, error);
+    throw opsErrors.HOST_CAPACITY_FAILED({ problem: error instanceof Error ? error.message : '' }, error);
   } finally {
     void calls.close();
   }

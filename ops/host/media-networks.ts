@@ -3,7 +3,7 @@ import { replaceFile } from '#cluster/base/durable-file.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { mediaSourcesPath, renderMediaSources } from '#firmware-config/render/nftables.js';
-import { hostErrors } from './errors.js';
+import { opsErrors } from '../errors.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 
 const NETWORK = /^(25[0-5]|2[0-4]\d|1?\d?\d)(\.(25[0-5]|2[0-4]\d|1?\d?\d)){3}(\/(8|9|[12]\d|3[0-2]))?$/;
@@ -30,7 +30,7 @@ export function mediaNetworks({
   return {
     setMediaNetworks: ({ networks }) => {
       if (networks.length === 0 || !networks.every((network) => NETWORK.test(network)))
-        throw hostErrors.HOST_BAD_COMMAND({
+        throw opsErrors.HOST_BAD_COMMAND({
           field: 'networks',
           problem: 'expected IPv4 addresses or networks',
         });

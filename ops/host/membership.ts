@@ -8,11 +8,11 @@ import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '#firmware-config/render/nftables.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
-import type { Versions } from '../membership/contract.js';
+import { UPGRADE_PEER_CONTRACT, type Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
 import { invalidParam, MembershipService } from '../membership/membership-service.js';
 import { stateFile } from '../membership/state-files.js';
-import { UPGRADE_PEER_CONTRACT, UpgradeService } from '../upgrade/upgrade-service.js';
+import { UpgradeService } from '../upgrade/upgrade-service.js';
 import type { HostContext } from './host-context.js';
 
 const MAINTENANCE_INTERVAL_MS = 10_000;

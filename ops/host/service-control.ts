@@ -1,5 +1,5 @@
 /** The methods that show and control this machine's Wardline services. */
-import { hostErrors } from './errors.js';
+import { opsErrors } from '../errors.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 
 export function serviceControl({
@@ -13,13 +13,13 @@ export function serviceControl({
     services: () => manager.status(services),
     controlService: async ({ service, action }) => {
       if (!services.includes(service))
-        throw hostErrors.HOST_BAD_COMMAND({
+        throw opsErrors.HOST_BAD_COMMAND({
           field: 'service',
           problem: `expected one of ${services.join(', ')}`,
         });
       // Nothing could start it again.
       if (service === 'host' && action === 'stop')
-        throw hostErrors.HOST_BAD_COMMAND({ field: 'action', problem: 'the host service cannot be stopped' });
+        throw opsErrors.HOST_BAD_COMMAND({ field: 'action', problem: 'the host service cannot be stopped' });
       log.info({ service, action }, 'service control requested');
       await manager.control(service, action);
       return null;

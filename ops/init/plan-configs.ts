@@ -1,6 +1,6 @@
 /** Turns the answers into the configs of a `single` site. Pure. */
 import { isIPv4 } from 'node:net';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';

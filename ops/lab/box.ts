@@ -8,8 +8,7 @@ import { existsSync } from 'node:fs';
 import { cp, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
-import type { OwnershipStatus } from '#cluster/ownership/ownership.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
@@ -26,7 +25,11 @@ import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { BusinessContract } from '#cluster/contracts/business.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
-import type { NodeServiceContract, NodeServiceStatus } from '#cluster/contracts/node-service.js';
+import type {
+  NodeServiceContract,
+  NodeServiceStatus,
+  OwnershipStatus,
+} from '#cluster/contracts/node-service.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';

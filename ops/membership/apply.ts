@@ -21,7 +21,7 @@ import { unitName } from '#firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
-import { repairSnapshot } from '../upgrade/repair-snapshot.js';
+import { repairSnapshot } from './repair-snapshot.js';
 import { lacksBusinessUser, mustBorrowFile, withBusinessLogin } from './business-login.js';
 import { planRestarts } from './plan-restarts.js';
 import {

@@ -4,12 +4,11 @@
  * roll back to it. Until then, the process borrows call control's password.
  */
 import { findFileText } from '#cluster/base/durable-file.js';
+import { isUnsettled } from '#cluster/contracts/upgrade.js';
 import { rqlitedFiles, storeLogin } from '#firmware-config/paths/store-files.js';
 import type { RenderedFile } from '#firmware-config/render/render-node.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { isUnsettled } from '../upgrade/decide-action.js';
-import { attemptFile } from '../upgrade/upgrade-files.js';
-import { StateFile } from './state-files.js';
+import { attemptFile, StateFile } from './state-files.js';
 
 /** Precedes the borrowed password in its file (see `readLogin`). */
 const BORROWED = 'calls:';

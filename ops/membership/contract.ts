@@ -2,6 +2,7 @@
 import { method } from '#cluster/base/contract.js';
 import { MEMBERSHIP_CONTRACT, type SyncStatus } from '#cluster/contracts/membership.js';
 import { boolean, integer, object, text } from '#cluster/base/params.js';
+import { UPGRADE_CONTRACT } from '#cluster/contracts/upgrade.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { SiteState } from './state-files.js';
 import type { SponsorIdentity } from './token.js';
@@ -68,3 +69,13 @@ export const PEER_CONTRACT = {
 
 export type JoinContract = typeof JOIN_CONTRACT;
 export type PeerContract = typeof PEER_CONTRACT;
+
+/** For the host services of the site. The requests are for the host that receives them. */
+export const UPGRADE_PEER_CONTRACT = {
+  upgradeStatus: UPGRADE_CONTRACT.upgradeStatus,
+  advanceUpgrade: UPGRADE_CONTRACT.advanceUpgrade,
+  /** Returns an empty chunk at the end. */
+  readPackage: method({ offset: integer(0) }).returns<{ readonly base64: string }>(),
+};
+
+export type UpgradePeerContract = typeof UPGRADE_PEER_CONTRACT;

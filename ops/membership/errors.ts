@@ -104,4 +104,9 @@ export const membershipErrors = defineErrors({
     action: 'Keep the current layout. Its machines can still be replaced.',
     retryable: false,
   },
+  UPGRADE_SNAPSHOT_FAILED: {
+    message: 'the store could not save a full snapshot: {problem}',
+    action: 'Do not restart rqlited. Try again when the store has a leader and every node has caught up.',
+    retryable: false,
+  },
 });

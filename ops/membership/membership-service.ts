@@ -21,15 +21,20 @@ import { pkiErrors } from '#cluster/pki/errors.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { getHost, hostsOf } from '#firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { hostErrors } from '../host/errors.js';
-import type { UpgradePeerContract } from '../upgrade/upgrade-service.js';
+import { opsErrors } from '../errors.js';
 import {
   acceptsBusinessLogin,
   isLoginBorrowed,
   lacksBusinessUser,
   mustBorrowFile,
 } from './business-login.js';
-import { JOIN_CONTRACT, PEER_CONTRACT, type PeerContract, type Versions } from './contract.js';
+import {
+  JOIN_CONTRACT,
+  PEER_CONTRACT,
+  type PeerContract,
+  type UpgradePeerContract,
+  type Versions,
+} from './contract.js';
 import { membershipErrors } from './errors.js';
 import { Invitations } from './invitations.js';
 import {
@@ -70,7 +75,7 @@ const CHUNK_DEADLINE_MS = 60_000;
 const RETRY_MS = 60_000;
 
 export function invalidParam({ field, expected }: InvalidParam): Error {
-  return hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` });
+  return opsErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` });
 }
 
 export class MembershipService {

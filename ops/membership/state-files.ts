@@ -4,6 +4,7 @@ import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { RotationPhase } from '#cluster/contracts/membership.js';
+import type { UpgradeAttempt } from '#cluster/contracts/upgrade.js';
 import { fingerprintOf, type Members } from '#cluster/pki/credentials.js';
 import { hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { findVault } from '#firmware-config/derive/vaults.js';
@@ -180,3 +181,6 @@ export async function isRenewalDue(site: Site, node: NodeConfig, nowWallMs: numb
   const days = RENEWAL_DAYS - hostsOf(site).findIndex(({ id }) => id === node.nodeId);
   return Date.parse(new X509Certificate(pem).validTo) - nowWallMs < days * DAY_MS;
 }
+
+/** The progress of this machine's upgrade. Only the upgrade job writes it, and both releases read it. */
+export const attemptFile = (node: NodeConfig): StateFile<UpgradeAttempt> => new StateFile(node, 'upgrade');

@@ -4,7 +4,7 @@ import { mkdir, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { decideHostProblems } from '#firmware-config/preflight/decide-host-problems.js';

@@ -1,5 +1,5 @@
 /** The layout of an installed release (docs/developer/packaging.md). */
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 
 /** The contents of `release.json` in a release's folder. */
 export interface Release {

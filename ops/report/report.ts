@@ -1,5 +1,5 @@
 /** The report of a finished operation, organised by the clauses of GB/T 20988-2025. It holds only what was recorded. */
-import type { AuditProof } from '#cluster/audit/audit-types.js';
+import type { AuditProof } from '#cluster/contracts/audit.js';
 import { verifyAuditProof } from '#cluster/audit/verify-proof.js';
 import { digestOperation } from '../runner/digest.js';
 import type { Operation } from '../runner/plan.js';

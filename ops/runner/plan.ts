@@ -2,7 +2,7 @@
  * Plans and operations. A plan describes a multi-step procedure, such as a drill or a DR promotion. An operation is one
  * run of a plan, and is stored as plain JSON.
  */
-import type { AuditProof } from '#cluster/audit/audit-types.js';
+import type { AuditProof } from '#cluster/contracts/audit.js';
 
 export type Params = Readonly<Record<string, string>>;
 

@@ -1,5 +1,10 @@
 /** Decides what a machine does next in an upgrade. Pure. */
-import type { UpgradeAttempt, UpgradePhase, UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import {
+  isUnsettled,
+  type UpgradeAttempt,
+  type UpgradePhase,
+  type UpgradeRequest,
+} from '#cluster/contracts/upgrade.js';
 
 type Goal = UpgradeRequest['goal'];
 
@@ -12,11 +17,6 @@ const STARTS: Readonly<Record<Goal, readonly UpgradePhase[]>> = {
   rollBack: ['installed', 'trial', 'confirmed'],
   finish: ['installed', 'confirmed', 'rolledBack', 'failed'],
 };
-
-/** Whether the machine is between two releases. The job runs during the whole of these phases. */
-export function isUnsettled({ phase }: UpgradeAttempt): boolean {
-  return phase === 'switching' || phase === 'trial' || phase === 'rollingBack';
-}
 
 /** Returns the goal to work on, or undefined if it is reached or cannot be reached. */
 export function decideAction(request: UpgradeRequest, attempt: UpgradeAttempt | undefined): Goal | undefined {

@@ -63,11 +63,6 @@ export const upgradeErrors = defineErrors({
     action: 'Check the alarms, and "journalctl -u wardline-upgrade" on that machine.',
     retryable: true,
   },
-  UPGRADE_SNAPSHOT_FAILED: {
-    message: 'the store could not save a full snapshot: {problem}',
-    action: 'Do not restart rqlited. Try again when the store has a leader and every node has caught up.',
-    retryable: false,
-  },
   UPGRADE_INSTALL_FAILED: {
     message: 'the release could not be installed on {hostId}: {problem}',
     action: 'Correct this and upload the package again. No service was restarted.',

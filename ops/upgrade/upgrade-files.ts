@@ -2,7 +2,7 @@
 import { readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { findFileText } from '#cluster/base/durable-file.js';
-import type { UpgradeAttempt, UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import type { UpgradeRequest } from '#cluster/contracts/upgrade.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { StateFile } from '../membership/state-files.js';
@@ -13,8 +13,6 @@ import { upgradeErrors } from './errors.js';
 /** Written only by the host service. */
 export const requestFile = (node: NodeConfig): StateFile<UpgradeRequest> =>
   new StateFile(node, 'upgrade-request');
-/** Written only by the job. */
-export const attemptFile = (node: NodeConfig): StateFile<UpgradeAttempt> => new StateFile(node, 'upgrade');
 
 /** Only a verified package is moved here. */
 export const packagePath = (node: NodeConfig): string => `${hostFiles(node).folder}/package.deb`;

@@ -8,14 +8,14 @@ import { findFileText, syncPath } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
-import type { UpgradeAttempt, UpgradeRequest } from '#cluster/contracts/upgrade.js';
+import { isUnsettled, type UpgradeAttempt, type UpgradeRequest } from '#cluster/contracts/upgrade.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { replaceRendered } from '../membership/apply.js';
 import { applyCommand } from '../membership/installed.js';
-import { StateFile } from '../membership/state-files.js';
-import { decideAction, isUnsettled } from './decide-action.js';
+import { attemptFile, StateFile } from '../membership/state-files.js';
+import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';
-import { attemptFile, packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
+import { packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
 
 export interface UpgradeJobOptions {
   readonly node: NodeConfig;

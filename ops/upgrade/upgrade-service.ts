@@ -5,30 +5,17 @@
 import { createReadStream } from 'node:fs';
 import { appendFile, rename, rm, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
+import type { Client, Handlers } from '#cluster/base/contract.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
-import { method, type Client, type Handlers } from '#cluster/base/contract.js';
-import { integer } from '#cluster/base/params.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import {
-  UPGRADE_CONTRACT,
-  type UpgradeContract,
-  type UpgradeRequest,
-  type UpgradeStatus,
-} from '#cluster/contracts/upgrade.js';
+import type { UpgradeContract, UpgradeRequest, UpgradeStatus } from '#cluster/contracts/upgrade.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
+import type { UpgradePeerContract } from '../membership/contract.js';
+import { attemptFile } from '../membership/state-files.js';
 import { findSignature } from '../package/signature.js';
 import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';
-import { attemptFile, packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
-
-/** For the host services of the site. The requests are for the host that receives them. */
-export const UPGRADE_PEER_CONTRACT = {
-  upgradeStatus: UPGRADE_CONTRACT.upgradeStatus,
-  advanceUpgrade: UPGRADE_CONTRACT.advanceUpgrade,
-  /** Returns an empty chunk at the end. */
-  readPackage: method({ offset: integer(0) }).returns<{ readonly base64: string }>(),
-};
-export type UpgradePeerContract = typeof UPGRADE_PEER_CONTRACT;
+import { packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
 
 export interface UpgradeServiceOptions {
   readonly node: NodeConfig;

@@ -5,7 +5,7 @@
 import { sign, type KeyObject } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
 import type { LogProof } from '#cluster/audit/audit-port.js';
-import type { SignedHead } from '#cluster/audit/audit-types.js';
+import type { SignedHead } from '#cluster/contracts/audit.js';
 import { hashLeaf, isConsistent, isIncluded } from '#cluster/audit/merkle.js';
 import { entrySchema, findHeadSigners, nodeOfLog, signedHeadSchema } from '#cluster/audit/verify-proof.js';
 import { array, findInvalidParam, object, optional, text } from '#cluster/base/params.js';

@@ -5,7 +5,7 @@
  */
 import type { Box } from '#ops/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { clock, findHolders, SERVICE_ADDRESSES, SITE_NODES, until } from '#test/support/box/test-box.js';

@@ -4,7 +4,7 @@
  * first freeze. Calls that arrive while Redis is recovering are not counted in any phase.
  */
 import type { Box } from '#ops/lab/box.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital, type Load, type Reports } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';

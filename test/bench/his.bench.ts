@@ -9,7 +9,7 @@ import type { Box } from '#ops/lab/box.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital } from '#test/support/box/bench-hospital.js';

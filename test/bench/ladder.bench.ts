@@ -5,7 +5,7 @@
  */
 import type { Box } from '#ops/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '#test/support/box/hearing.js';
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';

@@ -6,7 +6,7 @@
  * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
  */
 import { seededRng } from '#cluster/base/rng.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import type { UaEvent } from '#ops/softphone/ua-commands.js';
 import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';

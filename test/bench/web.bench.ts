@@ -2,7 +2,7 @@
  * Measures the panel under call load: page load time, live update lag and API response time. Call setup is measured
  * too, because the panel must not slow it down.
  */
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';

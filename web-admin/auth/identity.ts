@@ -6,10 +6,10 @@ import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Rng } from '#cluster/base/rng.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type {
   AccountOrigin,
   AccountRecord,
-  AuditEntry,
   IdentityJournalPort,
   IdentityPort,
 } from '#cluster/store/identity/identity-port.js';

@@ -13,7 +13,7 @@ import {
   keepSecrets,
   withSecrets,
   type SeatDraft,
-} from '#firmware-config/derive/change-devices.js';
+} from '#firmware-config/changes/change-devices.js';
 import { admittedNetworksOf, deviceRevisionOf, omit, optionsOf } from '#firmware-config/derive/devices.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';

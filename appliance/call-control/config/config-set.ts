@@ -4,13 +4,13 @@
  * was set up or restarted with; the newest versions of all four are then accepted together or not at all.
  */
 import { deepFreeze } from '#cluster/base/json.js';
-import type { ChangedConfigs } from '#firmware-config/validate/check-together.js';
+import type { ChangedConfigs } from '#firmware-config/changes/check-together.js';
 import type { Staff } from '#firmware-config/derive/staff.js';
-import type { ConfigKind } from '#firmware-config/schema/problems.js';
+import { openSealed } from '#firmware-config/load/sealed-config.js';
 import type { Devices } from '#firmware-config/schema/devices.js';
+import type { ConfigKind } from '#firmware-config/schema/problems.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
 import type { ActiveConfig } from './active-config.js';
 
 export interface Followed {

@@ -4,7 +4,11 @@
  */
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
-import { changeDevices, restoreDevices, type ChangeContext } from '#firmware-config/derive/change-devices.js';
+import {
+  changeDevices,
+  restoreDevices,
+  type ChangeContext,
+} from '#firmware-config/changes/change-devices.js';
 import { retireNetworks } from '#firmware-config/derive/devices.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';

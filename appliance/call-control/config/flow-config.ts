@@ -1,6 +1,6 @@
 /** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { ConfigVersion } from '#cluster/store/config/config-versions-port.js';
+import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
 import { toConfigProblem } from '#firmware-config/flows/flow-problems.js';
 import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.js';

@@ -4,7 +4,7 @@
  */
 import { deepFreeze } from '#cluster/base/json.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
-import { getDevice } from '#firmware-config/derive/change-devices.js';
+import { getDevice } from '#firmware-config/changes/change-devices.js';
 import {
   changeStaff,
   staffOf,

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads';
 import { OperatingError, type OperatingErrorFields } from '#cluster/base/errors.js';
-import type { ChangeToCheck } from '#firmware-config/validate/check-change.js';
+import type { ChangeToCheck } from '#firmware-config/changes/check-change.js';
 
 export type CheckAnswer = { readonly json: string } | { readonly error: OperatingErrorFields };
 

@@ -4,7 +4,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { checkConfigChange, type ChangeToCheck } from '#firmware-config/validate/check-change.js';
+import { checkConfigChange, type ChangeToCheck } from '#firmware-config/changes/check-change.js';
 import type { CheckAnswer } from './validate-in-worker.js';
 
 function answer(): CheckAnswer {

@@ -3,7 +3,8 @@
  * version that is active on this node (active-config.ts).
  */
 import { deepFreeze } from '#cluster/base/json.js';
-import type { ConfigVersionsPort, ConfigVersion } from '#cluster/store/config/config-versions-port.js';
+import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
+import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
 import { ActiveConfig, type ActiveConfigOptions, type ConfigStatus } from './active-config.js';

@@ -1,5 +1,5 @@
 /** Follows each node's audit log, so that a key is released only for an entry that can no longer be removed unnoticed. */
-import type { AuditProof, TreeHead } from '#cluster/audit/audit-types.js';
+import type { AuditProof, TreeHead } from '#cluster/contracts/audit.js';
 import { nodeOfLog, signHead, verifyAuditProof } from '#cluster/audit/verify-proof.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';

@@ -1,5 +1,5 @@
 /** The rules that a grant must meet. Pure. */
-import type { AuditProof } from '#cluster/audit/audit-types.js';
+import type { AuditProof } from '#cluster/contracts/audit.js';
 import {
   BREAK_GLASS_LIFETIME_MS_MAX,
   GRANT_LIFETIME_MS_MAX,

@@ -1,5 +1,5 @@
 /** The events of the vault's journal. The vault has no other state on disk. No event contains a secret. */
-import type { TreeHead } from '#cluster/audit/audit-types.js';
+import type { TreeHead } from '#cluster/contracts/audit.js';
 import type {
   ApproverCredential,
   DestructionCertificate,

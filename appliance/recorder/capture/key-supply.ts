@@ -4,6 +4,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { replaceFile } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
 import {
   RETENTION_CLASSES,
@@ -17,7 +18,6 @@ import {
   type Recipient,
   type SessionKey,
 } from '#cluster/openpgp/segment.js';
-import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import { checkSm2PublicKey } from '#cluster/sm/sm2.js';
 
 const REFRESH_MS = 30_000;

@@ -88,3 +88,13 @@ export function endingIn(dataKey: DataKeyPort, number: string): Statement {
   const isPlain = 'number_hashes IS NULL AND (instr(caller, ?) > 0 OR instr(dialled, ?) > 0)';
   return [`(${isHashed} OR (${isPlain}))`, ...hashes, digits, digits];
 }
+
+/**
+ * Returns the keyed hashes of a normalised number or prefix. Store the first, and search for all.
+ * @throws DATA_KEY_MISSING
+ */
+export function numberKeys(dataKey: DataKeyPort, pattern: string): readonly string[] {
+  return dataKey.hashes(`risk ${pattern}`);
+}
+
+//use

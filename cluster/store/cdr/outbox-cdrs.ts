@@ -9,6 +9,7 @@
  */
 import type { Clock } from '../../base/clock.js';
 import type { Log } from '../../base/log.js';
+import type { AuditEntry } from '../../contracts/audit.js';
 import type {
   AgentStateRecord,
   CallbackRecord,
@@ -19,7 +20,6 @@ import type {
   OpenedCall,
   TriggerRecord,
 } from './cdr-port.js';
-import type { AuditEntry } from '../identity/identity-port.js';
 import type { Keep, OutboxPort } from '../outbox-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';

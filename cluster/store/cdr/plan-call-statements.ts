@@ -4,9 +4,9 @@
  * steps and triggers are inserted once, and an older disposition never replaces a newer one. Every node that handles a
  * call opens it and may close it, but its history has one `opened` step, and one `ended` step that matches the row.
  */
+import type { AuditEntry } from '../../contracts/audit.js';
 import type { AgentStateRecord, CallbackRecord, TriggerRecord } from './cdr-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
-import type { AuditEntry } from '../identity/identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
 import { PERIOD_MS } from '../report-tables.js';

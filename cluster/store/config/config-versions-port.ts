@@ -1,20 +1,5 @@
 /** Versioned configs that can be changed at run time, such as the routing rules. One version of each kind is active. */
-
-export interface ConfigVersion {
-  readonly kind: string;
-  /** Sequential within its kind, starting at 1. */
-  readonly version: number;
-  /** SHA-256 of `json`, in hexadecimal. */
-  readonly sha256: string;
-  readonly createdBy: string;
-  readonly createdWallMs: number;
-  readonly isActive: boolean;
-  readonly activatedBy: string | null;
-  /** Time of the most recent activation. */
-  readonly activatedWallMs: number | null;
-  /** This version was rolled back and has not been activated since. Later rollbacks skip it. */
-  readonly isRolledBack: boolean;
-}
+import type { ConfigVersion } from '../../contracts/call-control-config.js';
 
 export interface StoredConfig extends ConfigVersion {
   readonly json: string;

@@ -2,10 +2,11 @@
 import type { Clock } from '../../base/clock.js';
 import { isOperatingError } from '../../base/errors.js';
 import { sha256Of } from '../../base/sha256.js';
+import type { ConfigVersion } from '../../contracts/call-control-config.js';
 import { clusterErrors } from '../../errors.js';
-import type { ConfigVersionsPort, ConfigVersion, StoredConfig } from './config-versions-port.js';
 import { retryDuringElection } from '../retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
+import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
 
 export interface RqliteConfigVersionsOptions {
   readonly store: StorePort;

@@ -2,6 +2,7 @@
  * Panel accounts and related data, shared by all nodes. Reads use the local replica, so they may be stale but work
  * without a leader. Times are wall-clock milliseconds.
  */
+import type { AuditEntry } from '../../contracts/audit.js';
 import type { Signature } from '../../pki/signature.js';
 
 export interface PasskeyRecord {
@@ -120,20 +121,6 @@ export interface ApprovalRecord {
   readonly decidedBy: string | null;
   readonly decidedWallMs: number | null;
   readonly decisionNote: string | null;
-}
-
-export interface AuditEntry {
-  readonly entryId: string;
-  readonly node: string;
-  readonly wallMs: number;
-  /** An account ID, or empty if no account was involved. */
-  readonly actor: string;
-  /** A stable identifier, such as login, logout or accountAdded. */
-  readonly action: string;
-  /** The target of the action. */
-  readonly subject: string;
-  readonly outcome: 'done' | 'refused' | 'failed';
-  readonly detail: Readonly<Record<string, string>>;
 }
 
 export interface IdentitySnapshot {

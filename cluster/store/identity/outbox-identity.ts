@@ -1,5 +1,6 @@
 /** Writes panel activity through this node's outbox: to the local disk first, and to the store later. */
-import type { ApprovalRecord, AuditEntry, IdentityJournalPort, Revocation } from './identity-port.js';
+import type { AuditEntry } from '../../contracts/audit.js';
+import type { ApprovalRecord, IdentityJournalPort, Revocation } from './identity-port.js';
 import type { OutboxPort } from '../outbox-port.js';
 import type { PanelEntries } from './plan-panel-statements.js';
 

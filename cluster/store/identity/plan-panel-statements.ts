@@ -4,7 +4,8 @@
  * never undoes its own decision. Between two decisions of the same revision the negative one wins, because "refused"
  * and "withdrawn" sort after "approved".
  */
-import type { ApprovalRecord, AuditEntry, Revocation } from './identity-port.js';
+import type { AuditEntry } from '../../contracts/audit.js';
+import type { ApprovalRecord, Revocation } from './identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import type { Statement } from '../store-port.js';
 import type { Seals } from '../seals/seals.js';

@@ -8,7 +8,7 @@ import { get } from 'node:https';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
-import { DEFAULTS } from '#firmware-config/defaults/defaults.js';
+import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { opsErrors } from '../../errors.js';

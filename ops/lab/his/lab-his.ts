@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient, type Client } from '#cluster/base/contract.js';
-import { HL7_PORTS } from '#firmware-config/defaults/hl7-ports.js';
+import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
 import { opsErrors } from '../../errors.js';
 import { getSpace, sourceAddressOf } from '../box-plan.js';
 import type { Box } from '../box.js';

@@ -5,18 +5,17 @@
 import { readFile, statfs } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient } from '#cluster/base/contract.js';
-import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
-import type { OwnershipStatus } from '#cluster/ownership/ownership.js';
+import type { NodeServiceContract, OwnershipStatus } from '#cluster/contracts/node-service.js';
 import { parseVrrpLine } from '#cluster/ownership/vrrp-notify.js';
 import type { RaftStatus, RqliteClient } from '#cluster/store/rqlite-client.js';
 import { findPartner, getHost } from '#firmware-config/derive/site-nodes.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
+import type { ServiceStatus } from '../../host/lab-supervisor-port.js';
 import { findAddresses } from './inspect.js';
 import type { MachineConfigs } from './machine-layout.js';
 import { queryReplication, type RedisReplication } from './redis-info.js';
-import type { ServiceStatus } from './supervisor.js';
 
 export interface InspectedService extends ServiceStatus {
   /** Whether the process has been stopped by SIGSTOP. */

@@ -6,6 +6,7 @@ import type { CallConfigs, RenderedFile } from '#firmware-config/render/render-n
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { supervisorFiles } from '../../host/lab-supervisor-port.js';
 import type { LabMember } from './lab-apply.js';
 
 /** A machine's configuration, already validated on the host. */
@@ -41,8 +42,7 @@ export function machineLayout(stateFolder: string): MachineLayout {
   return {
     configs: `${stateFolder}/configs.json`,
     disk: `${stateFolder}/disk.img`,
-    logs: `${stateFolder}/log`,
-    socket: `${stateFolder}/supervisor.sock`,
+    ...supervisorFiles(stateFolder),
   };
 }
 

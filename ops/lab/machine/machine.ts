@@ -14,12 +14,13 @@ import { createClient } from '#cluster/base/contract.js';
 import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { opsErrors } from '../../errors.js';
+import type { ServiceStatus } from '../../host/lab-supervisor-port.js';
 import { diesWithParent, inNamespace, run } from '../shell.js';
 import { BOOT_SCRIPT, machineLayout, type MachineConfigs, type MachineLayout } from './machine-layout.js';
 import { descendants, killTree } from './process-tree.js';
 import { sendSignal } from './send-signal.js';
 import type { MachineInspection } from './inspection.js';
-import type { ServiceReport, ServiceStatus } from './supervisor.js';
+import type { ServiceReport } from './supervisor.js';
 
 export interface MachineOptions {
   readonly id: string;

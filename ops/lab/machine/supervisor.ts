@@ -8,6 +8,7 @@ import { chmod, chown, mkdir, open, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Command, ServiceSpec } from '#firmware-config/services/service-spec.js';
+import type { ServiceStatus } from '../../host/lab-supervisor-port.js';
 import type { ServiceAction } from '../../host/service-manager-port.js';
 import { diesWithParent, hasCapability, run, withNiceness } from '../shell.js';
 import { openNotifyReceiver, type NotifyReceiver } from './notify-receiver.js';
@@ -48,15 +49,6 @@ export interface SupervisorOptions {
   readonly openFilesHardMax: number;
   /** Resolves a user and a group to numeric IDs. */
   readonly findIds: (user: string, group: string) => { readonly uid: number; readonly gid: number };
-}
-
-export interface ServiceStatus {
-  readonly name: string;
-  readonly state: ServiceState['name'];
-  readonly pid?: number;
-  readonly restarts: number;
-  readonly lastEnd?: string;
-  readonly upMs?: number;
 }
 
 class SupervisedService {

@@ -1,6 +1,6 @@
 /** Gives the demo a surge plan, and callees who answer automated calls. */
 import type { Clock } from '#cluster/base/clock.js';
-import type { UaFarm } from '../../softphone/ua-farm.js';
+import type { UaFarm } from '../ua-farm.js';
 import type { Box } from '../box.js';
 
 const AGENTS = [

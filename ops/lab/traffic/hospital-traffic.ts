@@ -10,7 +10,7 @@ import type { Box } from '../box.js';
 import { getSpace, lanOf } from '../box-plan.js';
 import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
-import { UaFarm } from '../../softphone/ua-farm.js';
+import { UaFarm } from '../ua-farm.js';
 import type { DemoSpeech } from './demo-speech.js';
 import { answerMobiles } from './demo-surge.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';

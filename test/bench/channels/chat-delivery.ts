@@ -13,7 +13,7 @@ import { LabChat } from '#ops/lab/chat/lab-chat.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
 import { PanelForwarder } from '#ops/lab/panel/panel-forwarder.js';
 import { panelSocketOf } from '#ops/lab/state-folder.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';

@@ -8,7 +8,7 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import type { Flows } from '#firmware-config/flows/model/flow-types.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
-import { checkFlowsChange } from '#firmware-config/validate/check-flows.js';
+import { checkFlowsChange } from '#firmware-config/changes/check-flows.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { NO_PROMPTS } from '#test/support/panel/open-panel.js';

@@ -14,7 +14,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { checkConfigChange } from '#firmware-config/validate/check-change.js';
+import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { argon2Passwords } from '#web-admin/auth/passwords.js';
 import { BusinessNode } from '#test/support/business/business-node.js';

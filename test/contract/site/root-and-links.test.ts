@@ -9,7 +9,7 @@ import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';
 import { addBackupCommands } from '#ops/cli/backup.js';
-import { repairSnapshot } from '#ops/upgrade/repair-snapshot.js';
+import { repairSnapshot } from '#ops/membership/repair-snapshot.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';

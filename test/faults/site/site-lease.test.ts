@@ -8,7 +8,7 @@ import { createClient } from '#cluster/base/contract.js';
 import { DrControl } from '#cluster/dr/dr-control.js';
 import { EpochFile } from '#cluster/dr/epoch-file.js';
 import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
-import { SiteLease } from '#cluster/dr/site-lease.js';
+import { SiteLease } from '#cluster/site-role/site-lease.js';
 import {
   findSiteRole,
   isDrDrill,

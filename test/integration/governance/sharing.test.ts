@@ -6,7 +6,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
 import { decodeALaw } from '#cluster/base/tone.js';
-import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { AccessReportView } from '#web-admin/features/governance/access-report/api.js';
 import type { AgreementView, PartnerView } from '#web-admin/features/governance/sharing/api.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';

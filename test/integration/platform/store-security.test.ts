@@ -19,7 +19,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { pkiFiles, pkiFolder } from '#firmware-config/paths/recording-files.js';
 import { rqlitedFiles, storeLogin, type StoreUser } from '#firmware-config/paths/store-files.js';
 import { renderPki } from '#firmware-config/render/render-pki.js';
-import { raftGuardArguments, rqlitedArguments } from '#firmware-config/render/rqlited-arguments.js';
+import { raftGuardArguments, rqlitedArguments } from '#firmware-config/services/rqlited-arguments.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';

@@ -4,7 +4,7 @@
  */
 import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';

@@ -6,7 +6,7 @@ import { systemRng } from '#cluster/base/rng.js';
 import { encodeMuLaw, findTone, SAMPLES, STEP_HZ } from '#cluster/base/tone.js';
 import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
 import { run } from '#ops/lab/shell.js';
-import { UaFarm } from '#ops/softphone/ua-farm.js';
+import { UaFarm } from '#ops/lab/ua-farm.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { WAV_RATE } from '#ops/prompts/wav.js';
 import { findClosedRecords, type Rows } from '#test/support/box/store-query.js';

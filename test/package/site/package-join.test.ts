@@ -1,5 +1,5 @@
 /** Clean Debian containers with systemd become a site of three nodes, and a dead one is replaced. */
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { ContainerSite, type BuiltPackage } from '#test/support/containers/container-site.js';
 import type { ConsoleCommand, Container } from '#test/support/containers/container.js';
 import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/containers/operator.js';

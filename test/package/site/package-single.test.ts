@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { certifyKey } from '#firmware-config/secrets/cluster-ca.js';
 import type { FullState } from '#ops/membership/state-files.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { CARRIER_ADDRESS, clock, ContainerSite } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { ANSWERS, Operator, SLOW, waitForOutput } from '#test/support/containers/operator.js';

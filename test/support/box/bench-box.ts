@@ -2,7 +2,7 @@
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Box } from '#ops/lab/box.js';
 import { getSpace } from '#ops/lab/box-plan.js';
-import { UaFarm } from '#ops/softphone/ua-farm.js';
+import { UaFarm } from '#ops/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { waitFor } from '../wait.js';
 import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';

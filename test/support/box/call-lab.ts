@@ -3,7 +3,7 @@ import { examplePassword, examplePin } from '#firmware-config/defaults/example-t
 import type { Box } from '#ops/lab/box.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import { UaFarm } from '#ops/softphone/ua-farm.js';
+import { UaFarm } from '#ops/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { assert } from '../assert.js';
 import type { TestContext } from '../spec-case.js';

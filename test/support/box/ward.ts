@@ -4,7 +4,7 @@
  */
 import type { Box } from '#ops/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';

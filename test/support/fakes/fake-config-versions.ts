@@ -1,10 +1,7 @@
 /** In-memory store of versioned configurations. Set `isUnavailable` to make it unavailable. */
+import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { clusterErrors } from '#cluster/errors.js';
-import type {
-  ConfigVersionsPort,
-  ConfigVersion,
-  StoredConfig,
-} from '#cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 
 export class FakeConfigVersions implements ConfigVersionsPort {
   isUnavailable = false;

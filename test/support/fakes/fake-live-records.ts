@@ -1,9 +1,9 @@
 /** In-memory live-state records. They follow the same contract as the Redis implementation. */
+import type { LiveRecordsStatus } from '#cluster/contracts/call-control-status.js';
 import {
   LIVE_RECORDS_VERSION,
   type LiveRecordKind,
   type LiveRecordsPort,
-  type LiveRecordsStatus,
 } from '#cluster/live-state/live-records-port.js';
 
 export class FakeLiveRecords implements LiveRecordsPort {

@@ -1,5 +1,5 @@
 /** Answers the two queries of `RiskLists` from memory. test/integration/governance/risk.test.ts runs them on a real store. */
-import { numberKeys } from '#cluster/risk/numbers.js';
+import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { RiskAction, RiskList } from '#firmware-config/schema/risk.js';
 import { dataKey } from '../store/test-data-key.js';

@@ -1,9 +1,9 @@
 /** An in-memory identity store. A test can make it unavailable. */
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import { clusterErrors } from '#cluster/errors.js';
 import type {
   AccountRecord,
   ApprovalRecord,
-  AuditEntry,
   SnapshotSince,
   IdentitySnapshot,
   IdentityJournalPort,

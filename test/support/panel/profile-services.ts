@@ -1,8 +1,8 @@
 /** Recorders and vaults that answer only what the cryptography profile asks them. */
 import { createClient, type Contract } from '#cluster/base/contract.js';
+import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import type { ArchiveContract } from '#cluster/contracts/recorder.js';
-import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import type { ServiceHost } from '#web-admin/site-state/service-group.js';
 
 export class ProfileServices {

@@ -14,7 +14,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
 import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
 import type { FunAsrSetting } from '#firmware-config/speech/recogniser-setting.js';
-import type { UaFarm } from '#ops/softphone/ua-farm.js';
+import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { babble, withPauses } from './sounds.js';

@@ -1,7 +1,7 @@
 /** Plays the recorder and the panel for tests of the key vault, on a fake clock. */
 import { randomUUID } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
-import type { AuditProof } from '#cluster/audit/audit-types.js';
+import type { AuditProof } from '#cluster/contracts/audit.js';
 import { Frontier, hashLeaf, proveConsistency, proveInclusion } from '#cluster/audit/merkle.js';
 import { signHead } from '#cluster/audit/verify-proof.js';
 import { FakeClock } from '#cluster/base/clock.js';

@@ -24,6 +24,7 @@ import { createJoinKey } from '#ops/membership/join-key.js';
 import { MembershipService } from '#ops/membership/membership-service.js';
 import { planRestarts } from '#ops/membership/plan-restarts.js';
 import {
+  attemptFile,
   createPrivatePem,
   getFullState,
   issueFiles,
@@ -35,7 +36,6 @@ import {
   type SiteState,
 } from '#ops/membership/state-files.js';
 import { formatToken, parseToken } from '#ops/membership/token.js';
-import { attemptFile } from '#ops/upgrade/upgrade-files.js';
 import { openLog } from '#cluster/base/log.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 

@@ -1,5 +1,5 @@
 /** Statistics of one takeover of an address by this node, for the panel and the audit log. Pure. */
-import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 
 export interface TakeoverReport {
   /** Home node ID of the address. */

@@ -1,6 +1,6 @@
 /** The decisions about epochs and promotion. test/faults/platform/store-epochs.test.ts runs them against rqlited. */
-import type { DrStatus } from '#cluster/contracts/node-service.js';
-import { decideAfterReport, FIRST_EPOCH, renderLaunch, type EpochState } from '#cluster/dr/epoch-state.js';
+import type { DrStatus, EpochState } from '#cluster/contracts/node-service.js';
+import { decideAfterReport, FIRST_EPOCH, renderLaunch } from '#cluster/dr/epoch-state.js';
 import { assertMayPromote } from '#cluster/dr/preconditions.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -4,13 +4,13 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
+import type { DaemonHealth } from '#cluster/contracts/node-service.js';
 import {
   HealthMonitor,
   keepalivedProbe,
   listenerProbe,
   probeDaemon,
   rtpengineProbe,
-  type DaemonHealth,
 } from '#cluster/health/daemon-probe.js';
 import { describeNode, writeNodeReport } from '#cluster/health/node-report.js';
 import { parseRedisInfo } from '#cluster/live-state/redis-probe.js';

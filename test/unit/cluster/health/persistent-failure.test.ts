@@ -1,4 +1,4 @@
-import type { DaemonHealth } from '#cluster/health/daemon-probe.js';
+import type { DaemonHealth } from '#cluster/contracts/node-service.js';
 import { PersistentFailureDetector } from '#cluster/health/persistent-failure.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,5 +1,5 @@
 import { FakeClock } from '#cluster/base/clock.js';
-import type { DaemonHealth } from '#cluster/health/daemon-probe.js';
+import type { DaemonHealth } from '#cluster/contracts/node-service.js';
 import { RelayStallDetector } from '#cluster/health/stuck-relay.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,7 +1,7 @@
 import { openLog } from '#cluster/base/log.js';
+import type { OwnershipStateName, OwnershipStatus } from '#cluster/contracts/node-service.js';
 import { decideHandOver, HandOver, type HandOverView } from '#cluster/ownership/hand-over.js';
-import type { MoveEnd, OwnershipStateName } from '#cluster/ownership/ownership-state.js';
-import type { OwnershipStatus } from '#cluster/ownership/ownership.js';
+import type { MoveEnd } from '#cluster/ownership/ownership-state.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const READY = { partnerSilentMs: 20 };

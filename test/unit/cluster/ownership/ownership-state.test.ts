@@ -1,3 +1,4 @@
+import type { OwnershipStateName } from '#cluster/contracts/node-service.js';
 import type { OwnershipClaim } from '#cluster/ownership/ownership-record.js';
 import {
   decideClaim,
@@ -9,7 +10,6 @@ import {
   nextOwnershipState,
   OFFER_TIMEOUT_MS,
   type OwnershipState,
-  type OwnershipStateName,
   type OwnershipStep,
   type OwnershipView,
 } from '#cluster/ownership/ownership-state.js';

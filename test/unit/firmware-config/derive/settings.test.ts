@@ -1,14 +1,14 @@
 /** Tests the call-handling settings that the hospital edits in the panel. */
 import type { TSchema } from 'typebox';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { checkRoutingChange } from '#firmware-config/validate/check-routing-change.js';
-import { checkSettingsChange } from '#firmware-config/validate/check-settings-change.js';
+import { checkRoutingChange } from '#firmware-config/changes/check-routing-change.js';
+import { checkSettingsChange } from '#firmware-config/changes/check-settings-change.js';
 import type { Problem } from '#firmware-config/schema/problems.js';
 import { SettingsSchema, type Settings } from '#firmware-config/schema/settings.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
 import { settingsOf, withSettings } from '#firmware-config/derive/settings.js';
 import { LIMITS, ORDINARY_QUEUE } from '#web-admin/features/console/settings/model/settings-limits.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

@@ -2,7 +2,7 @@ import { layoutOf, LAYOUT_NAMES } from '#cluster/base/site-layout.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { rqlitedArguments } from '#firmware-config/render/rqlited-arguments.js';
+import { rqlitedArguments } from '#firmware-config/services/rqlited-arguments.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const full = parseSite(exampleSite());

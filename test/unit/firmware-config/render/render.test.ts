@@ -5,7 +5,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { renderKeepalivedConf } from '#firmware-config/render/keepalived-conf.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
 import { renderRedisOwnConf, renderRedisPartnerConf } from '#firmware-config/render/redis-conf.js';
-import { rqlitedArguments } from '#firmware-config/render/rqlited-arguments.js';
+import { rqlitedArguments } from '#firmware-config/services/rqlited-arguments.js';
 import { renderRtpengineConf } from '#firmware-config/render/rtpengine-conf.js';
 import { renderSipEngineJson } from '#firmware-config/render/sip-engine-json.js';
 import { planServices } from '#firmware-config/services/plan-services.js';

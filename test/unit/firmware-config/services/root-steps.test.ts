@@ -64,7 +64,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/init/first-node.ts (4)':
     'sockets, a file in the config folder, and the PIN, which is written as the owner',
   'ops/membership/this-machine.ts (1)': "root's own top folder",
-  'ops/upgrade/repair-snapshot.ts (2)': 'reads and writes as the owner',
+  'ops/membership/repair-snapshot.ts (2)': 'reads and writes as the owner',
   'ops/upgrade/run-job.ts (1)': 'a socket',
 };
 

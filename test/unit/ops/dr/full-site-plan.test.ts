@@ -2,7 +2,8 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { createClient } from '#cluster/base/contract.js';
-import { FIRST_EPOCH, isPrimarySiteActive, type EpochState } from '#cluster/dr/epoch-state.js';
+import type { EpochState } from '#cluster/contracts/node-service.js';
+import { FIRST_EPOCH, isPrimarySiteActive } from '#cluster/dr/epoch-state.js';
 import { fullSitePlan } from '#ops/dr/full-site-plan.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { Runner } from '#ops/runner/runner.js';

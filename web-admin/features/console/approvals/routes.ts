@@ -1,6 +1,7 @@
 /** Routes for two-person approvals. */
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { ApprovalRecord, AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
+import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import {
   nextApprovalState,
   type ApprovalEvent,

@@ -1,6 +1,6 @@
 /** API contract for the site's cryptography profile. */
 import Type, { type Static } from 'typebox';
-import { CRYPTO_PROFILES } from '#cluster/store/crypto-profile.js';
+import { CRYPTO_PROFILES } from '#cluster/contracts/crypto-profiles.js';
 import { Done, frozen, nullable, strict, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
 import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
 

@@ -1,5 +1,6 @@
 /** The stored profile, with the progress of its re-encryption. */
-import { RESTART_REENCRYPTION, type CryptoProfile } from '#cluster/store/crypto-profile.js';
+import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
+import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import type { FieldProgress } from '#cluster/store/reencrypt-fields.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';

@@ -1,7 +1,7 @@
 /** Invented lists, past events and a pack that awaits its trial. None of them concerns a simulated caller or raises an alarm. */
 import { generateKeyPairSync } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
-import { numberKeys } from '#cluster/risk/numbers.js';
+import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BUILT_IN_PACK, BUILT_IN_PACK_ID, DETECTORS, type RiskRule } from '#firmware-config/schema/risk.js';
 import { publicKeyOf, signPack } from '#ops/risk/pack-file.js';

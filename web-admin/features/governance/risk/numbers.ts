@@ -9,11 +9,11 @@ import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import {
   IS_IN_FORCE,
   matchingKeys,
-  numberKeys,
   PREFIX_DIGITS_MIN,
   selectEntries,
   type ListEntry,
 } from '#cluster/risk/numbers.js';
+import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';

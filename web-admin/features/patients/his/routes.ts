@@ -1,5 +1,5 @@
 /** Routes for the HIS interfaces, their message log and their outbox. */
-import { HL7_PORTS } from '#firmware-config/defaults/hl7-ports.js';
+import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
 import type { InterfaceConfig, InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { withApproval } from '#web-admin/auth/approvals.js';

@@ -3,7 +3,7 @@
  * file can therefore be rebuilt exactly from the other.
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto';
-import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
+import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { isSm4Object, openSm4Object, sealSm4Object } from '#cluster/sm/sm4.js';
 
 const CIPHER = 'aes-256-gcm';

@@ -7,10 +7,10 @@
  */
 import { open } from 'node:fs/promises';
 import { sha256Of } from '#cluster/base/sha256.js';
+import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
 import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
-import type { CryptoProfile } from '#cluster/store/crypto-profile.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { toOtherProfile } from './attachment-cipher.js';

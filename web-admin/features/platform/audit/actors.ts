@@ -1,5 +1,5 @@
 /** Names the actors of audit entries, which are accounts or data-sharing partners. */
-import type { AuditEntry } from '#cluster/store/identity/identity-port.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
 export const PARTNER_ACTOR_PREFIX = 'partner:';

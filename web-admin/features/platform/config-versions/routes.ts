@@ -2,11 +2,10 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { ControlConfig, ControlDryRun } from '#cluster/contracts/call-control-config.js';
-import type { ConfigVersion } from '#cluster/store/config/config-versions-port.js';
+import type { ControlConfig, ControlDryRun, ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 

@@ -2,7 +2,7 @@
 import type { Static, TObject } from 'typebox';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 import { PhoneInputSchema, TrunkInputSchema, type DeviceChange } from '#firmware-config/schema/devices.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';

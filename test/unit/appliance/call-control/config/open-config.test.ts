@@ -3,7 +3,7 @@ import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/o
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { SignedFile } from '#cluster/store/config/signed-file.js';
-import { checkConfigChange } from '#firmware-config/validate/check-change.js';
+import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { admittedNetworksOf, omit, optionsOf } from '#firmware-config/derive/devices.js';

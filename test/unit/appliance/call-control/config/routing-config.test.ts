@@ -2,7 +2,7 @@ import type { Cdr, PastTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import { VersionedRouting } from '#appliance/call-control/config/routing-config.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { checkRoutingChange } from '#firmware-config/validate/check-routing-change.js';
+import { checkRoutingChange } from '#firmware-config/changes/check-routing-change.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -1,7 +1,7 @@
 import { StaffConfig } from '#appliance/call-control/config/staff-config.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { checkStaffChange } from '#firmware-config/validate/check-staff-change.js';
+import { checkStaffChange } from '#firmware-config/changes/check-staff-change.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

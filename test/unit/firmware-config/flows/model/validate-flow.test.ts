@@ -1,6 +1,6 @@
 import type { Flow, FlowStep } from '#firmware-config/flows/model/flow-types.js';
 import { validateFlow } from '#firmware-config/flows/model/validate-flow.js';
-import { checkFlowsChange } from '#firmware-config/validate/check-flows.js';
+import { checkFlowsChange } from '#firmware-config/changes/check-flows.js';
 import {
   AGENT,
   CANCELLATION_FLOW,

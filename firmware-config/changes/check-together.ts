@@ -6,7 +6,7 @@
 import { findNewEntryProblems, parseDevices } from './check-devices-change.js';
 import { withDevices } from '../derive/devices.js';
 import type { Devices } from '../schema/devices.js';
-import { checkAgainstSchema } from './check-schema.js';
+import { checkAgainstSchema } from '../validate/check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
 import { staffOf, withStaff, type Staff } from '../derive/staff.js';

@@ -1,8 +1,9 @@
 /** The lease of the two-two-one layout, with one node of each site on virtual time. */
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { FIRST_EPOCH, type EpochState } from '#cluster/dr/epoch-state.js';
-import { SiteLease } from '#cluster/dr/site-lease.js';
+import type { EpochState } from '#cluster/contracts/node-service.js';
+import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
+import { SiteLease } from '#cluster/site-role/site-lease.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 

@@ -7,14 +7,13 @@
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import type { DrRole } from '../site-role/decide-site-role.js';
-import { drRoleOf } from '../site-role/dr-query.js';
+import type { DrPhase, EpochState, PeerStatus } from '../contracts/node-service.js';
+import type { DrRole } from './decide-site-role.js';
+import { drRoleOf } from './dr-query.js';
 import type { Statement, StorePort } from '../store/store-port.js';
-import type { EpochFile } from './epoch-file.js';
-import type { PeerStatus } from './epoch-keeper.js';
-import type { DrPhase, EpochState } from './epoch-state.js';
-import { drErrors } from './errors.js';
-import { automaticPromotionPrefix } from './preconditions.js';
+import type { EpochFile } from '../dr/epoch-file.js';
+import { drErrors } from '../dr/errors.js';
+import { automaticPromotionPrefix } from '../dr/preconditions.js';
 
 export interface SiteLeaseOptions {
   readonly nodeId: string;

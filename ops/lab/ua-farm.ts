@@ -5,10 +5,10 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { NODE_FLAGS } from '#firmware-config/services/service-defaults.js';
-import { withHighPriority, diesWithParent, inNamespace } from '../lab/shell.js';
-import type { HostPort } from './sip-wire.js';
-import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from './ua-commands.js';
-import type { CallReport } from './ua-call.js';
+import { withHighPriority, diesWithParent, inNamespace } from './shell.js';
+import type { HostPort } from '../softphone/sip-wire.js';
+import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from '../softphone/ua-commands.js';
+import type { CallReport } from '../softphone/ua-call.js';
 
 interface PendingCommand {
   readonly resolve: (result: unknown) => void;
@@ -34,7 +34,7 @@ export class UaFarm {
    * @param namespace If undefined, the process runs in the current namespace.
    */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
-    const program = fileURLToPath(new URL('ua-main.js', import.meta.url));
+    const program = fileURLToPath(new URL('../softphone/ua-main.js', import.meta.url));
     const argv = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
     const [command, ...args] = namespace === undefined ? argv : inNamespace(namespace, argv);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });

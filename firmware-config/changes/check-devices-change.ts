@@ -6,9 +6,9 @@ import { sealConfig } from '../load/sealed-config.js';
 import { findLeadingZeros } from '../schema/leading-zeros.js';
 import { DevicesSchema, type Devices } from '../schema/devices.js';
 import type { Telephony } from '../schema/telephony.js';
-import { checkDuplicates } from './check-lists.js';
-import { checkAgainstSchema } from './check-schema.js';
-import { checkTelephony, type TelephonyContext } from './check-telephony.js';
+import { checkDuplicates } from '../validate/check-lists.js';
+import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { invalidConfig, type Problem } from '../schema/problems.js';
 
 const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z\d])?$/i;

@@ -1,5 +1,5 @@
 /** Validates a routing config proposed at run time against the unchanged configs. Pure, but slow to load. */
-import { checkTelephony } from './check-telephony.js';
+import { checkTelephony } from '../validate/check-telephony.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { invalidConfig } from '../schema/problems.js';
 import { sealConfig } from '../load/sealed-config.js';

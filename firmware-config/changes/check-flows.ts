@@ -4,8 +4,8 @@ import type { Flows } from '../flows/model/flow-types.js';
 import { toConfigProblem } from '../flows/flow-problems.js';
 import { sealConfig } from '../load/sealed-config.js';
 import { FlowsConfigSchema, type CheckedFlows } from '../schema/flows.js';
-import { checkDuplicates } from './check-lists.js';
-import { checkAgainstSchema } from './check-schema.js';
+import { checkDuplicates } from '../validate/check-lists.js';
+import { checkAgainstSchema } from '../validate/check-schema.js';
 import { invalidConfig } from '../schema/problems.js';
 
 /** Prompts and departments come and go independently of a stored version, so call control checks them on activation. */

@@ -12,7 +12,7 @@ import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
 import { epochFiles } from '#firmware-config/paths/epoch-files.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { upgradeErrors } from './errors.js';
+import { membershipErrors } from './errors.js';
 
 const DEADLINE_MS = 300_000;
 const QUERY_DEADLINE_MS = 5000;
@@ -51,5 +51,5 @@ export async function repairSnapshot(site: Site, node: NodeConfig, clock: Clock)
     }
     await clock.sleep(RETRY_MS);
   }
-  throw upgradeErrors.UPGRADE_SNAPSHOT_FAILED({ problem });
+  throw membershipErrors.UPGRADE_SNAPSHOT_FAILED({ problem });
 }

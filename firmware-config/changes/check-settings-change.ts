@@ -1,6 +1,6 @@
 /** Validates settings proposed at run time against the unchanged configs. Pure, but slow to load. */
-import { checkAgainstSchema } from './check-schema.js';
-import { checkTelephony, type TelephonyContext } from './check-telephony.js';
+import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { invalidConfig } from '../schema/problems.js';
 import { SettingsSchema, type Settings } from '../schema/settings.js';
 import type { Telephony } from '../schema/telephony.js';

@@ -1,6 +1,19 @@
 /** The records of the audit log. Each node keeps its own log as an RFC 6962 Merkle tree. Hashes are in hexadecimal. */
 import type { Signature } from '../pki/signature.js';
-import type { AuditEntry } from '../store/identity/identity-port.js';
+
+export interface AuditEntry {
+  readonly entryId: string;
+  readonly node: string;
+  readonly wallMs: number;
+  /** An account ID, or empty if no account was involved. */
+  readonly actor: string;
+  /** A stable identifier, such as login, logout or accountAdded. */
+  readonly action: string;
+  /** The target of the action. */
+  readonly subject: string;
+  readonly outcome: 'done' | 'refused' | 'failed';
+  readonly detail: Readonly<Record<string, string>>;
+}
 
 export interface TreeHead {
   /** Starts with the node ID. A node that gets a new disk starts a new log. */
@@ -70,3 +83,4 @@ export interface Evidence {
   /** The panels and vaults that did not answer, such as `admin.b`. */
   readonly unreachable: readonly string[];
 }
+//use

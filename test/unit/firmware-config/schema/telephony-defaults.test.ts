@@ -6,7 +6,7 @@ import {
 } from '#appliance/call-control/acd/model/dispatch-settings.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/defaults/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';

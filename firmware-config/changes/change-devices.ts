@@ -5,7 +5,7 @@ import type { DeviceChange, Devices, PhoneInput } from '../schema/devices.js';
 import type { TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
 import { invalidConfig, type Problem } from '../schema/problems.js';
-import { deviceRevisionOf, omit, optionsOf } from './devices.js';
+import { deviceRevisionOf, omit, optionsOf } from '../derive/devices.js';
 
 export interface ChangeContext {
   readonly realm: string;
