@@ -27,7 +27,7 @@ export type Input<K extends ContractKey> = Given<'params', Params<K>> &
   Given<'query', Query<K>> &
   Given<'body', Body<K>>;
 
-interface AnyInput {
+export interface AnyInput {
   readonly params?: Readonly<Record<string, unknown>>;
   readonly query?: Readonly<Record<string, unknown>>;
   readonly body?: unknown;
@@ -98,8 +98,12 @@ export async function callApi<K extends ContractKey>(
   key: K,
   ...[input, timeoutMs]: object extends Input<K> ? [] : [input: Input<K>, timeoutMs?: number]
 ): Promise<ApiResponse<K>> {
-  const response = await send(key, (input ?? {}) as AnyInput, timeoutMs);
-  return (await response.json()) as ApiResponse<K>;
+  return (await requestJson(key, (input ?? {}) as AnyInput, timeoutMs)) as ApiResponse<K>;
+}
+
+/** The untyped base of `callApi` and `useApi`. */
+export async function requestJson(key: ContractKey, input: AnyInput, timeoutMs?: number): Promise<unknown> {
+  return (await send(key, input, timeoutMs)).json();
 }
 
 /**

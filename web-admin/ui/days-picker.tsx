@@ -1,4 +1,4 @@
-/** The period of a search or report. */
+/** Pickers for a range of days in the hospital's time zone. A `Field` can supply their props. */
 import { DatePicker } from 'antd';
 import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
@@ -7,26 +7,45 @@ import { useTexts } from './i18n.tsx';
 import { nodeNowMs } from './live.ts';
 import { useSite } from './site-context.ts';
 
-/** Chooses days in the hospital's time zone. A `Form.Item` supplies the props. */
-export function DaysPicker(props: {
-  readonly value?: Days;
-  readonly onChange?: (days: Days) => void;
-}): ReactNode {
+interface PickerProps<Value> {
+  readonly id?: string;
+  readonly value?: Value;
+  readonly onChange?: (days: Value) => void;
+}
+
+const shown = ([first, last]: Days): [dayjs.Dayjs, dayjs.Dayjs] => [dayjs(first), dayjs(last)];
+
+/** Always has a value, and offers the most recent days as presets. */
+export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
-  const shown = (days: Days): [dayjs.Dayjs, dayjs.Dayjs] => [dayjs(days[0]), dayjs(days[1])];
   return (
     <DatePicker.RangePicker
       allowClear={false}
-      aria-label={t('records.days')}
+      // In a field, the field's label names the picker.
+      aria-label={rest.id === undefined ? t('records.days') : undefined}
+      {...rest}
       className="input-days"
       format="YYYY-MM-DD"
-      value={props.value === undefined ? null : shown(props.value)}
-      onChange={(_, days) => props.onChange?.(days)}
+      value={value === undefined ? null : shown(value)}
+      onChange={(_, days) => onChange?.(days)}
       presets={[1, 7, 30, 90].map((days) => ({
         label: days === 1 ? t('records.today') : t('records.lastDays', { days }),
         value: () => shown(lastDays(days, nodeNowMs(), zone)),
       }))}
+    />
+  );
+}
+
+/** A filter that the user can leave empty. */
+export function OptionalDaysPicker({ value, onChange, ...rest }: PickerProps<Days | undefined>): ReactNode {
+  return (
+    <DatePicker.RangePicker
+      {...rest}
+      className="input-days"
+      format="YYYY-MM-DD"
+      value={value === undefined ? null : shown(value)}
+      onChange={(range, days) => onChange?.(range === null ? undefined : days)}
     />
   );
 }

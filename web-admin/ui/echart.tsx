@@ -21,11 +21,13 @@ interface EChartProps {
   readonly label: string;
   /** The page's scale factor. The canvas resolution must match it or the chart is blurred. */
   readonly zoom?: number;
+  /** In pixels. By default, the style sheet sets it. */
+  readonly height?: number;
   /** Called with the category of a bar or point that the user has clicked. */
   readonly onPick?: (category: string) => void;
 }
 
-export function EChart({ option, label, zoom = 1, onPick }: EChartProps): ReactNode {
+export function EChart({ option, label, zoom = 1, height, onPick }: EChartProps): ReactNode {
   const { isDark } = useSite();
   const container = useRef<HTMLDivElement>(null);
   const chart = useRef<ECharts>(undefined);
@@ -51,5 +53,5 @@ export function EChart({ option, label, zoom = 1, onPick }: EChartProps): ReactN
     chart.current?.off('click');
     if (onPick !== undefined) chart.current?.on('click', ({ name }) => onPick(name));
   }, [onPick, isDark, zoom]);
-  return <div ref={container} className="chart" role="img" aria-label={label} />;
+  return <div ref={container} className="chart" style={{ height }} role="img" aria-label={label} />;
 }

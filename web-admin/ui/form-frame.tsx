@@ -1,47 +1,13 @@
-/** Shared form behaviour: a busy state during submission, and server errors shown on their fields. */
-import { Button, Form, Modal, type FormInstance } from 'antd';
-import { useState, type ReactNode } from 'react';
-import { toApiError, type ApiError } from './api.ts';
-import { showFieldErrors } from './form-errors.ts';
-import { useI18n, useTexts } from './i18n.tsx';
-import { ErrorNotice } from './notice.tsx';
-
-export interface Submission {
-  readonly isBusy: boolean;
-  readonly notice: ReactNode;
-  /** Runs `work` and shows any error. Never rejects. */
-  readonly send: <T>(work: () => Promise<T>, done: (value: T) => void) => void;
-}
-
-/**
- * Manages the submission of a form.
- * @param form The form on whose fields server errors are shown.
- */
-export function useSubmission(form?: FormInstance): Submission {
-  const i18n = useI18n();
-  const [error, setError] = useState<ApiError>();
-  const [isBusy, setBusy] = useState(false);
-  const send = <T,>(work: () => Promise<T>, done: (value: T) => void): void => {
-    setBusy(true);
-    setError(undefined);
-    // Clear earlier server errors, which would otherwise stay on fields without validation rules.
-    form?.setFields(form.getFieldsError().map(({ name }) => ({ name, errors: [] })));
-    work()
-      .then(done, (problem: unknown) => {
-        const failed = toApiError(problem);
-        showFieldErrors(form, i18n, failed);
-        setError(failed);
-      })
-      .finally(() => {
-        setBusy(false);
-      });
-  };
-  return { isBusy, notice: error === undefined ? null : <ErrorNotice error={error} />, send };
-}
+/** Forms that save themselves: a busy state during submission, and server errors shown on their fields. */
+import { Button, Flex, Form, Modal, type FormInstance } from 'antd';
+import type { ReactNode } from 'react';
+import { useSubmission } from './actions.tsx';
+import { SubmitButton } from './buttons.tsx';
+import { useTexts } from './i18n.tsx';
 
 interface FrameProps<T extends object> {
   readonly title: string;
-  readonly initial: Partial<T>;
+  readonly initial?: Partial<T>;
   readonly send: (values: T) => Promise<unknown>;
   /** Closes the dialog. Also called after a successful save. */
   readonly close: () => void;
@@ -57,12 +23,13 @@ interface FrameProps<T extends object> {
   readonly children: ReactNode;
 }
 
+/** A form in a dialog. */
 export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
-  const { title, initial, close, saveText, width = 520, extra, children } = props;
+  const { title, initial = {}, close, saveText, width = 520, extra, children } = props;
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   return (
     <Modal
       open
@@ -100,4 +67,52 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
       </Form>
     </Modal>
   );
+}
+
+interface PageFormProps<T extends object> {
+  /** Prefix of the fields' IDs, which must be unique on the page. */
+  readonly name: string;
+  readonly initial: object;
+  readonly save: (values: T) => Promise<unknown>;
+  readonly savedText: string;
+  /** If false, the fields are disabled and there are no buttons. */
+  readonly mayEdit?: boolean;
+  /** Further buttons. */
+  readonly extra?: ReactNode;
+  readonly form?: FormInstance<T>;
+  readonly children: ReactNode;
+}
+
+/** A form for settings that is part of a page. */
+export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
+  const { name, initial, save, savedText, mayEdit = true, extra, children } = props;
+  const t = useTexts();
+  const [form] = Form.useForm(props.form);
+  const { isBusy, notice, send } = useSubmission({ form });
+  return (
+    <Form
+      name={name}
+      form={form}
+      layout="vertical"
+      disabled={!mayEdit}
+      initialValues={initial}
+      onFinish={(values) => send(() => save(values), savedText)}
+    >
+      {children}
+      {notice}
+      {mayEdit && (
+        <Flex gap={8}>
+          <SubmitButton loading={isBusy}>{t('common.save')}</SubmitButton>
+          {extra}
+        </Flex>
+      )}
+    </Form>
+  );
+}
+
+/** Removes the fields that the user left empty, at any depth, because the API expects them to be absent. */
+export function withoutBlanks<T extends object>(values: T): T {
+  return JSON.parse(
+    JSON.stringify(values, (_, value: unknown) => (value === '' || value === null ? undefined : value)),
+  ) as T;
 }

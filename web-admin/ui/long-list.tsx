@@ -7,6 +7,7 @@ import { App, Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { errorText } from './error-text.ts';
 import { useTexts } from './i18n.tsx';
+import { QueryResult } from './notice.tsx';
 
 /** The page size, which `read` must use as its limit. */
 export const PAGE_SIZE = 200;
@@ -67,5 +68,24 @@ export function LoadOlder({
     >
       {t('records.more')}
     </Button>
+  );
+}
+
+/** Shows the list's loading, error or empty state, or else the children and the footer. */
+export function LongListResult<T>(props: {
+  readonly list: LongList<T>;
+  readonly emptyText: string;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { list, emptyText, children } = props;
+  return (
+    <QueryResult query={list.query} emptyText={emptyText}>
+      {() => (
+        <>
+          {children}
+          <LoadOlder {...list} />
+        </>
+      )}
+    </QueryResult>
   );
 }

@@ -1,11 +1,16 @@
 /** Loading, empty and error states of a page. */
 import type { UseQueryResult } from '@tanstack/react-query';
-import { Alert, Button, Empty, Skeleton } from 'antd';
+import { Alert, Button, Empty, Skeleton, type AlertProps } from 'antd';
 import type { ReactNode } from 'react';
 import type { ApiError } from './api.ts';
 import { knownErrorText } from './error-text.ts';
 import { fixText, useI18n, useTexts } from './i18n.tsx';
 import { useQueryError } from './queries.tsx';
+
+/** A message above the content that it concerns. */
+export function Notice(props: AlertProps): ReactNode {
+  return <Alert showIcon className="gap-below" {...props} />;
+}
 
 export function ErrorNotice({
   error,
@@ -44,8 +49,9 @@ export function ErrorNotice({
 
 export function QueryResult<T>(props: {
   readonly query: UseQueryResult<T>;
+  /** By default, an empty array counts as empty if `emptyText` is given. */
   readonly isEmpty?: (value: T) => boolean;
-  readonly emptyText?: string;
+  readonly emptyText?: string | undefined;
   readonly children: (value: T) => ReactNode;
 }): ReactNode {
   const { query, isEmpty, emptyText, children } = props;
@@ -55,10 +61,12 @@ export function QueryResult<T>(props: {
   const notice =
     error === undefined ? null : <ErrorNotice error={error} again={() => void query.refetch()} />;
   if (value === undefined) return notice ?? <Skeleton active paragraph={{ rows: 6 }} />;
+  const showsEmpty =
+    isEmpty?.(value) ?? (emptyText !== undefined && Array.isArray(value) && value.length === 0);
   return (
     <>
       {notice}
-      {isEmpty?.(value) === true ? <Empty description={emptyText ?? t('common.nothing')} /> : children(value)}
+      {showsEmpty ? <Empty description={emptyText ?? t('common.nothing')} /> : children(value)}
     </>
   );
 }

@@ -1,7 +1,15 @@
-/** The panel's settings for TanStack Query. */
-import { QueryClient, QueryClientProvider, type UseQueryResult } from '@tanstack/react-query';
+/** Reads from the API through TanStack Query. */
+import {
+  QueryClient,
+  QueryClientProvider,
+  useQuery,
+  type QueryKey,
+  type UseQueryOptions,
+  type UseQueryResult,
+} from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
-import { toApiError, type ApiError } from './api.ts';
+import type { ApiResponse, ContractKey } from '../http/contract.ts';
+import { requestJson, toApiError, urlOf, type AnyInput, type ApiError, type Input } from './api.ts';
 
 function createQueryClient(): QueryClient {
   return new QueryClient({
@@ -37,4 +45,37 @@ export function useQueryError({ error, isPending, errorUpdateCount }: UseQueryRe
   if (error !== null && error !== lastError) setLastError(error);
   const current = isPending && errorUpdateCount > 0 ? lastError : error;
   return current === null ? undefined : toApiError(current);
+}
+
+interface ApiOptions<Response, Data> extends Omit<
+  UseQueryOptions<Response, Error, Data>,
+  'queryKey' | 'queryFn'
+> {
+  /** Replaces the default key, for data that depends on more than the request or is reloaded with another path. */
+  readonly queryKey?: QueryKey;
+}
+
+/**
+ * Reads a route, and reads it again when the input changes. The query's key is the path below `/api` followed by any
+ * input, so invalidating `['sms']` reloads everything that was read from `/api/sms/…`.
+ * @param given The route's `params`, `query` and `body`, and options of `useQuery` such as `refetchInterval`.
+ */
+export function useApi<K extends ContractKey, Data = ApiResponse<K>>(
+  route: K,
+  ...[given]: object extends Input<K>
+    ? [given?: ApiOptions<ApiResponse<K>, Data>]
+    : [given: Input<K> & ApiOptions<ApiResponse<K>, Data>]
+): UseQueryResult<Data> {
+  const {
+    params = {},
+    query,
+    body,
+    ...options
+  } = (given ?? {}) as AnyInput & ApiOptions<ApiResponse<K>, Data>;
+  const path = urlOf(route, { params }).split('/').slice(2);
+  return useQuery({
+    queryKey: [...path, ...[query, body].filter((part) => part !== undefined)],
+    queryFn: () => requestJson(route, { params, query: query ?? {}, body }) as Promise<ApiResponse<K>>,
+    ...options,
+  });
 }

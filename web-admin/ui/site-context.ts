@@ -27,6 +27,10 @@ export function hasRole(account: AccountView, ...roles: readonly string[]): bool
   return roles.some((role) => account.roles.includes(role));
 }
 
+export function useHasRole(...roles: readonly string[]): boolean {
+  return hasRole(useSite().account, ...roles);
+}
+
 export function departmentName(directory: Directory, id: string | null, language: Language): string {
   return directory.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
 }

@@ -1,12 +1,11 @@
 /** Requests a second person's approval of a broadcast, and shows that request next to the preview. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Form, Input } from 'antd';
+import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { ApprovalRequest } from '#web-admin/ui/approval-request.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { BROADCAST_MANAGERS } from '../model/roles.ts';
@@ -23,10 +22,7 @@ export function BroadcastApproval(props: {
   const t = useTexts();
   const { account } = useSite();
   const [isAsking, setAsking] = useState(false);
-  const query = useQuery({
-    queryKey: ['approvals', 'broadcast'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: PAGE_SIZE } }),
-  });
+  const query = useApi('GET /api/approvals', { query: { limit: PAGE_SIZE } });
   const again = (): void => {
     void query.refetch();
     reload();
@@ -48,22 +44,15 @@ export function BroadcastApproval(props: {
         </Button>
       )}
       {isAsking && (
-        <FormFrame<{ reason: string }>
+        <ApprovalRequest
           title={t('campaign.askApproval')}
-          initial={{ reason: campaign.settings.name }}
-          saveText={t('approval.send')}
-          send={({ reason }) =>
-            callApi('POST /api/approvals', {
-              body: { kind: 'broadcast', subject: campaign.id, reason, hours: REQUEST_HOURS },
-            }).then(again)
-          }
+          request={{ kind: 'broadcast', subject: campaign.id, hours: REQUEST_HOURS }}
+          initialReason={campaign.settings.name}
+          onSent={again}
           close={() => setAsking(false)}
         >
           <p>{t('campaign.approvalHelp')}</p>
-          <Form.Item name="reason" label={t('approval.why')}>
-            <Input.TextArea rows={3} maxLength={500} />
-          </Form.Item>
-        </FormFrame>
+        </ApprovalRequest>
       )}
     </>
   );

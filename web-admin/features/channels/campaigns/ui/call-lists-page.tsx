@@ -1,13 +1,16 @@
 /** The page on which an agent works through the call lists of reminder campaigns. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Card, Empty, Popconfirm, Space, Table } from 'antd';
+import { App, Button, Card, Empty, Space } from 'antd';
 import type { ReactNode } from 'react';
 import type { CallTask } from '#cluster/contracts/campaigns.ts';
 import type { AgentResult } from '#firmware-config/schema/campaign-states.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
 
 const REFRESH_MS = 15_000;
@@ -23,13 +26,11 @@ function TaskCard({
   const { isBusy, notice, send } = useSubmission();
   const { id, campaignName, name, number, script, asksAnswer, attempts, bar } = task;
   const finish = (result?: AgentResult) => (): void =>
-    send(
-      () =>
-        callApi('POST /api/call-tasks/:id/result', {
-          params: { id },
-          body: { ...(result && { result }) },
-        }).then(reload),
-      () => undefined,
+    send(() =>
+      callApi('POST /api/call-tasks/:id/result', {
+        params: { id },
+        body: { ...(result && { result }) },
+      }).then(reload),
     );
   const plain = (result: AgentResult): ReactNode => (
     <Button key={result} disabled={isBusy} onClick={finish(result)}>
@@ -37,20 +38,16 @@ function TaskCard({
     </Button>
   );
   const confirmed = (result: 'declined' | 'doNotContact'): ReactNode => (
-    <Popconfirm title={t(`callListSure.${result}`)} onConfirm={finish(result)}>
-      <Button disabled={isBusy}>{t(`campaignResult.${result}`)}</Button>
-    </Popconfirm>
+    <ConfirmButton
+      disabled={isBusy}
+      label={t(`campaignResult.${result}`)}
+      question={t(`callListSure.${result}`)}
+      onConfirm={finish(result)}
+    />
   );
   return (
     <Card size="small" className="gap-below" title={campaignName}>
-      {bar && (
-        <Alert
-          showIcon
-          type="error"
-          className="gap-below"
-          title={t('callList.barred', { reason: t(`sendProblem.${bar}`) })}
-        />
-      )}
+      {bar && <Notice type="error" title={t('callList.barred', { reason: t(`sendProblem.${bar}`) })} />}
       <Space wrap size="middle" className="gap-below">
         <b>{name}</b>
         {number}
@@ -81,11 +78,7 @@ export default function CallListsPage(): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const { isBusy, notice, send } = useSubmission();
-  const query = useQuery({
-    queryKey: ['call-lists'],
-    queryFn: () => callApi('GET /api/call-lists'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/call-lists', { refetchInterval: REFRESH_MS });
   const take = (id: string): void =>
     send(
       () => callApi('POST /api/call-lists/:id/next', { params: { id } }),
@@ -95,40 +88,32 @@ export default function CallListsPage(): ReactNode {
       },
     );
   return (
-    <>
-      <h1>{t('nav.callLists')}</h1>
-      <p className="hint">{t('callList.help')}</p>
+    <Page title={t('nav.callLists')} help={t('callList.help')}>
       {notice}
       <QueryResult query={query}>
         {({ lists, task }) => (
           <>
             {task && <TaskCard key={task.id} task={task} reload={query.refetch} />}
-            <Table<(typeof lists)[number]>
-              size="small"
+            <DataTable<(typeof lists)[number]>
               rowKey="id"
-              dataSource={lists}
-              pagination={false}
-              locale={{ emptyText: <Empty description={t('callList.none')} /> }}
+              rows={lists}
+              emptyText={<Empty description={t('callList.none')} />}
               columns={[
-                { title: t('campaignField.name'), dataIndex: 'name' },
-                { title: t('callList.due'), dataIndex: 'due' },
-                {
-                  title: t('callList.action'),
-                  render: (_, { id, due, isQuiet }) => (
-                    <Button
-                      size="small"
-                      disabled={isBusy || isQuiet || due === 0 || task !== null}
-                      onClick={() => take(id)}
-                    >
-                      {t(isQuiet ? 'campaign.quietNow' : 'callList.next')}
-                    </Button>
-                  ),
-                },
+                column(t('campaignField.name'), 'name'),
+                column(t('callList.due'), 'due'),
+                column(t('callList.action'), ({ id, due, isQuiet }) => (
+                  <SmallButton
+                    disabled={isBusy || isQuiet || due === 0 || task !== null}
+                    onClick={() => take(id)}
+                  >
+                    {t(isQuiet ? 'campaign.quietNow' : 'callList.next')}
+                  </SmallButton>
+                )),
               ]}
             />
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,16 +1,19 @@
 /** One campaign: its preview, its controls, its results and its recipients. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Descriptions, Flex, Popconfirm, Space, Table, Tag } from 'antd';
+import { Button, Card, Flex, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { CampaignDetail as Detail } from '#cluster/contracts/campaigns.ts';
 import { RECIPIENT_STATES, type CampaignChannel } from '#firmware-config/schema/campaign-states.ts';
 import { splitSms } from '#firmware-config/sms/model/sms-text.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { BROADCAST_APPROVERS, managersOf } from '../model/roles.ts';
 import { BroadcastApproval } from './broadcast-approval.tsx';
 import { CampaignForm } from './campaign-form.tsx';
@@ -29,12 +32,11 @@ const hasEnded = ({ state }: Detail): boolean => state === 'stopped' || state ==
 
 function Controls({ campaign, show }: Props & { readonly show: (id: string) => void }): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
   const { isBusy, notice, send } = useSubmission();
   const [dialog, setDialog] = useState<'edit' | 'copy'>();
   const { id, state, settings } = campaign;
   const isBroadcast = settings.kind === 'broadcast';
-  const isManager = hasRole(account, ...managersOf(settings.kind));
+  const isManager = useHasRole(...managersOf(settings.kind));
   const isOpen = isManager && !hasEnded(campaign);
   const control = (action: 'start' | 'pause' | 'resume' | 'stop') => (): void =>
     send(
@@ -42,10 +44,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
       () => show(id),
     );
   const saveReport = (): void =>
-    send(
-      () => download('GET /api/campaigns/:id/report', { params: { id } }, `delivery-report-${id}.csv`),
-      () => undefined,
-    );
+    send(() => download('GET /api/campaigns/:id/report', { params: { id } }, `delivery-report-${id}.csv`));
   return (
     <>
       <div className="page-head">
@@ -54,11 +53,13 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
         </h1>
         <Space wrap>
           {isOpen && state === 'draft' && !isBroadcast && (
-            <Popconfirm title={t('campaign.startSure')} onConfirm={control('start')}>
-              <Button type="primary" disabled={isBusy}>
-                {t('campaign.start')}
-              </Button>
-            </Popconfirm>
+            <ConfirmButton
+              type="primary"
+              disabled={isBusy}
+              label={t('campaign.start')}
+              question={t('campaign.startSure')}
+              onConfirm={control('start')}
+            />
           )}
           {isOpen && state === 'running' && (
             <Button disabled={isBusy} onClick={control('pause')}>
@@ -71,11 +72,12 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
             </Button>
           )}
           {isOpen && (
-            <Popconfirm title={t('campaign.stopSure')} onConfirm={control('stop')}>
-              <Button disabled={isBusy}>
-                {t(campaign.startedWallMs === null ? 'campaign.discard' : 'campaign.stop')}
-              </Button>
-            </Popconfirm>
+            <ConfirmButton
+              disabled={isBusy}
+              label={t(campaign.startedWallMs === null ? 'campaign.discard' : 'campaign.stop')}
+              question={t('campaign.stopSure')}
+              onConfirm={control('stop')}
+            />
           )}
           {isOpen && !isBroadcast && <Button onClick={() => setDialog('edit')}>{t('campaign.edit')}</Button>}
           {isManager && <Button onClick={() => setDialog('copy')}>{t('campaign.copy')}</Button>}
@@ -98,8 +100,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
 }
 
 function Summary({ campaign }: Props): ReactNode {
-  const { t, language } = useI18n();
-  const { settings: site, directory } = useSite();
+  const { t, department, dateTime } = useTranslator();
   const { settings, selection, smsPreview, callPreview, createdBy, approvedBy, startedWallMs } = campaign;
   const { kind, channels, regions, sex, hisDepartments, quietFrom, quietUntil = '', departmentId } = settings;
   const hasCalls = channels.some((channel) => channel !== 'sms');
@@ -117,10 +118,10 @@ function Summary({ campaign }: Props): ReactNode {
       quietFrom === undefined ? t('campaign.noQuietHours') : `${quietFrom}–${quietUntil}`,
     ],
     [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
-    [t('campaignField.departmentId'), departmentId && departmentName(directory, departmentId, language)],
+    [t('campaignField.departmentId'), departmentId && department(departmentId)],
     [t('campaign.createdBy'), createdBy],
     [t('campaign.approvedBy'), approvedBy],
-    [t('campaign.started'), startedWallMs === null ? null : timeText(startedWallMs, site.zone, true)],
+    [t('campaign.started'), startedWallMs === null ? null : dateTime(startedWallMs)],
   ];
   const texts = [
     [
@@ -139,8 +140,8 @@ function Summary({ campaign }: Props): ReactNode {
     all.flatMap(([label, value]) => ((value ?? '') === '' ? [] : { key: label, label, children: value }));
   return (
     <Card size="small" className="gap-below">
-      <Descriptions size="small" column={1} items={itemsOf(texts)} className="gap-below" />
-      <Descriptions size="small" column={{ xs: 1, sm: 2, lg: 4, xl: 4, xxl: 4 }} items={itemsOf(facts)} />
+      <FactList items={itemsOf(texts)} className="gap-below" />
+      <FactList column={{ xs: 1, sm: 2, lg: 4, xl: 4, xxl: 4 }} items={itemsOf(facts)} />
     </Card>
   );
 }
@@ -151,18 +152,16 @@ function Results({ campaign }: Props): ReactNode {
   return (
     <Card size="small" className="gap-below">
       <ProgressBar campaign={campaign} />
-      <Table<{ readonly channel: CampaignChannel }>
-        size="small"
+      <DataTable<{ readonly channel: CampaignChannel }>
         rowKey="channel"
-        pagination={false}
-        dataSource={campaign.settings.channels.map((channel) => ({ channel }))}
+        rows={campaign.settings.channels.map((channel) => ({ channel }))}
         columns={[
-          { title: t('campaign.channel'), render: (_, { channel }) => t(`campaignChannel.${channel}`) },
-          ...RECIPIENT_STATES.map((state) => ({
-            title: t(`recipientState.${state}`),
-            render: (_: unknown, { channel }: { readonly channel: CampaignChannel }) =>
+          column(t('campaign.channel'), ({ channel }) => t(`campaignChannel.${channel}`)),
+          ...RECIPIENT_STATES.map((state) =>
+            column(t(`recipientState.${state}`), ({ channel }: { readonly channel: CampaignChannel }) =>
               countOf(campaign, (one) => one.channel === channel && one.state === state),
-          })),
+            ),
+          ),
         ]}
       />
       <Flex wrap gap={8} className="gap-above">
@@ -195,10 +194,7 @@ function Notices({ campaign }: Props): ReactNode {
     ['error', lacksSms && t('campaign.noSms')],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;
-  return notices.map(
-    ([type, title]) =>
-      title && <Alert key={title} showIcon type={type} title={title} className="gap-below" />,
-  );
+  return notices.map(([type, title]) => title && <Notice key={title} type={type} title={title} />);
 }
 
 /** @param show Opens a campaign. */
@@ -210,9 +206,8 @@ export function CampaignDetail({
   readonly show: (id: string) => void;
 }): ReactNode {
   const { account } = useSite();
-  const query = useQuery({
-    queryKey: ['campaigns', id],
-    queryFn: () => callApi('GET /api/campaigns/:id', { params: { id } }),
+  const query = useApi('GET /api/campaigns/:id', {
+    params: { id },
     refetchInterval: ({ state }) => (state.data?.state === 'preparing' ? PREPARING_REFRESH_MS : REFRESH_MS),
   });
   const reload = (): void => void query.refetch();

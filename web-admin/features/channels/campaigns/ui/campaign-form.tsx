@@ -1,6 +1,5 @@
 /** The dialog that creates or changes a reminder campaign or a broadcast. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Checkbox, Flex, Form, Input, InputNumber, Radio, Select, Upload } from 'antd';
+import { Button, Checkbox, Flex, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.ts';
 import {
@@ -12,8 +11,20 @@ import {
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
+import {
+  CheckboxField,
+  Field,
+  IntegerField,
+  RadioField,
+  SelectField,
+  TextAreaField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { REGION_OPTIONS } from './regions.ts';
@@ -63,31 +74,29 @@ function NumberField(props: {
 }): ReactNode {
   const { name, label, isFixed = false } = props;
   const t = useTexts();
-  return (
-    <Form.Item name={name} label={label ?? t(`campaignField.${name}`)}>
-      <InputNumber min={0} precision={0} disabled={isFixed} />
-    </Form.Item>
-  );
+  return <IntegerField name={name} label={label ?? t(`campaignField.${name}`)} min={0} disabled={isFixed} />;
 }
 
 function AudienceFields(): ReactNode {
   const t = useTexts();
   return (
     <>
-      <Form.Item name="regions" label={t('campaignField.regions')} extra={t('campaign.regionsHelp')}>
-        <Select mode="tags" showSearch={{ optionFilterProp: 'label' }} options={REGION_OPTIONS} />
-      </Form.Item>
+      <SelectField
+        name="regions"
+        label={t('campaignField.regions')}
+        extra={t('campaign.regionsHelp')}
+        mode="tags"
+        showSearch={{ optionFilterProp: 'label' }}
+        options={REGION_OPTIONS}
+      />
       <Flex wrap gap="0 24px">
-        <Form.Item name="sex" label={t('campaignField.sex')}>
-          <Select
-            allowClear
-            className="select-short"
-            options={(['female', 'male'] as const).map((value) => ({
-              value,
-              label: t(`campaignSex.${value}`),
-            }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="sex"
+          label={t('campaignField.sex')}
+          allowClear
+          className="select-short"
+          options={codeOptions(t, 'campaignSex', ['female', 'male'])}
+        />
         <NumberField name="ageMin" />
         <NumberField name="ageMax" />
         <NumberField name="seenWithinDays" />
@@ -115,16 +124,7 @@ function FileField({
   return (
     <Form.Item label={t('campaignKind.list')} extra={t('campaign.csvHelp')}>
       <Flex gap={8} align="center">
-        <Upload
-          accept=".csv,text/csv"
-          showUploadList={false}
-          beforeUpload={(chosen) => {
-            choose(chosen);
-            return false;
-          }}
-        >
-          <Button>{t('csv.choose')}</Button>
-        </Upload>
+        <FileButton label={t('csv.choose')} accept=".csv,text/csv" onFile={choose} />
         <Button onClick={saveSample}>{t('csv.sample')}</Button>
         {file?.name}
       </Flex>
@@ -135,7 +135,7 @@ function FileField({
 function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'channels'>): ReactNode {
   const { t, language } = useI18n();
   const { directory } = useSite();
-  const sms = useQuery({ queryKey: ['sms', 'settings'], queryFn: () => callApi('GET /api/sms/settings') });
+  const sms = useApi('GET /api/sms/settings');
   const templates = sms.data?.settings.templates.filter(({ id }) => id !== 'text') ?? [];
   const templateId = Form.useWatch<string | undefined>('templateId');
   const template = templates.find(({ id }) => id === templateId)?.text;
@@ -147,37 +147,37 @@ function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'chan
   return (
     <>
       {channels.includes('sms') && (
-        <Form.Item name="templateId" label={t('campaignField.templateId')} extra={template}>
-          <Select
-            allowClear
-            placeholder={t('campaign.ownText')}
-            options={templates.map(({ id, name }) => ({ value: id, label: name }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="templateId"
+          label={t('campaignField.templateId')}
+          extra={template}
+          allowClear
+          placeholder={t('campaign.ownText')}
+          options={templates.map(({ id, name }) => ({ value: id, label: name }))}
+        />
       )}
       {channels.includes('sms') && template?.includes('{text}') !== false && (
-        <Form.Item name="smsText" label={t('campaignField.smsText')} extra={help}>
-          <Input.TextArea rows={2} />
-        </Form.Item>
+        <TextAreaField name="smsText" label={t('campaignField.smsText')} extra={help} rows={2} />
       )}
       {hasCalls && (
-        <Form.Item name="callText" label={t('campaignField.callText')} extra={t('campaign.callTextHelp')}>
-          <Input.TextArea rows={2} />
-        </Form.Item>
+        <TextAreaField
+          name="callText"
+          label={t('campaignField.callText')}
+          extra={t('campaign.callTextHelp')}
+          rows={2}
+        />
       )}
       {hasCalls && (kind === 'appointment' || kind === 'list') && (
-        <Form.Item name="asksAnswer" valuePropName="checked">
-          <Checkbox>{t('campaignField.asksAnswer')}</Checkbox>
-        </Form.Item>
+        <CheckboxField name="asksAnswer" label={t('campaignField.asksAnswer')} />
       )}
       {channels.includes('agent') && (
-        <Form.Item name="departmentId" label={t('campaignField.departmentId')}>
-          <Select
-            allowClear
-            placeholder={t('campaign.allAgents')}
-            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="departmentId"
+          label={t('campaignField.departmentId')}
+          allowClear
+          placeholder={t('campaign.allAgents')}
+          options={namedOptions(directory.departments, language)}
+        />
       )}
     </>
   );
@@ -232,41 +232,41 @@ export function CampaignForm(props: {
       send={send}
       close={close}
     >
-      <Form.Item name="name" label={t('campaignField.name')}>
-        <Input maxLength={60} />
-      </Form.Item>
+      <TextField name="name" label={t('campaignField.name')} maxLength={60} />
       {isBroadcast ? (
         <AudienceFields />
       ) : (
-        <Form.Item name="kind" label={t('campaignField.kind')} extra={t(`campaignKindHelp.${kind}`)}>
-          <Radio.Group
-            disabled={isFixed}
-            options={REMINDER_KINDS.map((value) => ({ value, label: t(`campaignKind.${value}`) }))}
-            onChange={({ target }) => changeKind(target.value as CampaignKind)}
-          />
-        </Form.Item>
+        <RadioField
+          name="kind"
+          label={t('campaignField.kind')}
+          extra={t(`campaignKindHelp.${kind}`)}
+          disabled={isFixed}
+          options={codeOptions(t, 'campaignKind', REMINDER_KINDS)}
+          onChange={({ target }) => changeKind(target.value as CampaignKind)}
+        />
       )}
       {kind === 'list' && !isFixed && <FileField file={file} choose={setFile} />}
       {(kind === 'appointment' || kind === 'followUp') && (
-        <Form.Item name="hisDepartments" label={t('campaignField.hisDepartments')}>
-          <Select
-            mode="tags"
-            disabled={isFixed}
-            placeholder={t('campaign.allDepartments')}
-            notFoundContent={null}
-          />
-        </Form.Item>
+        <SelectField
+          name="hisDepartments"
+          label={t('campaignField.hisDepartments')}
+          mode="tags"
+          disabled={isFixed}
+          placeholder={t('campaign.allDepartments')}
+          notFoundContent={null}
+        />
       )}
-      <Form.Item name="channels" label={t('campaignField.channels')}>
+      <Field name="channels" label={t('campaignField.channels')}>
         <Checkbox.Group
           disabled={isFixed}
           onChange={setChannels}
-          options={CAMPAIGN_CHANNELS.filter((one) => !isBroadcast || one !== 'agent').map((value) => ({
-            value,
-            label: t(`campaignChannel.${value}`),
-          }))}
+          options={codeOptions(
+            t,
+            'campaignChannel',
+            CAMPAIGN_CHANNELS.filter((one) => !isBroadcast || one !== 'agent'),
+          )}
         />
-      </Form.Item>
+      </Field>
       <MessageFields kind={kind} channels={channels} />
       <Flex wrap gap="0 24px">
         {!isBroadcast && (
@@ -278,9 +278,7 @@ export function CampaignForm(props: {
         )}
         {kind !== 'appointment' && <NumberField name="validHours" isFixed={isFixed} />}
         {(['quietFrom', 'quietUntil'] as const).map((name) => (
-          <Form.Item key={name} name={name} label={t(`campaignField.${name}`)}>
-            <Input type="time" />
-          </Form.Item>
+          <TextField key={name} name={name} label={t(`campaignField.${name}`)} type="time" />
         ))}
         {channels.some((channel) => channel !== 'sms') && (
           <>

@@ -1,14 +1,14 @@
 /** The pages for reminders and for broadcasts, which differ in the campaigns that they list. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Table, Tabs } from 'antd';
+import { Button, Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OptOuts } from '../../sms/ui/opt-outs.tsx';
 import { managersOf } from '../model/roles.ts';
 import { CampaignDetail } from './campaign-detail.tsx';
@@ -18,52 +18,36 @@ import { countOf, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 type Page = 'reminders' | 'broadcasts';
 
 function CampaignList({ page }: { readonly page: Page }): ReactNode {
-  const t = useTexts();
-  const { settings: site } = useSite();
+  const { t, dateTime } = useTranslator();
   const isBroadcasts = page === 'broadcasts';
-  const query = useQuery({
-    queryKey: ['campaigns'],
-    queryFn: () => callApi('GET /api/campaigns'),
+  const query = useApi('GET /api/campaigns', {
     select: (all) => all.filter(({ settings }) => (settings.kind === 'broadcast') === isBroadcasts),
     refetchInterval: REFRESH_MS,
   });
   return (
-    <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t(`campaignNone.${page}`)}>
-      {(campaigns) => (
-        <Table<CampaignProgress>
-          size="small"
-          rowKey="id"
-          dataSource={campaigns}
-          pagination={{ pageSize: 20, showSizeChanger: false, hideOnSinglePage: true }}
-          columns={[
-            {
-              title: t('campaignField.name'),
-              render: (_, one) => <a href={`#/${page}/${one.id}`}>{one.settings.name}</a>,
-            },
-            {
-              title: t('campaignField.kind'),
-              render: (_, one) => t(`campaignKind.${one.settings.kind}`),
-              hidden: isBroadcasts,
-            },
-            {
-              title: t('campaignField.channels'),
-              render: (_, one) =>
-                one.settings.channels.map((channel) => t(`campaignChannel.${channel}`)).join(', '),
-            },
-            { title: t('campaign.state'), render: (_, one) => <StateTag campaign={one} /> },
-            { title: t('campaign.progress'), width: 200, render: (_, one) => <ProgressBar campaign={one} /> },
-            ...(['delivered', 'failed'] as const).map((state) => ({
-              title: t(`recipientState.${state}`),
-              render: (_: unknown, one: CampaignProgress) => countOf(one, (count) => count.state === state),
-            })),
-            {
-              title: t('campaign.created'),
-              render: (_, one) => timeText(one.createdWallMs, site.zone, true),
-            },
-          ]}
-        />
-      )}
-    </QueryResult>
+    <QueryTable<CampaignProgress>
+      query={query}
+      emptyText={t(`campaignNone.${page}`)}
+      rowKey="id"
+      pageSize={20}
+      columns={[
+        column(t('campaignField.name'), (one) => <a href={`#/${page}/${one.id}`}>{one.settings.name}</a>),
+        column(t('campaignField.kind'), (one) => t(`campaignKind.${one.settings.kind}`), {
+          hidden: isBroadcasts,
+        }),
+        column(t('campaignField.channels'), (one) =>
+          one.settings.channels.map((channel) => t(`campaignChannel.${channel}`)).join(', '),
+        ),
+        column(t('campaign.state'), (one) => <StateTag campaign={one} />),
+        column(t('campaign.progress'), (one) => <ProgressBar campaign={one} />, { width: 200 }),
+        ...(['delivered', 'failed'] as const).map((state) =>
+          column(t(`recipientState.${state}`), (one: CampaignProgress) =>
+            countOf(one, (count) => count.state === state),
+          ),
+        ),
+        column(t('campaign.created'), (one) => dateTime(one.createdWallMs)),
+      ]}
+    />
   );
 }
 
@@ -88,14 +72,13 @@ export default function CampaignsPage(): ReactNode {
     );
   return (
     <>
-      <div className="page-head">
-        <h1>{t(`nav.${page}`)}</h1>
+      <PageHead title={t(`nav.${page}`)}>
         {hasRole(account, ...managersOf(kind)) && (
           <Button type="primary" onClick={() => setCreating(true)}>
             {t(kind === 'broadcast' ? 'campaign.newBroadcast' : 'campaign.newReminder')}
           </Button>
         )}
-      </div>
+      </PageHead>
       <p className="hint">{t(`campaignHelp.${page}`)}</p>
       <Tabs
         items={[

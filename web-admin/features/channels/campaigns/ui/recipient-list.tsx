@@ -1,6 +1,5 @@
 /** Lists the recipients of a campaign. Each query is audited, so the list is not refreshed automatically. */
-import { useQuery } from '@tanstack/react-query';
-import { Badge, Button, Input, Select, Space, Table } from 'antd';
+import { Badge, Button, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { CampaignProgress, RecipientEntry } from '#cluster/contracts/campaigns.ts';
 import {
@@ -8,11 +7,11 @@ import {
   type RecipientResult,
   type RecipientState,
 } from '#firmware-config/schema/campaign-states.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { codeText } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> = {
   delivered: 'success',
@@ -21,19 +20,18 @@ const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> =
 };
 
 export function RecipientList({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
-  const t = useTexts();
-  const { settings: site } = useSite();
+  const { t, dateTime } = useTranslator();
   const [state, setState] = useState<RecipientState>();
   const [result, setResult] = useState<RecipientResult>();
   const [number, setNumber] = useState('');
   const { id, counts, settings } = campaign;
   const body = { ...(state && { state }), ...(result && { result }), ...(number !== '' && { number }) };
-  const query = useQuery({
+  const query = useApi('POST /api/campaigns/:id/recipients', {
+    params: { id },
+    body,
     queryKey: ['campaigns', id, 'recipients', campaign.state, body],
-    queryFn: () => callApi('POST /api/campaigns/:id/recipients', { params: { id }, body }),
   });
-  const at = (wallMs: number | null): string =>
-    wallMs === null ? '' : timeText(wallMs, site.zone, true).slice(0, -3);
+  const at = (wallMs: number | null): string => (wallMs === null ? '' : dateTime(wallMs).slice(0, -3));
   const isBroadcast = settings.kind === 'broadcast';
   const resultOf = (one: RecipientEntry): ReactNode => (
     <Space wrap>
@@ -56,7 +54,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
           aria-label={t('campaign.state')}
           placeholder={t('campaign.state')}
           onChange={setState}
-          options={RECIPIENT_STATES.map((value) => ({ value, label: t(`recipientState.${value}`) }))}
+          options={codeOptions(t, 'recipientState', RECIPIENT_STATES)}
         />
         <Select<RecipientResult>
           allowClear
@@ -64,10 +62,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
           aria-label={t('campaign.result')}
           placeholder={t('campaign.result')}
           onChange={setResult}
-          options={[...new Set(counts.flatMap((one) => one.result ?? []))].map((value) => ({
-            value,
-            label: t(`campaignResult.${value}`),
-          }))}
+          options={codeOptions(t, 'campaignResult', [...new Set(counts.flatMap((one) => one.result ?? []))])}
         />
         <Input.Search
           allowClear
@@ -78,43 +73,30 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
         <Button onClick={() => void query.refetch()}>{t('campaign.refresh')}</Button>
         <span className="hint">{t('campaign.listHelp')}</span>
       </Space>
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('campaign.noRecipients')}>
-        {(entries) => (
-          <Table<RecipientEntry>
-            size="small"
-            rowKey="position"
-            dataSource={entries}
-            pagination={{ pageSize: 20, showSizeChanger: false, hideOnSinglePage: true }}
-            columns={[
-              { title: t('campaign.number'), dataIndex: 'number' },
-              { title: t('campaign.patient'), dataIndex: 'name', hidden: isBroadcast },
-              {
-                title: t('campaign.appointment'),
-                render: (_, one) => at(one.appointmentWallMs),
-                hidden: isBroadcast,
-              },
-              {
-                title: t('campaign.channel'),
-                render: (_, one) => t(`campaignChannel.${one.channel}`),
-                hidden: settings.channels.length === 1,
-              },
-              {
-                title: t('campaign.state'),
-                render: (_, one) => (
-                  <Badge
-                    style={{ whiteSpace: 'nowrap' }}
-                    status={BADGES[one.state] ?? 'default'}
-                    text={t(`recipientState.${one.state}`)}
-                  />
-                ),
-              },
-              { title: t('campaign.result'), render: (_, one) => resultOf(one) },
-              { title: t('campaign.attempts'), dataIndex: 'attempts' },
-              { title: t('campaign.changed'), render: (_, one) => at(one.changedWallMs) },
-            ]}
-          />
-        )}
-      </QueryResult>
+      <QueryTable<RecipientEntry>
+        query={query}
+        emptyText={t('campaign.noRecipients')}
+        rowKey="position"
+        pageSize={20}
+        columns={[
+          column(t('campaign.number'), 'number'),
+          column(t('campaign.patient'), 'name', { hidden: isBroadcast }),
+          column(t('campaign.appointment'), (one) => at(one.appointmentWallMs), { hidden: isBroadcast }),
+          column(t('campaign.channel'), (one) => t(`campaignChannel.${one.channel}`), {
+            hidden: settings.channels.length === 1,
+          }),
+          column(t('campaign.state'), (one) => (
+            <Badge
+              style={{ whiteSpace: 'nowrap' }}
+              status={BADGES[one.state] ?? 'default'}
+              text={t(`recipientState.${one.state}`)}
+            />
+          )),
+          column(t('campaign.result'), resultOf),
+          column(t('campaign.attempts'), 'attempts'),
+          column(t('campaign.changed'), (one) => at(one.changedWallMs)),
+        ]}
+      />
     </>
   );
 }

@@ -1,32 +1,17 @@
 /** Page for the web chat: its state, the snippet that embeds it, and its settings. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import {
-  Alert,
-  App,
-  Badge,
-  Button,
-  Card,
-  Col,
-  Flex,
-  Form,
-  Input,
-  InputNumber,
-  QRCode,
-  Row,
-  Select,
-  Space,
-  Statistic,
-  Switch,
-  Typography,
-} from 'antd';
+import { useQueryClient } from '@tanstack/react-query';
+import { Badge, Card, Flex, QRCode, Row, Space, Statistic, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ChatSettings } from '#firmware-config/schema/chat.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { IntegerField, SelectField, SwitchField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { PageForm } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
 
 interface View {
   readonly version: number;
@@ -44,11 +29,7 @@ const listOf = (text: string): string[] => text.split(/[\s,，]+/).filter(Boolea
 
 function Status(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['chat', 'status'],
-    queryFn: () => callApi('GET /api/chat/status'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/chat/status', { refetchInterval: REFRESH_MS });
   return (
     <QueryResult query={query}>
       {({ nodes, openChats, publicArticles }) => (
@@ -70,9 +51,7 @@ function Status(): ReactNode {
               value={nodes.reduce((sum, { result }) => sum + (result?.refused ?? 0), 0)}
             />
           </Flex>
-          {publicArticles === 0 && (
-            <Alert type="info" showIcon className="gap-below" title={t('webChat.noArticles')} />
-          )}
+          {publicArticles === 0 && <Notice type="info" title={t('webChat.noArticles')} />}
         </>
       )}
     </QueryResult>
@@ -116,52 +95,39 @@ function Embedding({ publicUrl }: { readonly publicUrl: string }): ReactNode {
 
 function LookupFields(): ReactNode {
   const t = useTexts();
-  const { data } = useQuery({
-    queryKey: ['sms', 'settings'],
-    queryFn: () => callApi('GET /api/sms/settings'),
-  });
+  const { data } = useApi('GET /api/sms/settings');
   const templates = (data?.settings.templates ?? []).filter(
     ({ text }) => text.match(/\{\w+\}/g)?.join() === '{code}',
   );
   return (
     <>
-      <Col span={6}>
-        <Form.Item
-          name="hasLookups"
-          label={t('webChat.hasLookups')}
-          extra={t(data?.settings.isEnabled === false ? 'webChat.noSms' : 'webChat.lookupsHelp')}
-        >
-          <Switch />
-        </Form.Item>
-      </Col>
-      <Col span={6}>
-        <Form.Item
-          name="codeTemplateId"
-          label={t('webChat.codeTemplate')}
-          extra={t('webChat.codeTemplateHelp', { variable: '{code}' })}
-        >
-          <Select
-            allowClear
-            placeholder={t('webChat.freeText')}
-            options={templates.map(({ id, name }) => ({ value: id, label: name }))}
-          />
-        </Form.Item>
-      </Col>
+      <SwitchField
+        span={6}
+        name="hasLookups"
+        label={t('webChat.hasLookups')}
+        extra={t(data?.settings.isEnabled === false ? 'webChat.noSms' : 'webChat.lookupsHelp')}
+      />
+      <SelectField
+        span={6}
+        name="codeTemplateId"
+        label={t('webChat.codeTemplate')}
+        extra={t('webChat.codeTemplateHelp', { variable: '{code}' })}
+        allowClear
+        placeholder={t('webChat.freeText')}
+        options={templates.map(({ id, name }) => ({ value: id, label: name }))}
+      />
     </>
   );
 }
 
 function SettingsForm({ view }: { readonly view: View }): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
   const client = useQueryClient();
-  const mayEdit = hasRole(useSite().account, ...OPERATOR_ROLES);
-  const [form] = Form.useForm<Fields>();
+  const mayEdit = useHasRole(...OPERATOR_ROLES);
   // A background refresh must not make this form look like an edit of another user's newer version.
   const [version, setVersion] = useState(view.version);
-  const { isBusy, notice, send } = useSubmission(form);
   const { settings } = view;
-  const save = async ({ publicUrl = '', ...fields }: Fields): Promise<number> => {
+  const save = async ({ publicUrl = '', ...fields }: Fields): Promise<void> => {
     const body = {
       ...fields,
       ...(publicUrl.trim() !== '' && { publicUrl: publicUrl.trim() }),
@@ -171,103 +137,91 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
     };
     await callApi('POST /api/chat/settings', { body });
     await client.invalidateQueries({ queryKey: ['chat'] });
-    return client.getQueryData<View>(['chat', 'settings'])?.version ?? version;
-  };
-  const onSaved = (saved: number): void => {
-    setVersion(saved);
-    void message.success(t('webChat.saved'));
+    setVersion(client.getQueryData<View>(['chat', 'settings'])?.version ?? version);
   };
   return (
-    <Form
+    <PageForm
       name="chat"
-      form={form}
-      layout="vertical"
-      disabled={!mayEdit}
-      initialValues={{
+      mayEdit={mayEdit}
+      initial={{
         ...settings,
         allowedOrigins: settings.allowedOrigins.join('\n'),
         trustedProxies: settings.trustedProxies.join('\n'),
       }}
-      onFinish={(values) => send(() => save(values), onSaved)}
+      save={save}
+      savedText={t('webChat.saved')}
     >
       <Row gutter={16}>
-        <Col span={3}>
-          <Form.Item name="isEnabled" label={t('webChat.isEnabled')}>
-            <Switch />
-          </Form.Item>
-        </Col>
-        <Col span={7}>
-          <Form.Item name="publicUrl" label={t('webChat.publicUrl')} extra={t('webChat.publicUrlHelp')}>
-            <Input placeholder="https://chat.hospital.example" />
-          </Form.Item>
-        </Col>
+        <SwitchField span={3} name="isEnabled" label={t('webChat.isEnabled')} />
+        <TextField
+          span={7}
+          name="publicUrl"
+          label={t('webChat.publicUrl')}
+          extra={t('webChat.publicUrlHelp')}
+          placeholder="https://chat.hospital.example"
+        />
         {(['allowedOrigins', 'trustedProxies'] as const).map((name) => (
-          <Col key={name} span={7}>
-            <Form.Item name={name} label={t(`webChat.${name}`)} extra={t(`webChat.${name}Help`)}>
-              <Input.TextArea rows={2} />
-            </Form.Item>
-          </Col>
+          <TextAreaField
+            key={name}
+            span={7}
+            name={name}
+            label={t(`webChat.${name}`)}
+            extra={t(`webChat.${name}Help`)}
+            rows={2}
+          />
         ))}
-        <Col span={3}>
-          <Form.Item name="colour" label={t('webChat.colour')}>
-            <Input type="color" />
-          </Form.Item>
-        </Col>
+        <TextField span={3} name="colour" label={t('webChat.colour')} type="color" />
         {LANGUAGES.map((language) => (
-          <Col key={language} span={3}>
-            <Form.Item name={['title', language]} label={t(`webChat.title.${language}`)}>
-              <Input maxLength={40} />
-            </Form.Item>
-          </Col>
+          <TextField
+            key={language}
+            span={3}
+            name={['title', language]}
+            label={t(`webChat.title.${language}`)}
+            maxLength={40}
+          />
         ))}
         {LANGUAGES.map((language) => (
-          <Col key={language} span={language === 'zh' ? 7 : 8}>
-            <Form.Item name={['greeting', language]} label={t(`webChat.greeting.${language}`)}>
-              <Input.TextArea rows={2} maxLength={300} />
-            </Form.Item>
-          </Col>
+          <TextAreaField
+            key={language}
+            span={language === 'zh' ? 7 : 8}
+            name={['greeting', language]}
+            label={t(`webChat.greeting.${language}`)}
+            rows={2}
+            maxLength={300}
+          />
         ))}
         <LookupFields />
         {(['openChatsMax', 'retentionDays'] as const).map((name) => (
-          <Col key={name} span={6}>
-            <Form.Item name={name} label={t(`webChat.${name}`)} extra={t(`webChat.${name}Help`)}>
-              <InputNumber precision={0} />
-            </Form.Item>
-          </Col>
+          <IntegerField
+            key={name}
+            span={6}
+            name={name}
+            label={t(`webChat.${name}`)}
+            extra={t(`webChat.${name}Help`)}
+          />
         ))}
       </Row>
-      {notice}
-      {mayEdit && (
-        <Button type="primary" htmlType="submit" loading={isBusy}>
-          {t('common.save')}
-        </Button>
-      )}
-    </Form>
+    </PageForm>
   );
 }
 
 export default function ChatPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['chat', 'settings'],
-    queryFn: () => callApi('GET /api/chat/settings'),
-  });
+  const query = useApi('GET /api/chat/settings');
   return (
-    <>
-      <h1>{t('nav.webChat')}</h1>
-      <p className="hint">{t('webChat.help')}</p>
+    <Page title={t('nav.webChat')} help={t('webChat.help')}>
       <QueryResult query={query}>
         {(view) => (
           <>
             {view.settings.isEnabled ? (
               <Embedding publicUrl={view.settings.publicUrl ?? ''} />
             ) : (
-              <Alert type="info" showIcon className="gap-below" title={t('webChat.disabled')} />
+              <Notice type="info" title={t('webChat.disabled')} />
             )}
             <SettingsForm view={view} />
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,37 +1,43 @@
 /** The editor of the canned replies. */
 import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Form, Input } from 'antd';
+import { Button, Card, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CannedReply, CannedSet } from '../api.ts';
 import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX } from '../model/limits.ts';
 
 function ReplyRows(): ReactNode {
   const t = useTexts();
-  const rules = [{ required: true, whitespace: true, message: t('login.needed') }];
   return (
     <Form.List name="replies">
       {(fields, { add, remove }) => (
         <>
           {fields.map(({ key, name }) => (
             <div key={key} className="canned-row">
-              <Form.Item name={[name, 'title']} rules={rules}>
-                <Input aria-label={t('canned.name')} placeholder={t('canned.name')} maxLength={30} />
-              </Form.Item>
-              <Form.Item name={[name, 'text']} rules={rules}>
-                <Input.TextArea
-                  aria-label={t('canned.text')}
-                  placeholder={t('canned.text')}
-                  maxLength={REPLY_LENGTH_MAX}
-                  rows={2}
-                />
-              </Form.Item>
+              <TextField
+                name={[name, 'title']}
+                notBlank
+                aria-label={t('canned.name')}
+                placeholder={t('canned.name')}
+                maxLength={30}
+              />
+              <TextAreaField
+                name={[name, 'text']}
+                notBlank
+                aria-label={t('canned.text')}
+                placeholder={t('canned.text')}
+                maxLength={REPLY_LENGTH_MAX}
+                rows={2}
+              />
               <Button
                 aria-label={t('canned.remove')}
                 icon={<DeleteOutlined />}
@@ -53,12 +59,12 @@ function ReplyRows(): ReactNode {
 }
 
 export function CannedReplies(): ReactNode {
-  const { t, language } = useI18n();
-  const { account, directory } = useSite();
+  const { t, department } = useTranslator();
+  const { account } = useSite();
   const [edited, setEdited] = useState<CannedSet>();
-  const query = useQuery({ queryKey: ['cannedReplies'], queryFn: () => callApi('GET /api/canned-replies') });
+  const query = useApi('GET /api/canned-replies');
   const titleOf = ({ departmentId }: CannedSet): string =>
-    departmentId === '' ? t('canned.hospital') : departmentName(directory, departmentId, language);
+    departmentId === '' ? t('canned.hospital') : department(departmentId);
   const mayEdit = ({ departmentId }: CannedSet): boolean => supervises(account, [departmentId]);
   const renderSet = (set: CannedSet): ReactNode => (
     <Card
@@ -68,13 +74,9 @@ export function CannedReplies(): ReactNode {
       title={titleOf(set)}
       extra={
         mayEdit(set) ? (
-          <Button
-            size="small"
-            aria-label={`${t('canned.edit')} ${titleOf(set)}`}
-            onClick={() => setEdited(set)}
-          >
+          <SmallButton aria-label={`${t('canned.edit')} ${titleOf(set)}`} onClick={() => setEdited(set)}>
             {t('canned.edit')}
-          </Button>
+          </SmallButton>
         ) : (
           <span className="hint">{t('canned.dutyManagerOnly')}</span>
         )

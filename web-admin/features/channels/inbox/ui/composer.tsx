@@ -1,9 +1,9 @@
 /** The text box for a reply. Typing a slash first lists the canned replies. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Input, type GetRef } from 'antd';
+import { Input, type GetRef } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { CannedReply, ConversationSummary } from '../api.ts';
 import { REPLY_LENGTH_MAX } from '../model/limits.ts';
 import type { Replies } from './use-inbox.ts';
@@ -12,10 +12,7 @@ import type { Replies } from './use-inbox.ts';
 const SEARCH = /^[/、](.*)$/;
 
 function useCannedReplies(departmentId: string | null, typed: string): readonly CannedReply[] | undefined {
-  const { data } = useQuery({
-    queryKey: ['cannedReplies'],
-    queryFn: () => callApi('GET /api/canned-replies'),
-  });
+  const { data } = useApi('GET /api/canned-replies');
   const wanted = SEARCH.exec(typed)?.[1]?.trim().toLowerCase();
   if (wanted === undefined) return undefined;
   return [departmentId, '']
@@ -98,14 +95,14 @@ export function Composer({
         onKeyDown={press}
       />
       <div className="composer-actions">
-        <Button size="small" disabled={typed !== ''} onClick={() => type('/')}>
+        <SmallButton disabled={typed !== ''} onClick={() => type('/')}>
           <span>{t('canned.title')}</span>
           <kbd aria-hidden="true">/</kbd>
-        </Button>
-        <Button size="small" type="primary" disabled={typed.trim() === ''} onClick={submit}>
+        </SmallButton>
+        <SmallButton type="primary" disabled={typed.trim() === ''} onClick={submit}>
           <span>{t('inbox.send')}</span>
           <kbd aria-hidden="true">Enter</kbd>
-        </Button>
+        </SmallButton>
       </div>
     </div>
   );

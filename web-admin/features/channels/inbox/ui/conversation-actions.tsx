@@ -1,12 +1,15 @@
 /** What an agent or a supervisor can do with a conversation: call the patient, transfer it, and end it. */
-import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
-import { Alert, Button, Modal } from 'antd';
+import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { Alert, Button } from 'antd';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
 import type { ConversationSummary, InboxAgent } from '../api.ts';
@@ -25,11 +28,7 @@ interface DialogProps {
 }
 
 export function useInboxAgents(): UseQueryResult<{ readonly agents: readonly InboxAgent[] }> {
-  return useQuery({
-    queryKey: ['inboxAgents'],
-    queryFn: () => callApi('GET /api/inbox/agents'),
-    refetchInterval: AGENTS_POLL_MS,
-  });
+  return useApi('GET /api/inbox/agents', { refetchInterval: AGENTS_POLL_MS });
 }
 
 /** The arrow keys move between the choices, and a digit takes one of the first nine. */
@@ -78,7 +77,7 @@ function Choices({
 }
 
 function TransferDialog({ conversation, close }: DialogProps): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, agent } = useTranslator();
   const { directory } = useSite();
   const query = useInboxAgents();
   const { conversationId, agentId: own, isEmergency } = conversation;
@@ -93,16 +92,16 @@ function TransferDialog({ conversation, close }: DialogProps): ReactNode {
   const agents = online
     .filter(({ active, limit }) => active < limit + Number(isEmergency))
     .map(({ agentId, active, limit }) => ({
-      label: `${agentName(directory, agentId)} (${agentId})`,
+      label: `${agent(agentId)} (${agentId})`,
       hint: t('inbox.load', { active, limit }),
       submit: transfer({ agentId }),
     }));
   return (
-    <Modal open title={t('inbox.transferTitle')} width={440} footer={null} onCancel={close}>
+    <Dialog title={t('inbox.transferTitle')} width={440} close={close}>
       <QueryResult query={query} isEmpty={() => online.length === 0} emptyText={t('inbox.noTarget')}>
         {() => <Choices choices={[...departments, ...agents]} close={close} />}
       </QueryResult>
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -119,9 +118,9 @@ function EndDialog({ conversation: { conversationId }, close }: DialogProps): Re
       ? [{ label: t('inbox.end'), submit: end('') }]
       : dispositions.map(({ code, names }) => ({ label: names[language], submit: end(code) }));
   return (
-    <Modal open title={t('inbox.endTitle')} width={440} footer={null} onCancel={close}>
+    <Dialog title={t('inbox.endTitle')} width={440} close={close}>
       <Choices choices={choices} close={close} />
-    </Modal>
+    </Dialog>
   );
 }
 

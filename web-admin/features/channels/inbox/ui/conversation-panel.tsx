@@ -1,7 +1,7 @@
 /** The workspace panel in which the agent reads and answers a conversation. */
 import type { ReactNode } from 'react';
-import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { codeText } from '#web-admin/ui/i18n.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import type { ConversationSummary } from '../api.ts';
 import { Composer } from './composer.tsx';
@@ -15,13 +15,12 @@ interface ConversationPanelProps {
 }
 
 export function ConversationPanel({ conversation, replies }: ConversationPanelProps): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const query = useMessages(conversation);
   const { conversationId, departmentId, endedBy } = conversation;
   return (
     <WorkspacePanel
-      title={departmentName(directory, departmentId, language)}
+      title={department(departmentId)}
       extra={<ConversationActions conversation={conversation} />}
     >
       <div className="conversation">

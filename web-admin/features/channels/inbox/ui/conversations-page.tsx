@@ -1,11 +1,13 @@
 /** The supervisor's page for chats and SMS conversations, the agents' limits and the canned replies. */
-import { useQuery } from '@tanstack/react-query';
-import { Drawer, Table, Tabs, Tag, type TableColumnsType } from 'antd';
+import { Drawer, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
@@ -35,16 +37,11 @@ function Detail({ conversation }: { readonly conversation: ConversationSummary }
   );
 }
 
-function useColumns(open: (conversationId: string) => void): TableColumnsType<ConversationSummary> {
-  const { t, language } = useI18n();
+function useColumns(open: (conversationId: string) => void): Column<ConversationSummary>[] {
+  const { t, language, department, agent } = useTranslator();
   const { directory } = useSite();
   const nameOf = useConversationName();
   const at = useMinuteText();
-  const column = (title: string, render: (conversation: ConversationSummary) => ReactNode) => ({
-    title,
-    key: title,
-    render: (_: unknown, conversation: ConversationSummary) => render(conversation),
-  });
   return [
     column(t('inbox.conversation'), (conversation) => (
       <>
@@ -57,8 +54,8 @@ function useColumns(open: (conversationId: string) => void): TableColumnsType<Co
     column(t('inbox.state'), ({ state }) => (
       <Tag color={STATE_COLOURS[state]}>{t(`conversationState.${state}`)}</Tag>
     )),
-    column(t('inbox.department'), ({ departmentId }) => departmentName(directory, departmentId, language)),
-    column(t('inbox.agent'), ({ agentId }) => (agentId === null ? '–' : agentName(directory, agentId))),
+    column(t('inbox.department'), ({ departmentId }) => department(departmentId)),
+    column(t('inbox.agent'), ({ agentId }) => (agentId === null ? '–' : agent(agentId))),
     column(t('inbox.queuedAt'), ({ queuedWallMs }) => at(queuedWallMs)),
     column(t('inbox.unanswered'), ({ state, queuedWallMs, unansweredWallMs }) => {
       const sinceWallMs = state === 'queued' ? queuedWallMs : unansweredWallMs;
@@ -79,11 +76,7 @@ function ConversationList(): ReactNode {
   const [openId, setOpenId] = useState<string>();
   const columns = useColumns(setOpenId);
   const online = useInboxAgents().data?.agents.filter(({ isOnline }) => isOnline).length;
-  const query = useQuery({
-    queryKey: ['conversations'],
-    queryFn: () => callApi('GET /api/conversations'),
-    refetchInterval: POLL_MS,
-  });
+  const query = useApi('GET /api/conversations', { refetchInterval: POLL_MS });
   const all = query.data?.conversations ?? [];
   const opened = all.find(({ conversationId }) => conversationId === openId);
   const count = (wanted: string): number => all.filter(({ state }) => state === wanted).length;
@@ -96,12 +89,11 @@ function ConversationList(): ReactNode {
       </div>
       <QueryResult query={query} isEmpty={() => all.length === 0} emptyText={t('inbox.none')}>
         {() => (
-          <Table
-            size="small"
+          <DataTable
             rowKey="conversationId"
             columns={columns}
-            dataSource={all.toSorted((a, b) => rankOf(a) - rankOf(b))}
-            pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+            rows={all.toSorted((a, b) => rankOf(a) - rankOf(b))}
+            pageSize={50}
           />
         )}
       </QueryResult>
@@ -117,8 +109,7 @@ function ConversationList(): ReactNode {
 export default function ConversationsPage(): ReactNode {
   const t = useTexts();
   return (
-    <>
-      <h1>{t('nav.conversations')}</h1>
+    <Page title={t('nav.conversations')}>
       <Tabs
         destroyOnHidden
         items={[
@@ -127,6 +118,6 @@ export default function ConversationsPage(): ReactNode {
           { key: 'canned', label: t('canned.title'), children: <CannedReplies /> },
         ]}
       />
-    </>
+    </Page>
   );
 }

@@ -1,11 +1,12 @@
 /** The messages of a conversation. */
-import { useQuery, type UseQueryResult } from '@tanstack/react-query';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConversationSummary, MessageView } from '../api.ts';
 import './inbox.css';
 import type { PendingReply } from './use-inbox.ts';
@@ -19,9 +20,9 @@ const UNSETTLED: readonly (string | null)[] = ['waiting', 'sending', 'sent'];
 /** The previous messages stay while those of a new revision load. */
 export function useMessages(conversation: ConversationSummary | undefined): MessagesQuery {
   const { conversationId = '', revision } = conversation ?? {};
-  return useQuery({
+  return useApi('GET /api/conversations/:conversationId', {
+    params: { conversationId },
     queryKey: ['conversation', conversationId, revision],
-    queryFn: () => callApi('GET /api/conversations/:conversationId', { params: { conversationId } }),
     enabled: conversation !== undefined,
     placeholderData: (previous, query) => (query?.queryKey[1] === conversationId ? previous : undefined),
     retry: 2,
@@ -33,8 +34,8 @@ export function useMessages(conversation: ConversationSummary | undefined): Mess
 }
 
 function Message({ message }: { readonly message: MessageView }): ReactNode {
-  const t = useTexts();
-  const { directory, settings } = useSite();
+  const { t, agent } = useTranslator();
+  const { settings } = useSite();
   const { sender, agentId, notice, text, wallMs, delivery } = message;
   const time = timeText(wallMs, settings.zone);
   if (notice !== null)
@@ -47,8 +48,7 @@ function Message({ message }: { readonly message: MessageView }): ReactNode {
   return (
     <div className={`message message-${sender}`}>
       <span className="hint">
-        {sender === 'agent' ? agentName(directory, agentId) : codeText(t, 'conversationSender', sender)} ·{' '}
-        {time}{' '}
+        {sender === 'agent' ? agent(agentId) : codeText(t, 'conversationSender', sender)} · {time}{' '}
         {delivery === null ? null : (
           <span className={isLost ? 'bad-text' : undefined}>· {codeText(t, 'smsState', delivery)}</span>
         )}
@@ -94,9 +94,6 @@ export function EarlierTranscript(params: {
   readonly callId: string;
   readonly conversationId: string;
 }): ReactNode {
-  const query = useQuery({
-    queryKey: ['earlierConversation', params],
-    queryFn: () => callApi('GET /api/calls/:callId/contacts/:conversationId', { params }),
-  });
+  const query = useApi('GET /api/calls/:callId/contacts/:conversationId', { params });
   return <Transcript query={query} />;
 }

@@ -1,16 +1,18 @@
 /** Lists the sent, waiting and received messages. */
-import { useQuery } from '@tanstack/react-query';
-import { Badge, Button, Input, Select, Space, Table } from 'antd';
+import { Badge, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SmsEntry } from '#cluster/contracts/sms.ts';
 import { SMS_STATES, type SmsState } from '#firmware-config/schema/sms-states.ts';
 import type { SmsSettings } from '#firmware-config/schema/sms.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { codeText } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SMS_READERS, SMS_SENDERS } from '../model/roles.ts';
 import { SendDialog } from './send-dialog.tsx';
 
@@ -26,18 +28,13 @@ const BADGES: Partial<Record<SmsState, 'success' | 'error' | 'warning'>> = {
 };
 
 export function MessageList({ settings }: { readonly settings: SmsSettings }): ReactNode {
-  const t = useTexts();
-  const { account, settings: site } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const [state, setState] = useState<SmsState>();
   const [number, setNumber] = useState('');
-  const [isWriting, setWriting] = useState(false);
   const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
   const body = { ...(state !== undefined && { state }), ...(number !== '' && { number }) };
-  const query = useQuery({
-    queryKey: ['sms', 'messages', body],
-    queryFn: () => callApi('POST /api/sms/messages/search', { body }),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('POST /api/sms/messages/search', { body, refetchInterval: REFRESH_MS });
   const { notice, send } = useSubmission();
   const maySend = hasRole(account, ...SMS_SENDERS);
   const reload = (): void => void query.refetch();
@@ -51,15 +48,14 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
       <Badge status={BADGES[current] ?? 'default'} text={t(`smsState.${current}`)} />
       <span className="hint">
         {codeText(t, 'sendProblem', problem ?? '')}{' '}
-        {current === 'waiting' && t('sms.expires', { time: timeText(expiresWallMs, site.zone, true) })}
+        {current === 'waiting' && t('sms.expires', { time: dateTime(expiresWallMs) })}
       </span>
       {maySend && current === 'waiting' && (
-        <Button
-          size="small"
+        <SmallButton
           onClick={() => send(() => callApi('DELETE /api/sms/messages/:id', { params: { id } }), reload)}
         >
           {t('sms.cancel')}
-        </Button>
+        </SmallButton>
       )}
     </Space>
   );
@@ -72,7 +68,7 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
           aria-label={t('sms.state')}
           placeholder={t('sms.state')}
           onChange={setState}
-          options={SMS_STATES.map((value) => ({ value, label: t(`smsState.${value}`) }))}
+          options={codeOptions(t, 'smsState', SMS_STATES)}
         />
         <Input.Search
           allowClear
@@ -81,50 +77,38 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
           onSearch={setNumber}
         />
         {maySend && (
-          <Button type="primary" disabled={!settings.isEnabled} onClick={() => setWriting(true)}>
-            {t('sms.write')}
-          </Button>
+          <DialogButton type="primary" disabled={!settings.isEnabled} label={t('sms.write')}>
+            {(close) => (
+              <SendDialog
+                title={t('sms.write')}
+                settings={settings}
+                send={(draft, key) =>
+                  callApi('POST /api/sms/messages', { body: { ...draft, key } }).then(reload)
+                }
+                close={close}
+              />
+            )}
+          </DialogButton>
         )}
       </Space>
       {notice}
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('sms.none')}>
-        {(entries) => (
-          <Table<SmsEntry>
-            size="small"
-            rowKey="id"
-            dataSource={entries}
-            pagination={{ pageSize: 20, showSizeChanger: false, hideOnSinglePage: true }}
-            columns={[
-              { title: t('sms.time'), render: (_, one) => timeText(one.createdWallMs, site.zone, true) },
-              { title: t('sms.number'), dataIndex: 'number' },
-              {
-                title: t('sms.purpose'),
-                render: (_, { purpose }) => t(`smsPurpose.${purpose ?? 'inbound'}`),
-              },
-              { title: t('sms.state'), render: (_, entry) => stateOf(entry) },
-              {
-                title: t('sms.text'),
-                width: '35%',
-                hidden: !hasRole(account, ...SMS_READERS),
-                render: (_, { id }) =>
-                  texts[id] ?? (
-                    <Button size="small" onClick={() => read(id)}>
-                      {t('sms.read')}
-                    </Button>
-                  ),
-              },
-            ]}
-          />
-        )}
-      </QueryResult>
-      {isWriting && (
-        <SendDialog
-          title={t('sms.write')}
-          settings={settings}
-          send={(draft, key) => callApi('POST /api/sms/messages', { body: { ...draft, key } }).then(reload)}
-          close={() => setWriting(false)}
-        />
-      )}
+      <QueryTable<SmsEntry>
+        query={query}
+        emptyText={t('sms.none')}
+        rowKey="id"
+        pageSize={20}
+        columns={[
+          column(t('sms.time'), (one) => dateTime(one.createdWallMs)),
+          column(t('sms.number'), 'number'),
+          column(t('sms.purpose'), ({ purpose }) => t(`smsPurpose.${purpose ?? 'inbound'}`)),
+          column(t('sms.state'), stateOf),
+          column(
+            t('sms.text'),
+            ({ id }) => texts[id] ?? <SmallButton onClick={() => read(id)}>{t('sms.read')}</SmallButton>,
+            { width: '35%', hidden: !hasRole(account, ...SMS_READERS) },
+          ),
+        ]}
+      />
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** The dialog that fills in a template and previews the message. */
-import { Form, Input, Select } from 'antd';
+import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
   fillVariables,
@@ -8,6 +8,7 @@ import {
   withSignature,
 } from '#firmware-config/sms/model/sms-text.ts';
 import type { SmsSettings } from '#firmware-config/schema/sms.ts';
+import { SelectField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 
@@ -41,16 +42,19 @@ export function SendDialog(props: {
       send={(entered) => send({ ...entered, values: { ...entered.values } }, key)}
       close={close}
     >
-      <Form.Item name="number" label={t('sms.number')}>
-        <Input inputMode="tel" autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="templateId" label={t('sms.template')}>
-        <Select options={settings.templates.map(({ id, name }) => ({ value: id, label: name }))} />
-      </Form.Item>
+      <TextField name="number" label={t('sms.number')} inputMode="tel" autoComplete="off" />
+      <SelectField
+        name="templateId"
+        label={t('sms.template')}
+        options={settings.templates.map(({ id, name }) => ({ value: id, label: name }))}
+      />
       {listVariables(template).map((name) => (
-        <Form.Item key={name} name={['values', name]} label={name === 'text' ? t('sms.text') : name}>
-          <Input.TextArea rows={2} />
-        </Form.Item>
+        <TextAreaField
+          key={name}
+          name={['values', name]}
+          label={name === 'text' ? t('sms.text') : name}
+          rows={2}
+        />
       ))}
       <p>{preview}</p>
       <p className="hint">{t('sms.length', { length: preview.length, parts: splitSms(preview).length })}</p>

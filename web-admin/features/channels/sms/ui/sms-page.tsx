@@ -1,12 +1,12 @@
 /** Page for SMS: the state of the gateway, the messages, the opt-outs and the settings. */
-import { useQuery } from '@tanstack/react-query';
 import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { MessageList, REFRESH_MS } from './message-list.tsx';
 import { OptOuts } from './opt-outs.tsx';
@@ -24,11 +24,7 @@ const COUNTED = ['sent', 'delivered', 'failed', 'unknown', 'expired', 'received'
 function Status(): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const query = useQuery({
-    queryKey: ['sms', 'status'],
-    queryFn: () => callApi('GET /api/sms/status'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/sms/status', { refetchInterval: REFRESH_MS });
   return (
     <Card size="small" className="gap-below">
       <QueryResult query={query}>
@@ -68,11 +64,9 @@ function Status(): ReactNode {
 export default function SmsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({ queryKey: ['sms', 'settings'], queryFn: () => callApi('GET /api/sms/settings') });
+  const query = useApi('GET /api/sms/settings');
   return (
-    <>
-      <h1>{t('nav.sms')}</h1>
-      <p className="hint">{t('sms.help')}</p>
+    <Page title={t('nav.sms')} help={t('sms.help')}>
       <QueryResult query={query}>
         {(view) => (
           <>
@@ -93,6 +87,6 @@ export default function SmsPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,17 +1,22 @@
 /** Page for surge handling: the load, the running plan, its earlier runs and its settings. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Alert, Button, Card, Flex, Form, InputNumber, Statistic, Table, Tabs, Tag } from 'antd';
+import { useQueryClient } from '@tanstack/react-query';
+import { Alert, Button, Card, Flex, Statistic, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ReserveAgentStatus, Surge, SurgeStatus } from '#cluster/contracts/surge.ts';
 import type { SurgePlan } from '#firmware-config/schema/surge.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { IntegerField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { PlanForm } from './plan-form.tsx';
 
 interface Props {
@@ -34,7 +39,7 @@ function Controls({
   const [dialog, setDialog] = useState<'start' | 'end'>();
   const close = (): void => {
     setDialog(undefined);
-    void client.invalidateQueries({ queryKey: ['surge', 'status'] });
+    void client.invalidateQueries({ queryKey: ['surge'], exact: true });
   };
   const startText = t(isRunning ? 'surge.extend' : 'surge.start');
   return (
@@ -52,16 +57,13 @@ function Controls({
           close={close}
         >
           {!isRunning && <p>{t('surge.startHelp', { count: agents })}</p>}
-          <Form.Item name="minutes" label={t('surge.minutes')} extra={t('surge.minutesHelp')}>
-            <InputNumber precision={0} />
-          </Form.Item>
+          <IntegerField name="minutes" label={t('surge.minutes')} extra={t('surge.minutesHelp')} />
         </FormFrame>
       )}
       {dialog === 'end' && (
         <FormFrame
           title={t('surge.end')}
           saveText={t('surge.end')}
-          initial={{}}
           send={() => callApi('POST /api/surge/end')}
           close={close}
         >
@@ -73,13 +75,13 @@ function Controls({
 }
 
 function State({ status: { load, surges }, plan }: Props): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { zone } = useSite().settings;
   const running = surges.find(({ endedWallMs }) => endedWallMs === null);
   const idle = t(plan.isAutomatic ? 'surge.watching' : 'surge.manualOnly');
   const ending =
     running !== undefined && running.untilWallMs > nodeNowMs()
-      ? t('surge.endsAfter', { time: timeText(running.untilWallMs, zone, true) })
+      ? t('surge.endsAfter', { time: dateTime(running.untilWallMs) })
       : t('surge.endsWhenLow');
   return (
     <Card size="small" className="gap-below">
@@ -111,60 +113,44 @@ function State({ status: { load, surges }, plan }: Props): ReactNode {
 function Agents({ status: { agents }, plan }: Props): ReactNode {
   const t = useTexts();
   return (
-    <Table<ReserveAgentStatus & { readonly key: number }>
-      size="small"
-      pagination={false}
+    <DataTable<ReserveAgentStatus & { readonly key: number }>
       className="gap-below"
-      dataSource={agents.map((agent, key) => ({ ...agent, key }))}
-      locale={{ emptyText: t(plan.agents.length === 0 ? 'surge.noAgents' : 'surge.noSurges') }}
+      rows={agents.map((agent, key) => ({ ...agent, key }))}
+      emptyText={t(plan.agents.length === 0 ? 'surge.noAgents' : 'surge.noSurges')}
       columns={[
-        { title: t('surge.name'), dataIndex: 'name' },
-        { title: t('surgeWay.sms'), render: (_, { sms }) => (sms === null ? '–' : t(`smsState.${sms}`)) },
-        {
-          title: t('surgeWay.call'),
-          render: (_, { call }) => (call === null ? '–' : t(`dialerState.${call}`)),
-        },
-        {
-          title: t('surge.answer'),
-          render: (_, { isComing }) =>
-            isComing === null ? '–' : <Tag>{t(isComing ? 'surge.coming' : 'surge.notComing')}</Tag>,
-        },
+        column(t('surge.name'), 'name'),
+        column(t('surgeWay.sms'), ({ sms }) => (sms === null ? '–' : t(`smsState.${sms}`))),
+        column(t('surgeWay.call'), ({ call }) => (call === null ? '–' : t(`dialerState.${call}`))),
+        column(t('surge.answer'), ({ isComing }) =>
+          isComing === null ? '–' : <Tag>{t(isComing ? 'surge.coming' : 'surge.notComing')}</Tag>,
+        ),
       ]}
     />
   );
 }
 
 function History({ surges }: Pick<SurgeStatus, 'surges'>): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   return (
-    <Table<Surge>
-      size="small"
+    <DataTable<Surge>
       rowKey="id"
-      pagination={false}
-      dataSource={surges}
-      locale={{ emptyText: t('surge.noSurges') }}
+      rows={surges}
+      emptyText={t('surge.noSurges')}
       columns={[
-        { title: t('surge.started'), render: (_, { startedWallMs }) => timeText(startedWallMs, zone, true) },
-        {
-          title: t('surge.cause'),
-          render: (_, { cause, waitSeconds, trunkPercent, startedBy }) =>
-            t(`surgeCause.${cause}`, {
-              wait: durationText(waitSeconds * 1000),
-              percent: trunkPercent,
-              name: startedBy ?? '',
-            }),
-        },
-        {
-          title: t('surge.ended'),
-          render: (_, { endedWallMs }) =>
-            endedWallMs === null ? t('surge.running') : timeText(endedWallMs, zone, true),
-        },
-        {
-          title: t('surge.endedBy'),
-          render: (_, { endedWallMs, endedBy }) =>
-            endedWallMs === null ? '–' : (endedBy ?? t('surge.byItself')),
-        },
+        column(t('surge.started'), ({ startedWallMs }) => dateTime(startedWallMs)),
+        column(t('surge.cause'), ({ cause, waitSeconds, trunkPercent, startedBy }) =>
+          t(`surgeCause.${cause}`, {
+            wait: durationText(waitSeconds * 1000),
+            percent: trunkPercent,
+            name: startedBy ?? '',
+          }),
+        ),
+        column(t('surge.ended'), ({ endedWallMs }) =>
+          endedWallMs === null ? t('surge.running') : dateTime(endedWallMs),
+        ),
+        column(t('surge.endedBy'), ({ endedWallMs, endedBy }) =>
+          endedWallMs === null ? '–' : (endedBy ?? t('surge.byItself')),
+        ),
       ]}
     />
   );
@@ -173,16 +159,10 @@ function History({ surges }: Pick<SurgeStatus, 'surges'>): ReactNode {
 export default function SurgePage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const planQuery = useQuery({ queryKey: ['surge', 'plan'], queryFn: () => callApi('GET /api/surge/plan') });
-  const statusQuery = useQuery({
-    queryKey: ['surge', 'status'],
-    queryFn: () => callApi('GET /api/surge'),
-    refetchInterval: REFRESH_MS,
-  });
+  const planQuery = useApi('GET /api/surge/plan');
+  const statusQuery = useApi('GET /api/surge', { refetchInterval: REFRESH_MS });
   return (
-    <>
-      <h1>{t('nav.surge')}</h1>
-      <p className="hint">{t('surge.help')}</p>
+    <Page title={t('nav.surge')} help={t('surge.help')}>
       <QueryResult query={planQuery}>
         {(view) => (
           <>
@@ -214,6 +194,6 @@ export default function SurgePage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,12 +1,14 @@
 /** The questionnaire editor. */
 import { ArrowUpOutlined, DeleteOutlined, PlusOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Col, Form, Input, Row, Select } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { Button, Card, Form, Input, Row } from 'antd';
+import type { ReactNode } from 'react';
 import { QUESTION_KINDS, QUESTIONS_MAX } from '#firmware-config/schema/survey-types.ts';
 import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
-import { callApi } from '#web-admin/ui/api.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { CUSTOM_PREFIX } from '../../../telephony/prompts/model/custom-prompt.ts';
 import { PromptDialog } from '../../../telephony/prompts/ui/prompt-dialog.tsx';
 import { SettingsForm, type TabProps } from './settings-form.tsx';
@@ -20,7 +22,7 @@ const newId = (): string => `q${crypto.getRandomValues(new Uint32Array(1)).join(
 
 function usePromptOptions(): Option[] {
   const { language } = useI18n();
-  const { data = [] } = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+  const { data = [] } = useApi('GET /api/prompts');
   const usable = data.filter(
     ({ name }) => name.startsWith(CUSTOM_PREFIX) || BUILT_IN_QUESTIONS.includes(name),
   );
@@ -35,26 +37,32 @@ function QuestionFields({ at, prompts }: { readonly at: number; readonly prompts
   const number = String(at + 1);
   return (
     <>
-      <Form.Item name={[at, 'id']} hidden>
+      <Field name={[at, 'id']} hidden>
         <Input />
-      </Form.Item>
-      <Col span={4}>
-        <Form.Item name={[at, 'kind']} label={t('surveys.questionNumber', { number })}>
-          <Select options={QUESTION_KINDS.map((value) => ({ value, label: t(`questionKind.${value}`) }))} />
-        </Form.Item>
-      </Col>
+      </Field>
+      <SelectField
+        span={4}
+        name={[at, 'kind']}
+        label={t('surveys.questionNumber', { number })}
+        options={codeOptions(t, 'questionKind', QUESTION_KINDS)}
+      />
       {(['zh', 'en'] as const).map((language) => (
-        <Col key={language} span={6}>
-          <Form.Item name={[at, 'texts', language]} label={t(`surveys.text.${language}`)}>
-            <Input maxLength={200} />
-          </Form.Item>
-        </Col>
+        <TextField
+          key={language}
+          span={6}
+          name={[at, 'texts', language]}
+          label={t(`surveys.text.${language}`)}
+          maxLength={200}
+        />
       ))}
-      <Col span={6}>
-        <Form.Item name={[at, 'promptId']} label={t('surveys.prompt')}>
-          <Select allowClear placeholder={t('surveys.webOnly')} options={prompts} />
-        </Form.Item>
-      </Col>
+      <SelectField
+        span={6}
+        name={[at, 'promptId']}
+        label={t('surveys.prompt')}
+        allowClear
+        placeholder={t('surveys.webOnly')}
+        options={prompts}
+      />
     </>
   );
 }
@@ -87,9 +95,9 @@ function Questions({ at, prompts }: { readonly at: number; readonly prompts: Opt
             </Row>
           ))}
           {rows.length < QUESTIONS_MAX && (
-            <Button size="small" icon={<PlusOutlined />} onClick={() => add({ id: newId(), kind: 'rating' })}>
+            <SmallButton icon={<PlusOutlined />} onClick={() => add({ id: newId(), kind: 'rating' })}>
               {t('surveys.addQuestion')}
-            </Button>
+            </SmallButton>
           )}
         </>
       )}
@@ -100,7 +108,6 @@ function Questions({ at, prompts }: { readonly at: number; readonly prompts: Opt
 export function Questionnaires({ view }: TabProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<SurveySettings>();
-  const [isCreatingPrompt, setCreatingPrompt] = useState(false);
   const prompts = usePromptOptions();
   const addQuestionnaire = (): void => {
     const all = form.getFieldValue('questionnaires') as SurveySettings['questionnaires'];
@@ -110,41 +117,37 @@ export function Questionnaires({ view }: TabProps): ReactNode {
   const extra = (
     <>
       <Button onClick={addQuestionnaire}>{t('surveys.addQuestionnaire')}</Button>
-      <Button onClick={() => setCreatingPrompt(true)}>{t('surveys.addPrompt')}</Button>
+      <DialogButton label={t('surveys.addPrompt')}>
+        {(close) => <PromptDialog onClose={close} onSaved={close} />}
+      </DialogButton>
     </>
   );
   return (
-    <>
-      <SettingsForm name="editor" view={view} form={form} extra={extra}>
-        <p className="hint">{t('surveys.editorHelp')}</p>
-        <Form.List name="questionnaires">
-          {(rows, { remove }) =>
-            rows.map(({ key, name }) => (
-              <Card key={key} size="small" className="gap-below">
-                <Row gutter={12} align="middle">
-                  <Form.Item name={[name, 'id']} hidden>
-                    <Input />
-                  </Form.Item>
-                  <Col span={10}>
-                    <Form.Item name={[name, 'name']} label={t('surveys.questionnaire')}>
-                      <Input maxLength={64} />
-                    </Form.Item>
-                  </Col>
-                  {rows.length > 1 && (
-                    <Button size="small" onClick={() => remove(name)}>
-                      {t('surveys.removeQuestionnaire')}
-                    </Button>
-                  )}
-                </Row>
-                <Questions at={name} prompts={prompts} />
-              </Card>
-            ))
-          }
-        </Form.List>
-      </SettingsForm>
-      {isCreatingPrompt && (
-        <PromptDialog onClose={() => setCreatingPrompt(false)} onSaved={() => setCreatingPrompt(false)} />
-      )}
-    </>
+    <SettingsForm name="editor" view={view} form={form} extra={extra}>
+      <p className="hint">{t('surveys.editorHelp')}</p>
+      <Form.List name="questionnaires">
+        {(rows, { remove }) =>
+          rows.map(({ key, name }) => (
+            <Card key={key} size="small" className="gap-below">
+              <Row gutter={12} align="middle">
+                <Field name={[name, 'id']} hidden>
+                  <Input />
+                </Field>
+                <TextField
+                  span={10}
+                  name={[name, 'name']}
+                  label={t('surveys.questionnaire')}
+                  maxLength={64}
+                />
+                {rows.length > 1 && (
+                  <SmallButton onClick={() => remove(name)}>{t('surveys.removeQuestionnaire')}</SmallButton>
+                )}
+              </Row>
+              <Questions at={name} prompts={prompts} />
+            </Card>
+          ))
+        }
+      </Form.List>
+    </SettingsForm>
   );
 }

@@ -1,55 +1,34 @@
 /** The latest responses, with their comments and tickets. */
-import { useQuery } from '@tanstack/react-query';
-import { Table, Tag } from 'antd';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useI18n } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { SurveyFilter, SurveyResponse } from '../api.ts';
 
 export function Responses({ filter }: { readonly filter: SurveyFilter }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory, settings } = useSite();
-  const query = useQuery({
-    queryKey: ['surveys', 'responses', filter],
-    queryFn: () => callApi('GET /api/surveys/responses', { query: filter }),
-  });
-  const columns = [
-    {
-      title: t('surveys.time'),
-      render: (one: SurveyResponse) => timeText(one.answeredWallMs, settings.zone, true),
-    },
-    { title: t('surveys.channel'), render: (one: SurveyResponse) => t(`surveyChannel.${one.channel}`) },
-    {
-      title: t('surveys.department'),
-      render: (one: SurveyResponse) => departmentName(directory, one.department, language),
-    },
-    { title: t('records.agent'), render: (one: SurveyResponse) => agentName(directory, one.agent) },
-    {
-      title: t('surveys.score'),
+  const { t, dateTime, department, agent } = useTranslator();
+  const query = useApi('GET /api/surveys/responses', { query: filter });
+  const columns: Column<SurveyResponse>[] = [
+    column(t('surveys.time'), (one) => dateTime(one.answeredWallMs)),
+    column(t('surveys.channel'), (one) => t(`surveyChannel.${one.channel}`)),
+    column(t('surveys.department'), (one) => department(one.department)),
+    column(t('records.agent'), (one) => agent(one.agent)),
+    column(t('surveys.score'), ({ score }) => <Tag>{score} / 5</Tag>, {
       sorter: (a: SurveyResponse, b: SurveyResponse) => a.score - b.score,
-      render: ({ score }: SurveyResponse) => <Tag>{score} / 5</Tag>,
-    },
-    { title: t('questionKind.comment'), width: '35%', dataIndex: 'comment' },
-    {
-      title: t('surveys.ticket'),
-      render: ({ ticketId }: SurveyResponse) =>
-        ticketId === null ? null : <a href={`#/tickets/${ticketId}`}>{t('surveys.openTicket')}</a>,
-    },
+    }),
+    column(t('questionKind.comment'), 'comment', { width: '35%' }),
+    column(t('surveys.ticket'), ({ ticketId }) =>
+      ticketId === null ? null : <a href={`#/tickets/${ticketId}`}>{t('surveys.openTicket')}</a>,
+    ),
   ];
   return (
-    <QueryResult query={query} isEmpty={({ length }) => length === 0} emptyText={t('surveys.noResults')}>
-      {(responses) => (
-        <Table
-          size="small"
-          rowKey="contactId"
-          columns={columns}
-          dataSource={responses}
-          pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
-        />
-      )}
-    </QueryResult>
+    <QueryTable
+      query={query}
+      emptyText={t('surveys.noResults')}
+      rowKey="contactId"
+      columns={columns}
+      pageSize={20}
+    />
   );
 }

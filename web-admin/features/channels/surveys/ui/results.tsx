@@ -1,26 +1,27 @@
 /** Survey results for a period: totals, charts, and tables by department, agent, channel and question. */
-import { useQuery } from '@tanstack/react-query';
-import { Card, Flex, Segmented, Select, Statistic, Table } from 'antd';
+import { Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { DAY_MS } from '#cluster/base/durations.ts';
 import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
 import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { SurveyFilter, SurveyResults, Tally } from '../api.ts';
 import { Responses } from './responses.tsx';
 import { useDepartmentOptions } from './settings-form.tsx';
 
 const DEFAULT_DAYS = 30;
 const SCORES = [1, 2, 3, 4, 5] as const;
-const PAGES = { pageSize: 10, hideOnSinglePage: true, showSizeChanger: false };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const percent = (ratio: number): string => `${(100 * ratio).toFixed(0)}%`;
@@ -48,14 +49,14 @@ function TallyTable(props: {
   readonly nameOf: (key: string) => string;
 }): ReactNode {
   const t = useTexts();
-  const figures = FIGURES.map((figure) => ({
-    title: t(`surveyFigure.${figure.name}`),
-    align: 'right' as const,
-    sorter: (a: Tally, b: Tally) => (figure.of(a) || 0) - (figure.of(b) || 0),
-    render: (tally: Tally) => figureText(figure, tally),
-  }));
-  const name = { title: props.title, render: ({ key }: Tally) => props.nameOf(key) };
-  return <Table size="small" columns={[name, ...figures]} dataSource={props.tallies} pagination={PAGES} />;
+  const figures = FIGURES.map((figure) =>
+    column(t(`surveyFigure.${figure.name}`), (tally: Tally) => figureText(figure, tally), {
+      align: 'right',
+      sorter: (a: Tally, b: Tally) => (figure.of(a) || 0) - (figure.of(b) || 0),
+    }),
+  );
+  const name = column(props.title, ({ key }: Tally) => props.nameOf(key));
+  return <DataTable columns={[name, ...figures]} rows={props.tallies} pageSize={10} />;
 }
 
 interface SummaryProps {
@@ -81,17 +82,17 @@ function QuestionTable({ results, questionnaires }: SummaryProps): ReactNode {
       };
     }),
   );
-  const columns = [
-    { title: t('surveys.question'), dataIndex: 'text' },
-    { title: t('surveyFigure.answers'), dataIndex: 'answers', align: 'right' as const },
-    { title: t('surveyFigure.average'), dataIndex: 'result', align: 'right' as const },
+  const columns: Column<(typeof rows)[number]>[] = [
+    column(t('surveys.question'), 'text'),
+    column(t('surveyFigure.answers'), 'answers', { align: 'right' }),
+    column(t('surveyFigure.average'), 'result', { align: 'right' }),
   ];
-  return <Table size="small" columns={columns} dataSource={rows} pagination={PAGES} />;
+  return <DataTable columns={columns} rows={rows} pageSize={10} />;
 }
 
 function Summary({ results, questionnaires, from }: SummaryProps & { readonly from: number }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory, settings } = useSite();
+  const { t, department, agent } = useTranslator();
+  const { settings } = useSite();
   const { days, departments, agents, channels } = results;
   const total = {
     key: '',
@@ -137,11 +138,7 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
           />
         </Card>
         <Flex vertical gap={14}>
-          <TallyTable
-            title={t('surveys.department')}
-            tallies={departments}
-            nameOf={(id) => departmentName(directory, id, language)}
-          />
+          <TallyTable title={t('surveys.department')} tallies={departments} nameOf={(id) => department(id)} />
           <TallyTable
             title={t('surveys.channel')}
             tallies={channels}
@@ -149,7 +146,7 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
           />
           <QuestionTable results={results} questionnaires={questionnaires} />
         </Flex>
-        <TallyTable title={t('records.agent')} tallies={agents} nameOf={(id) => agentName(directory, id)} />
+        <TallyTable title={t('records.agent')} tallies={agents} nameOf={(id) => agent(id)} />
       </div>
     </>
   );
@@ -162,18 +159,11 @@ export function Results({ questionnaires }: Pick<SummaryProps, 'questionnaires'>
   const [chosen, setChosen] = useState<Omit<SurveyFilter, 'from' | 'to'>>({});
   const [mode, setMode] = useState<'summary' | 'responses'>('summary');
   const filter = { ...periodOf(days, settings.zone), ...chosen };
-  const query = useQuery({
-    queryKey: ['surveys', 'results', filter],
-    queryFn: () => callApi('GET /api/surveys/results', { query: filter }),
-  });
+  const query = useApi('GET /api/surveys/results', { query: filter });
   const choices = [
     ['department', t('surveys.department'), useDepartmentOptions()],
     ['agent', t('records.agent'), directory.agents.map(({ id, name }) => ({ value: id, label: name }))],
-    [
-      'channel',
-      t('surveys.channel'),
-      SURVEY_CHANNELS.map((value) => ({ value, label: t(`surveyChannel.${value}`) })),
-    ],
+    ['channel', t('surveys.channel'), codeOptions(t, 'surveyChannel', SURVEY_CHANNELS)],
   ] as const;
   const choose = (name: string, value: string | undefined): void =>
     setChosen(
@@ -202,10 +192,7 @@ export function Results({ questionnaires }: Pick<SummaryProps, 'questionnaires'>
         <Segmented
           value={mode}
           onChange={setMode}
-          options={(['summary', 'responses'] as const).map((value) => ({
-            value,
-            label: t(`surveys.${value}`),
-          }))}
+          options={codeOptions(t, 'surveys', ['summary', 'responses'])}
         />
       </Flex>
       {mode === 'responses' ? (

@@ -1,10 +1,12 @@
 /** Edits which contacts are surveyed, and which scores open a ticket. */
-import { Col, Form, InputNumber, Row, Select } from 'antd';
+import { Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { SURVEY_CHANNELS } from '#firmware-config/schema/survey-types.ts';
 import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import { IntegerField, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { SettingsForm, useDepartmentOptions, type TabProps } from './settings-form.tsx';
 
 export function Sampling({ view }: TabProps): ReactNode {
@@ -23,39 +25,44 @@ export function Sampling({ view }: TabProps): ReactNode {
       <FormRows name="rules" add="surveys.addRule" fresh={fresh}>
         {(at) => (
           <>
-            <Form.Item name={[at, 'channel']} label={t('surveys.channel')}>
-              <Select
-                options={SURVEY_CHANNELS.map((value) => ({ value, label: t(`surveyChannel.${value}`) }))}
-              />
-            </Form.Item>
-            <Form.Item name={[at, 'departmentId']} label={t('surveys.department')}>
-              <Select allowClear placeholder={t('surveys.allDepartments')} options={departments} />
-            </Form.Item>
-            <Form.Item name={[at, 'questionnaireId']} label={t('surveys.questionnaire')}>
-              <Select options={questionnaires} />
-            </Form.Item>
-            <Form.Item name={[at, 'percent']} label={t('surveys.percent')}>
-              <InputNumber precision={0} min={0} max={100} suffix="%" />
-            </Form.Item>
+            <SelectField
+              name={[at, 'channel']}
+              label={t('surveys.channel')}
+              options={codeOptions(t, 'surveyChannel', SURVEY_CHANNELS)}
+            />
+            <SelectField
+              name={[at, 'departmentId']}
+              label={t('surveys.department')}
+              allowClear
+              placeholder={t('surveys.allDepartments')}
+              options={departments}
+            />
+            <SelectField
+              name={[at, 'questionnaireId']}
+              label={t('surveys.questionnaire')}
+              options={questionnaires}
+            />
+            <IntegerField name={[at, 'percent']} label={t('surveys.percent')} min={0} max={100} suffix="%" />
           </>
         )}
       </FormRows>
       <Row gutter={16}>
-        <Col span={6}>
-          <Form.Item name="lowScoreMax" label={t('surveys.lowScoreMax')}>
-            <Select options={lowScores} />
-          </Form.Item>
-        </Col>
-        <Col span={6}>
-          <Form.Item name="ticketDepartmentId" label={t('surveys.ticketDepartment')}>
-            <Select allowClear placeholder={t('surveys.ratedDepartment')} options={departments} />
-          </Form.Item>
-        </Col>
-        <Col span={12}>
-          <Form.Item name="repeatAfterDays" label={t('surveys.repeatAfterDays')}>
-            <InputNumber precision={0} min={0} max={180} />
-          </Form.Item>
-        </Col>
+        <SelectField span={6} name="lowScoreMax" label={t('surveys.lowScoreMax')} options={lowScores} />
+        <SelectField
+          span={6}
+          name="ticketDepartmentId"
+          label={t('surveys.ticketDepartment')}
+          allowClear
+          placeholder={t('surveys.ratedDepartment')}
+          options={departments}
+        />
+        <IntegerField
+          span={12}
+          name="repeatAfterDays"
+          label={t('surveys.repeatAfterDays')}
+          min={0}
+          max={180}
+        />
       </Row>
     </SettingsForm>
   );

@@ -1,10 +1,10 @@
 /** Page for satisfaction surveys: results, questionnaires, sampling, links, and the data that leaves the hospital. */
-import { useQuery } from '@tanstack/react-query';
 import { Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { RESULT_READERS } from '../model/roles.ts';
 import { LinkSettings } from './link-settings.tsx';
@@ -12,7 +12,6 @@ import { OutboundData } from './outbound-data.tsx';
 import { Questionnaires } from './questionnaires.tsx';
 import { Results } from './results.tsx';
 import { Sampling } from './sampling.tsx';
-import { SETTINGS_KEY } from './settings-form.tsx';
 import './surveys.css';
 
 const SETTINGS_TABS = [
@@ -25,7 +24,7 @@ const SETTINGS_TABS = [
 export default function SurveysPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({ queryKey: SETTINGS_KEY, queryFn: () => callApi('GET /api/surveys/settings') });
+  const query = useApi('GET /api/surveys/settings');
   const results = {
     key: 'results',
     label: t('surveyTab.results'),
@@ -37,9 +36,8 @@ export default function SurveysPage(): ReactNode {
     children: <QueryResult query={query}>{(view) => <Tab view={view} />}</QueryResult>,
   }));
   return (
-    <>
-      <h1>{t('nav.surveys')}</h1>
+    <Page title={t('nav.surveys')}>
       <Tabs items={hasRole(account, ...RESULT_READERS) ? [results, ...settings] : settings} />
-    </>
+    </Page>
   );
 }

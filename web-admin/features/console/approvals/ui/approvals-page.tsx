@@ -1,7 +1,9 @@
 /** Page for two-person approvals. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Form, Input, InputNumber } from 'antd';
+import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { IntegerField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { ApprovalView } from '../../../platform/accounts/api.ts';
 import { mayRequest } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -27,7 +29,6 @@ interface RequestValues {
 
 function Request({ close, done }: { readonly close: () => void; readonly done: () => void }): ReactNode {
   const t = useTexts();
-  const needed = [{ required: true, message: t('login.needed') }];
   return (
     <FormFrame<RequestValues>
       title={t('approval.ask')}
@@ -36,15 +37,9 @@ function Request({ close, done }: { readonly close: () => void; readonly done: (
       close={close}
       saveText={t('approval.send')}
     >
-      <Form.Item name="subject" label={t('approval.what')} rules={needed}>
-        <Input maxLength={200} />
-      </Form.Item>
-      <Form.Item name="reason" label={t('approval.why')} rules={needed}>
-        <Input.TextArea rows={3} maxLength={500} />
-      </Form.Item>
-      <Form.Item name="hours" label={t('approval.hours')} rules={needed}>
-        <InputNumber min={1} max={168} precision={0} />
-      </Form.Item>
+      <TextField name="subject" label={t('approval.what')} required maxLength={200} />
+      <TextAreaField name="reason" label={t('approval.why')} required rows={3} maxLength={500} />
+      <IntegerField name="hours" label={t('approval.hours')} required min={1} max={168} />
     </FormFrame>
   );
 }
@@ -67,11 +62,7 @@ export default function ApprovalsPage(): ReactNode {
   const { account } = useSite();
   const [isAsking, setAsking] = useState(false);
   const { query, found, isWhole, readOlder } = useLongList(['approvals'], readApprovals, approvalIdOf);
-  const people = useQuery({
-    queryKey: ['confirmations'],
-    queryFn: () => callApi('GET /api/confirmations'),
-    refetchInterval: REFRESH_MS,
-  });
+  const people = useApi('GET /api/confirmations', { refetchInterval: REFRESH_MS });
   const again = (): void => void Promise.all([query.refetch(), people.refetch()]);
   useReloadOnChange(again);
   const others = found.filter(
@@ -79,8 +70,7 @@ export default function ApprovalsPage(): ReactNode {
   );
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.approvals')}</h1>
+      <PageHead title={t('nav.approvals')}>
         {mayRequest(findApprovalRule('general'), account.roles) ? (
           <Button
             type="primary"
@@ -91,7 +81,7 @@ export default function ApprovalsPage(): ReactNode {
             {t('approval.ask')}
           </Button>
         ) : null}
-      </div>
+      </PageHead>
       <TwoPeopleHelp />
       {people.data?.overrides.map((one) => (
         <Approval key={one.approvalId} one={one} done={again} />

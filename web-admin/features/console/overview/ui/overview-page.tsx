@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
@@ -21,8 +22,7 @@ export function OverviewPage(): ReactNode {
   if (snapshot === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
   return (
     <>
-      <div className="page-head">
-        <h1>{t('overview.title')}</h1>
+      <PageHead title={t('overview.title')}>
         <Tooltip title={t('overview.wallHelp')}>
           <Button
             icon={<ExpandOutlined />}
@@ -33,7 +33,7 @@ export function OverviewPage(): ReactNode {
             {t('overview.wall')}
           </Button>
         </Tooltip>
-      </div>
+      </PageHead>
       <div className="overview-grid">
         <div className="overview-left">
           <EmergencyLight snapshot={snapshot} nowMs={nowMs} />

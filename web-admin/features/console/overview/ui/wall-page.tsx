@@ -9,12 +9,13 @@ import { useLocation } from 'wouter';
 import { isWallBoard } from '#web-admin/auth/model/roles.ts';
 import { decideWallQueues } from '#web-admin/site-state/model/decide-wall-queues.ts';
 import type { SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
-import { timeText, useNow, useTimeOfDay } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useNow, useTimeOfDay } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { LinkStrip } from '#web-admin/ui/link-strip.tsx';
 import { useLive, useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { StaleOverlay } from '#web-admin/ui/stale-overlay.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useLogOut } from '../../../platform/login/ui/use-log-out.ts';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
@@ -78,13 +79,13 @@ function LogOutButton(): ReactNode {
 }
 
 function Head(): ReactNode {
-  const { t, language } = useI18n();
-  const { account, settings, directory } = useSite();
+  const { t, language, dateTime } = useTranslator();
+  const { account, directory } = useSite();
   const nowMs = useTimeOfDay();
   const isSurge = useLivePart(({ snapshot }) =>
     snapshot?.alarms.some(({ code }) => code === 'business.surgeRunning'),
   );
-  const [date = '', time = ''] = timeText(nowMs, settings.zone, true).split(' ');
+  const [date = '', time = ''] = dateTime(nowMs).split(' ');
   return (
     <header className="wall-head">
       <h1>

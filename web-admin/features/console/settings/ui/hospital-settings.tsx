@@ -1,18 +1,21 @@
 /** Form for the hospital's call-handling settings. Each save creates a version that can be rolled back. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Card, Form, Input, Select, Skeleton } from 'antd';
+import { Alert, App, Card, Form, Skeleton } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { Settings } from '#firmware-config/schema/settings.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { SettingsResponse } from '../api.ts';
 import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { RollBackButton, useActions, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { CodeList, LanguageField, NumberField } from './settings-fields.tsx';
 
 type Active = NonNullable<SettingsResponse['status']>;
@@ -31,12 +34,11 @@ function QueueFields({ at, department }: { readonly at: number; readonly departm
     <tr>
       <th scope="row">{department}</th>
       <td>
-        <Form.Item name={['queues', at, 'strategy']}>
-          <Select
-            aria-label={`${department} ${t('settings.strategy')}`}
-            options={STRATEGIES.map((value) => ({ value, label: t(`strategy.${value}`) }))}
-          />
-        </Form.Item>
+        <SelectField
+          name={['queues', at, 'strategy']}
+          aria-label={`${department} ${t('settings.strategy')}`}
+          options={codeOptions(t, 'strategy', STRATEGIES)}
+        />
       </td>
       <td>
         <NumberField {...numberOf('ringMs', 'queues.ringMs')} label="settings.ring" />
@@ -45,16 +47,13 @@ function QueueFields({ at, department }: { readonly at: number; readonly departm
         <NumberField {...numberOf('maxWaitMs', 'queues.maxWaitMs')} label="settings.maxWait" />
       </td>
       <td>
-        <Form.Item name={['queues', at, 'overflowTo']}>
-          <Select
-            allowClear
-            aria-label={`${department} ${t('settings.overflowTo')}`}
-            placeholder={t('settings.closingAnnouncement')}
-            options={directory.departments
-              .map(({ id, names }) => ({ value: id, label: names[language] }))
-              .filter(({ label }) => label !== department)}
-          />
-        </Form.Item>
+        <SelectField
+          name={['queues', at, 'overflowTo']}
+          allowClear
+          aria-label={`${department} ${t('settings.overflowTo')}`}
+          placeholder={t('settings.closingAnnouncement')}
+          options={namedOptions(directory.departments, language).filter(({ label }) => label !== department)}
+        />
       </td>
       <td>
         <NumberField
@@ -108,12 +107,13 @@ function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
     <>
       <h2 className="form-heading">{t('settings.hospital')}</h2>
       <div className="form-grid">
-        <Form.Item name={['hospital', 'zh']} label={t('settings.nameZh')} extra={t('settings.nameHelp')}>
-          <Input maxLength={64} />
-        </Form.Item>
-        <Form.Item name={['hospital', 'en']} label={t('settings.nameEn')}>
-          <Input maxLength={64} />
-        </Form.Item>
+        <TextField
+          name={['hospital', 'zh']}
+          label={t('settings.nameZh')}
+          extra={t('settings.nameHelp')}
+          maxLength={64}
+        />
+        <TextField name={['hospital', 'en']} label={t('settings.nameEn')} maxLength={64} />
         <LanguageField />
       </div>
       <h2 className="form-heading">{t('settings.atSeats')}</h2>
@@ -186,7 +186,7 @@ function SettingsForm(props: {
   const { accountId } = account;
   const { message } = App.useApp();
   const [form] = Form.useForm<Settings>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const { config } = active;
   const [unsaved] = useState(() => {
     const found = findUnsavedInput('settings', accountId) as UnsavedSettings | undefined;
@@ -254,28 +254,23 @@ function SettingsForm(props: {
     >
       <Fields queues={queues} />
       {notice}
-      {mayChange ? (
-        <Button type="primary" htmlType="submit" loading={isBusy}>
-          {t('settings.save')}
-        </Button>
-      ) : null}
+      {mayChange ? <SubmitButton loading={isBusy}>{t('settings.save')}</SubmitButton> : null}
     </Form>
   );
 }
 
 export function HospitalSettings(): ReactNode {
   const t = useTexts();
-  const { account, directory, refresh } = useSite();
-  const query = useQuery({
-    queryKey: ['settingsVersions'],
-    queryFn: () => callApi('GET /api/settings/versions'),
-  });
+  const { directory, refresh } = useSite();
+  const query = useApi('GET /api/settings/versions');
   const again = (): void => void query.refetch();
-  const { act, isBusy, notice } = useActions(() => {
-    again();
-    refresh();
+  const { isBusy, notice, send } = useSubmission({
+    reload: () => {
+      again();
+      refresh();
+    },
   });
-  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const mayChange = useHasRole(...OPERATOR_ROLES);
   return (
     <QueryResult query={query}>
       {({ status, versions = [] }) =>
@@ -284,11 +279,9 @@ export function HospitalSettings(): ReactNode {
         ) : (
           <>
             {status.refused === null ? null : (
-              <Alert
-                showIcon
+              <Notice
                 type="error"
                 title={t('settings.refused', { version: status.version, problem: status.refused.problem })}
-                className="gap-below"
               />
             )}
             <Card size="small">
@@ -309,7 +302,7 @@ export function HospitalSettings(): ReactNode {
                     versions={versions}
                     isBusy={isBusy}
                     rollBack={(insteadOf) => {
-                      act(
+                      send(
                         () => callApi('POST /api/settings/roll-back', { query: { insteadOf } }),
                         t('routing.rolledBack'),
                       );
@@ -323,7 +316,7 @@ export function HospitalSettings(): ReactNode {
                 versions={versions}
                 mayChange={mayChange}
                 activate={(version, insteadOf) => {
-                  act(
+                  send(
                     () =>
                       callApi('POST /api/settings/versions/:version/activate', {
                         params: { version },

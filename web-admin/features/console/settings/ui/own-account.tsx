@@ -1,12 +1,14 @@
 /** The logged-in user's passkeys, password and sessions. */
-import { App, Button, Card, Form, Input, Popconfirm } from 'antd';
+import { App, Button, Card, Form } from 'antd';
 import type { ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { createPasskey } from '#web-admin/ui/passkeys.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { PasswordForm } from '../../../platform/login/ui/password-form.tsx';
 
 interface NewPasskey {
@@ -14,11 +16,11 @@ interface NewPasskey {
 }
 
 function Passkeys(): ReactNode {
-  const t = useTexts();
-  const { account, settings, setSession } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account, setSession } = useSite();
   const { message } = App.useApp();
   const [form] = Form.useForm<NewPasskey>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const add = ({ name }: NewPasskey): void => {
     send(
       async () => {
@@ -45,28 +47,20 @@ function Passkeys(): ReactNode {
       <ul className="plain">
         {account.passkeys.map((passkey) => (
           <li key={passkey.id}>
-            {passkey.name} <span className="hint">{timeText(passkey.addedWallMs, settings.zone, true)}</span>{' '}
-            <Popconfirm
-              title={t('settings.removePasskeySure', { name: passkey.name })}
-              onConfirm={() => {
-                remove(passkey.id);
-              }}
-            >
-              <Button size="small">{t('staff.remove')}</Button>
-            </Popconfirm>
+            {passkey.name} <span className="hint">{dateTime(passkey.addedWallMs)}</span>{' '}
+            <ConfirmButton
+              size="small"
+              label={t('staff.remove')}
+              question={t('settings.removePasskeySure', { name: passkey.name })}
+              onConfirm={() => remove(passkey.id)}
+            />
           </li>
         ))}
       </ul>
       <p className="hint">{t('settings.passkeyHelp')}</p>
       {notice}
       <Form form={form} layout="vertical" requiredMark={false} onFinish={add}>
-        <Form.Item
-          name="name"
-          label={t('settings.passkeyName')}
-          rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
-        >
-          <Input maxLength={40} autoComplete="off" />
-        </Form.Item>
+        <TextField name="name" label={t('settings.passkeyName')} notBlank maxLength={40} autoComplete="off" />
         <Button htmlType="submit" loading={isBusy}>
           {t('settings.addPasskey')}
         </Button>
@@ -77,13 +71,9 @@ function Passkeys(): ReactNode {
 
 function OtherSessions(): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
   const { isBusy, notice, send } = useSubmission();
   const end = (): void => {
-    send(
-      () => callApi('DELETE /api/session/others'),
-      () => void message.success(t('settings.othersEnded')),
-    );
+    send(() => callApi('DELETE /api/session/others'), t('settings.othersEnded'));
   };
   return (
     <>

@@ -1,6 +1,7 @@
 /** Form fields for the settings: durations in seconds, and code lists. */
-import { Form, Input, InputNumber, Select } from 'antd';
+import { InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
+import { Field, TextField } from '#web-admin/ui/fields.tsx';
 import { LIMITS, type Limited } from '../model/settings-limits.ts';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -26,14 +27,12 @@ export function NumberField(props: FieldProps): ReactNode {
   const [least, most] = LIMITS[limits];
   const range = t('settings.range', { least: least / unit, most: most / unit });
   return (
-    <Form.Item
+    <Field
       name={[...name]}
       {...(of === undefined ? { label: t(label) } : {})}
       {...(help === undefined ? {} : { extra: t(help) })}
-      rules={[
-        { required: !isOptional, message: t('login.needed') },
-        { type: 'number', min: least, max: most, message: range },
-      ]}
+      required={!isOptional}
+      rules={[{ type: 'number', min: least, max: most, message: range }]}
       getValueProps={(value: unknown) => ({ value: typeof value === 'number' ? value / unit : undefined })}
       normalize={(value: unknown) => (typeof value === 'number' ? Math.round(value * unit) : undefined)}
     >
@@ -42,7 +41,7 @@ export function NumberField(props: FieldProps): ReactNode {
         {...(unit === 1 ? {} : { suffix: t('settings.seconds') })}
         {...(isOptional ? { placeholder: t('settings.never') } : {})}
       />
-    </Form.Item>
+    </Field>
   );
 }
 
@@ -51,23 +50,31 @@ const CODE = /^\d{1,16}$/;
 /** Editor for the codes that agents dial or select on the seat page. */
 export function CodeList({ name }: { readonly name: 'notReadyReasons' | 'dispositions' }): ReactNode {
   const t = useTexts();
-  const needed = [{ required: true, whitespace: true, message: t('login.needed') }];
   return (
     <FormRows name={name} add="settings.addCode" fresh={{}}>
       {(at) => (
         <>
-          <Form.Item
+          <TextField
             name={[at, 'code']}
             rules={[{ required: true, pattern: CODE, message: t('records.numberWrong') }]}
-          >
-            <Input aria-label={t('settings.code')} placeholder={t('settings.code')} maxLength={16} />
-          </Form.Item>
-          <Form.Item name={[at, 'names', 'zh']} rules={needed}>
-            <Input aria-label={t('rule.nameZh')} placeholder={t('rule.nameZh')} maxLength={64} />
-          </Form.Item>
-          <Form.Item name={[at, 'names', 'en']} rules={needed}>
-            <Input aria-label={t('rule.nameEn')} placeholder={t('rule.nameEn')} maxLength={64} />
-          </Form.Item>
+            aria-label={t('settings.code')}
+            placeholder={t('settings.code')}
+            maxLength={16}
+          />
+          <TextField
+            name={[at, 'names', 'zh']}
+            notBlank
+            aria-label={t('rule.nameZh')}
+            placeholder={t('rule.nameZh')}
+            maxLength={64}
+          />
+          <TextField
+            name={[at, 'names', 'en']}
+            notBlank
+            aria-label={t('rule.nameEn')}
+            placeholder={t('rule.nameEn')}
+            maxLength={64}
+          />
         </>
       )}
     </FormRows>
@@ -79,13 +86,13 @@ const ORDERS = ['zh en', 'en zh', 'zh', 'en'] as const;
 export function LanguageField(): ReactNode {
   const t = useTexts();
   return (
-    <Form.Item
+    <Field
       name={['prompts', 'languageOrder']}
       label={t('settings.languages')}
       getValueProps={(value: readonly string[] = []) => ({ value: value.join(' ') })}
       normalize={(value: string) => value.split(' ')}
     >
       <Select options={ORDERS.map((order) => ({ value: order, label: t(`settings.languages.${order}`) }))} />
-    </Form.Item>
+    </Field>
   );
 }

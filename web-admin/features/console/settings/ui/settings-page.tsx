@@ -3,6 +3,7 @@ import { Card, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { ConfigFileTab } from '../../../telephony/config-file/ui/config-file.tsx';
 import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
@@ -55,8 +56,7 @@ export default function SettingsPage(): ReactNode {
   const hospital = { key: 'hospital', label: t('settings.callers'), children: <HospitalSettings /> };
   const file = { key: 'file', label: t('configFile.title'), children: <ConfigFileTab /> };
   return (
-    <>
-      <h1>{t('nav.settings')}</h1>
+    <Page title={t('nav.settings')}>
       <Tabs
         items={[
           ...(hasRole(account, ...READERS) ? [hospital] : []),
@@ -65,6 +65,6 @@ export default function SettingsPage(): ReactNode {
           ...(hasRole(account, ...OPERATOR_ROLES) ? [file] : []),
         ]}
       />
-    </>
+    </Page>
   );
 }

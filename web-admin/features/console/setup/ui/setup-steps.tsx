@@ -1,11 +1,12 @@
 /** The fields of the setup wizard. Their names are those of the answers file (ops/init/answers.ts). */
-import { Button, Checkbox, Col, Form, Input, InputNumber, Row, Select } from 'antd';
+import { Button, Col, Form, Input, InputNumber, Row, Select } from 'antd';
 import type { ReactNode } from 'react';
+import { CheckboxField, Field } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 
 type Name = readonly (string | number)[];
 
-function Field(props: {
+function SetupField(props: {
   readonly name: Name;
   readonly label: string;
   readonly isRequired?: boolean;
@@ -15,26 +16,12 @@ function Field(props: {
   readonly children?: ReactNode;
 }): ReactNode {
   const { name, label, isRequired = false, hint, span = 12, children = <Input /> } = props;
-  const t = useTexts();
   return (
     <Col xs={24} md={span}>
-      <Form.Item
-        name={[...name]}
-        label={label}
-        extra={hint}
-        rules={[{ required: isRequired, message: t('login.needed') }]}
-      >
+      <Field name={[...name]} label={label} extra={hint} required={isRequired}>
         {children}
-      </Form.Item>
+      </Field>
     </Col>
-  );
-}
-
-function Flag({ name, label }: { readonly name: Name; readonly label: string }): ReactNode {
-  return (
-    <Form.Item name={[...name]} valuePropName="checked">
-      <Checkbox>{label}</Checkbox>
-    </Form.Item>
   );
 }
 
@@ -53,18 +40,18 @@ function Secret(props: {
       : Promise.reject(new Error(t('setup.differs')));
   return (
     <>
-      <Field {...props}>
+      <SetupField {...props}>
         <Input.Password autoComplete="new-password" />
-      </Field>
+      </SetupField>
       <Col xs={24} md={12}>
-        <Form.Item
+        <Field
           name={['repeated', ...name]}
           label={t('setup.repeat')}
           dependencies={[name]}
           rules={[{ validator }]}
         >
           <Input.Password autoComplete="new-password" />
-        </Form.Item>
+        </Field>
       </Col>
     </>
   );
@@ -76,18 +63,18 @@ function Network(): ReactNode {
   const t = useTexts();
   return (
     <Row gutter={16}>
-      <Field name={['address']} label={t('setup.address')} isRequired span={8} />
-      <Field name={['subnet']} label={t('setup.subnet')} isRequired span={8} />
-      <Field name={['gateway']} label={t('setup.gateway')} isRequired span={8} />
-      <Field
+      <SetupField name={['address']} label={t('setup.address')} isRequired span={8} />
+      <SetupField name={['subnet']} label={t('setup.subnet')} isRequired span={8} />
+      <SetupField name={['gateway']} label={t('setup.gateway')} isRequired span={8} />
+      <SetupField
         name={['serviceAddress']}
         label={t('setup.serviceAddress')}
         hint={t('setup.serviceAddressHint')}
       />
-      <Field name={['publicAddress']} label={t('setup.publicAddress')} />
-      <Field name={['hostName']} label={t('setup.hostName')} span={8} />
-      <Field name={['timeServer']} label={t('setup.timeServer')} span={8} />
-      <Field name={['timeZone']} label={t('setup.timeZone')} isRequired span={8} />
+      <SetupField name={['publicAddress']} label={t('setup.publicAddress')} />
+      <SetupField name={['hostName']} label={t('setup.hostName')} span={8} />
+      <SetupField name={['timeServer']} label={t('setup.timeServer')} span={8} />
+      <SetupField name={['timeZone']} label={t('setup.timeZone')} isRequired span={8} />
     </Row>
   );
 }
@@ -97,25 +84,25 @@ function Departments(): ReactNode {
   return (
     <>
       <Row gutter={16}>
-        <Field name={['countryCode']} label={t('setup.countryCode')} isRequired />
-        <Field name={['areaCode']} label={t('setup.areaCode')} isRequired />
+        <SetupField name={['countryCode']} label={t('setup.countryCode')} isRequired />
+        <SetupField name={['areaCode']} label={t('setup.areaCode')} isRequired />
       </Row>
       <Form.List name="departments">
         {(rows, { add, remove }) => (
           <>
             {rows.map(({ key, name: row }) => (
               <Row key={key} gutter={16}>
-                <Field name={[row, 'id']} label={t('setup.departmentId')} isRequired span={5} />
-                <Field name={[row, 'names', 'zh']} label={t('setup.nameZh')} isRequired span={5} />
-                <Field name={[row, 'names', 'en']} label={t('setup.nameEn')} isRequired span={5} />
-                <Field name={[row, 'numbers']} label={t('setup.numbers')} isRequired span={9}>
+                <SetupField name={[row, 'id']} label={t('setup.departmentId')} isRequired span={5} />
+                <SetupField name={[row, 'names', 'zh']} label={t('setup.nameZh')} isRequired span={5} />
+                <SetupField name={[row, 'names', 'en']} label={t('setup.nameEn')} isRequired span={5} />
+                <SetupField name={[row, 'numbers']} label={t('setup.numbers')} isRequired span={9}>
                   {LIST}
-                </Field>
+                </SetupField>
                 <Col>
-                  <Flag name={[row, 'isEmergency']} label={t('setup.isEmergency')} />
+                  <CheckboxField name={[row, 'isEmergency']} label={t('setup.isEmergency')} />
                 </Col>
                 <Col>
-                  <Flag name={[row, 'isRecorded']} label={t('setup.isRecorded')} />
+                  <CheckboxField name={[row, 'isRecorded']} label={t('setup.isRecorded')} />
                 </Col>
                 <Col>
                   <Button
@@ -149,24 +136,24 @@ function Trunk(): ReactNode {
   const isUsed = Boolean(Form.useWatch(['trunk', 'host']));
   return (
     <Row gutter={16}>
-      <Field name={['trunk', 'host']} label={t('setup.trunkHost')} />
-      <Field name={['trunk', 'allowedSources']} label={t('setup.trunkSources')}>
+      <SetupField name={['trunk', 'host']} label={t('setup.trunkHost')} />
+      <SetupField name={['trunk', 'allowedSources']} label={t('setup.trunkSources')}>
         {LIST}
-      </Field>
-      <Field name={['trunk', 'callerId']} label={t('setup.callerId')} isRequired={isUsed} />
-      <Field name={['trunk', 'transport']} label={t('setup.trunkTransport')} span={4}>
+      </SetupField>
+      <SetupField name={['trunk', 'callerId']} label={t('setup.callerId')} isRequired={isUsed} />
+      <SetupField name={['trunk', 'transport']} label={t('setup.trunkTransport')} span={4}>
         <Select options={['udp', 'tcp', 'tls'].map((value) => ({ value, label: value.toUpperCase() }))} />
-      </Field>
-      <Field name={['trunk', 'port']} label={t('setup.trunkPort')} span={4}>
+      </SetupField>
+      <SetupField name={['trunk', 'port']} label={t('setup.trunkPort')} span={4}>
         <InputNumber min={1} max={65_535} />
-      </Field>
-      <Field name={['trunk', 'callsMax']} label={t('setup.callsMax')} span={4}>
+      </SetupField>
+      <SetupField name={['trunk', 'callsMax']} label={t('setup.callsMax')} span={4}>
         <InputNumber min={1} />
-      </Field>
-      <Field name={['trunk', 'user']} label={t('setup.trunkUser')} />
-      <Field name={['trunk', 'password']} label={t('setup.trunkPassword')}>
+      </SetupField>
+      <SetupField name={['trunk', 'user']} label={t('setup.trunkUser')} />
+      <SetupField name={['trunk', 'password']} label={t('setup.trunkPassword')}>
         <Input.Password autoComplete="new-password" />
-      </Field>
+      </SetupField>
     </Row>
   );
 }
@@ -176,8 +163,12 @@ function Administrator(): ReactNode {
   const isUsed = Boolean(Form.useWatch(['administrator', 'name']));
   return (
     <Row gutter={16}>
-      <Field name={['administrator', 'name']} label={t('setup.name')} />
-      <Field name={['administrator', 'displayName']} label={t('setup.displayName')} isRequired={isUsed} />
+      <SetupField name={['administrator', 'name']} label={t('setup.name')} />
+      <SetupField
+        name={['administrator', 'displayName']}
+        label={t('setup.displayName')}
+        isRequired={isUsed}
+      />
       <Secret name={['administrator', 'password']} label={t('setup.password')} isRequired={isUsed} />
     </Row>
   );
@@ -191,7 +182,7 @@ function Keys(): ReactNode {
   return (
     <Row gutter={16}>
       {[0, 1].map((index) => (
-        <Field
+        <SetupField
           key={index}
           name={['keys', 'custodians', index]}
           label={t('setup.custodian', { number: index + 1 })}
@@ -199,9 +190,7 @@ function Keys(): ReactNode {
         />
       ))}
       <Secret name={['keys', 'pin']} label={t('setup.pin')} isRequired={isUsed} />
-      <Col span={24}>
-        <Flag name={['keys', 'isPinStored']} label={t('setup.isPinStored')} />
-      </Col>
+      <CheckboxField span={24} name={['keys', 'isPinStored']} label={t('setup.isPinStored')} />
     </Row>
   );
 }

@@ -2,11 +2,11 @@
 import { Alert, Button, Card, Flex, Form, Steps, Typography } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { Answers, SetupDefaults, SetupResult } from '#ops/init/answers.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { errorOf, toApiError, type ApiError } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { LanguageButton } from '#web-admin/ui/language-button.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { ErrorNotice, Notice } from '#web-admin/ui/notice.tsx';
 import { STEPS } from './setup-steps.tsx';
 
 type Values = Partial<Answers> & { readonly repeated?: object };
@@ -107,7 +107,7 @@ function Questions(props: {
   const t = useTexts();
   const [form] = Form.useForm<Values>();
   const [step, setStep] = useState(0);
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const isLast = step === STEPS.length - 1;
   const install = async (values: Values): Promise<SetupResult> => {
     try {
@@ -133,12 +133,7 @@ function Questions(props: {
       }}
     >
       {labOnlyReasons.length === 0 ? null : (
-        <Alert
-          type="warning"
-          showIcon
-          className="gap-below"
-          title={t('setup.labOnly', { reasons: labOnlyReasons.join('; ') })}
-        />
+        <Notice type="warning" title={t('setup.labOnly', { reasons: labOnlyReasons.join('; ') })} />
       )}
       <Steps
         size="small"

@@ -1,10 +1,11 @@
 /** The caller's history: the other notes of this call, and the earlier contacts of the patient or, without one, of the number. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Modal, Tag } from 'antd';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { useContact, type Contact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
@@ -58,14 +59,14 @@ function EarlierContact({
         </Tag>
       )}
       {channel === 'call' ? null : (
-        <Button type="link" size="small" onClick={() => setOpen(true)}>
+        <SmallButton type="link" onClick={() => setOpen(true)}>
           {t('inbox.read')}
-        </Button>
+        </SmallButton>
       )}
       {isOpen ? (
-        <Modal open title={t('inbox.historyTitle')} footer={null} onCancel={() => setOpen(false)}>
+        <Dialog title={t('inbox.historyTitle')} close={() => setOpen(false)}>
           <EarlierTranscript callId={callId} conversationId={contact.callId} />
-        </Modal>
+        </Dialog>
       ) : null}
       <Notes notes={notes} />
     </li>
@@ -74,9 +75,9 @@ function EarlierContact({
 
 function History({ callId, patientRef }: Contact): ReactNode {
   const t = useTexts();
-  const query = useQuery({
+  const query = useApi('GET /api/calls/:callId/contacts', {
+    params: { callId },
     queryKey: ['contacts', callId, patientRef],
-    queryFn: () => callApi('GET /api/calls/:callId/contacts', { params: { callId } }),
     refetchInterval: ({ state: { status, data } }) =>
       (status === 'error' || data?.notes.some(({ delivery }) => UNDELIVERED.includes(delivery)) === true) &&
       POLL_MS,

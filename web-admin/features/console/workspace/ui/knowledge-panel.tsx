@@ -1,10 +1,11 @@
 /** The workspace's knowledge search. Until the agent types, it suggests articles for the current call. */
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Button, Input, type InputRef } from 'antd';
+import { keepPreviousData } from '@tanstack/react-query';
+import { Input, type InputRef } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useContact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import type { ArticleSummary } from '../../../patients/knowledge/api.ts';
@@ -15,17 +16,18 @@ import type { ConversationSummary } from '../../../channels/inbox/api.ts';
 function Reader({ articleId, close }: { readonly articleId: string; readonly close: () => void }): ReactNode {
   const t = useTexts();
   const frame = useRef<HTMLElement>(null);
-  const query = useQuery({
+  const query = useApi('GET /api/articles/:articleId', {
+    params: { articleId },
+    query: {},
     queryKey: ['publishedArticle', articleId],
-    queryFn: () => callApi('GET /api/articles/:articleId', { params: { articleId }, query: {} }),
   });
   // With the focus in the article, the arrow keys scroll it.
   useEffect(() => frame.current?.focus(), []);
   return (
     <article ref={frame} tabIndex={-1} className="knowledge-reader">
-      <Button size="small" className="knowledge-back" onClick={close}>
+      <SmallButton className="knowledge-back" onClick={close}>
         {t('article.back')} <kbd>Esc</kbd>
-      </Button>
+      </SmallButton>
       <QueryResult query={query}>
         {(article) => (
           <>
@@ -84,9 +86,9 @@ export function KnowledgePanel({
   /** `first` stands for the best result of a search that has not answered yet. */
   const [opened, setOpened] = useState<{ readonly articleId: string } | 'first'>();
   const text = useSettled(typed.trim());
-  const search = useQuery({
+  const search = useApi('POST /api/articles/search', {
+    body: { text },
     queryKey: ['articleSearch', text],
-    queryFn: () => callApi('POST /api/articles/search', { body: { text } }),
     placeholderData: keepPreviousData,
   });
   const suggestions = useSuggestions(conversation);

@@ -1,11 +1,12 @@
 /** The screen pop: the patient of the call that the agent's seat is serving. */
-import { Alert, Button, Input, Skeleton } from 'antd';
+import { Button, Input, Skeleton } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTimeOfDay } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { ErrorNotice, Notice } from '#web-admin/ui/notice.tsx';
 import { useQueryError } from '#web-admin/ui/queries.tsx';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import { CallConsents } from '../../../patients/consents/ui/call-consents.tsx';
@@ -64,9 +65,9 @@ function Search({ callId, isAnswered, pop, view }: CallProps): ReactNode {
     return view.candidates.length === 0 ? <p className="hint">{t('patient.searchLater')}</p> : null;
   if (!isOpen && view.candidates.length > 0)
     return (
-      <Button type="link" size="small" onClick={() => setOpen(true)}>
+      <SmallButton type="link" onClick={() => setOpen(true)}>
         {t('patient.someoneElse')}
-      </Button>
+      </SmallButton>
     );
   const search = (identifier: string): void => {
     if (identifier.trim() === '' || isBusy) return;
@@ -132,9 +133,7 @@ function SelectedPatient({
     <PatientCard card={card} openReport={isAnswered ? (reportRef) => setWanted({ reportRef }) : undefined}>
       {isAnswered ? (
         <p className="patient-facts">
-          <Button size="small" onClick={() => setWanted({})}>
-            {t('patient.record')}
-          </Button>
+          <SmallButton onClick={() => setWanted({})}>{t('patient.record')}</SmallButton>
           <CallConsents params={dialog.params} />
           <AccessState access={access} />
         </p>
@@ -152,16 +151,10 @@ function CallPatient(props: CallProps): ReactNode {
   return (
     <>
       {pop.his === 'down' ? (
-        <Alert
+        <Notice
           type="warning"
-          showIcon
-          className="gap-below"
           title={t(candidates.length === 0 ? 'patient.hisDownNoMatch' : 'patient.hisDown')}
-          action={
-            <Button size="small" onClick={pop.askHis}>
-              {t('common.again')}
-            </Button>
-          }
+          action={<SmallButton onClick={pop.askHis}>{t('common.again')}</SmallButton>}
         />
       ) : null}
       {candidates.length === 0 && pop.his !== 'down' ? (

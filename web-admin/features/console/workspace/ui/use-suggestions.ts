@@ -1,8 +1,7 @@
 /** Suggests articles for the caller's intent and latest words. */
-import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useContact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { useMessages } from '../../../channels/inbox/ui/transcript.tsx';
 import { useTranscript } from '../../../patients/speech/ui/use-transcript.ts';
@@ -29,9 +28,9 @@ export function useSuggestions(conversation: ConversationSummary | undefined): r
   });
   const text = [...said.map((line) => line.text), intent].join('\n').trim().slice(-TEXT_MAX);
   // A failure needs no message, because the agent can still search.
-  const { data } = useQuery({
+  const { data } = useApi('POST /api/articles/suggestions', {
+    body: { text },
     queryKey: ['articleSuggestions', callId, text],
-    queryFn: () => callApi('POST /api/articles/suggestions', { body: { text } }),
     enabled: text !== '',
   });
   const [last, setLast] = useState<{

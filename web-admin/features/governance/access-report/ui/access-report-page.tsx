@@ -1,16 +1,20 @@
 /** The patient access report: everyone who has seen or handled one patient's data. */
-import { Alert, App, Button, DatePicker, Empty, Flex, Form, Input, Table, Tag } from 'antd';
-import dayjs from 'dayjs';
+import { Button, Empty, Flex, Form, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { Body } from '#web-admin/http/contract.ts';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { OptionalDaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { Field, TextField } from '#web-admin/ui/fields.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AccessReportView } from '../api.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
 
@@ -25,17 +29,15 @@ interface Result {
 }
 
 const EXPORT_TIMEOUT_MS = 60_000;
-const PAGINATION = { pageSize: 20, hideOnSinglePage: true, showSizeChanger: false };
 
 function Report({ asked, report }: Result): ReactNode {
-  const { t, language } = useI18n();
-  const { zone } = useSite().settings;
-  const { message } = App.useApp();
+  const { t, language, dateTime } = useTranslator();
+  const { send } = useAction();
   const texts = getInstalled().messages[language];
   const save = (format: 'pdf' | 'csv'): void => {
     const body = { ...asked, format, language };
-    download('POST /api/access-report/export', { body }, `access-report.${format}`, EXPORT_TIMEOUT_MS).catch(
-      (error: unknown) => void message.error(errorText(t, error)),
+    send(() =>
+      download('POST /api/access-report/export', { body }, `access-report.${format}`, EXPORT_TIMEOUT_MS),
     );
   };
   return (
@@ -49,55 +51,42 @@ function Report({ asked, report }: Result): ReactNode {
         ))}
       </Flex>
       {warningsOf(report, texts).map((warning) => (
-        <Alert key={warning} type="warning" showIcon className="gap-below" title={warning} />
+        <Notice key={warning} type="warning" title={warning} />
       ))}
       {report.entries.length === 0 ? (
         <Empty description={t('accessReport.none')} />
       ) : (
         <>
           <h2 className="form-heading">{t('accessReport.readers')}</h2>
-          <Table<Reader>
-            size="small"
+          <DataTable<Reader>
             rowKey="actor"
-            dataSource={readersOf(report.entries)}
-            pagination={PAGINATION}
+            rows={readersOf(report.entries)}
+            pageSize={20}
             columns={[
-              { title: t('accessReport.who'), dataIndex: 'name' },
-              {
-                title: t('accessReport.kind'),
-                render: (_, { isPartner }) => t(isPartner ? 'accessReport.partner' : 'accessReport.staff'),
-              },
-              { title: t('accessReport.count'), dataIndex: 'count' },
-              {
-                title: t('accessReport.last'),
-                render: (_, { lastWallMs }) => timeText(lastWallMs, zone, true),
-              },
+              column(t('accessReport.who'), 'name'),
+              column(t('accessReport.kind'), ({ isPartner }) =>
+                t(isPartner ? 'accessReport.partner' : 'accessReport.staff'),
+              ),
+              column(t('accessReport.count'), 'count'),
+              column(t('accessReport.last'), ({ lastWallMs }) => dateTime(lastWallMs)),
             ]}
           />
           <h2 className="form-heading">{t('accessReport.accesses')}</h2>
-          <Table<AccessReportView['entries'][number]>
-            size="small"
+          <DataTable<AccessReportView['entries'][number]>
             rowKey="place"
-            dataSource={report.entries}
-            pagination={PAGINATION}
+            rows={report.entries}
+            pageSize={20}
             columns={[
-              {
-                title: t('auditPage.time'),
-                width: 170,
-                render: (_, { wallMs }) => timeText(wallMs, zone, true),
-              },
-              { title: t('accessReport.who'), dataIndex: 'actorName' },
-              { title: t('accessReport.what'), render: (_, entry) => describeAccess(entry, texts) },
-              { title: t('auditPage.subject'), dataIndex: 'subject', className: 'wrap-anywhere' },
-              {
-                title: t('auditPage.entry'),
-                render: (_, { place, isSigned }) => (
-                  <>
-                    <span className="code">{place}</span>{' '}
-                    {!isSigned && <Tag color="red">{t('auditPage.unsigned')}</Tag>}
-                  </>
-                ),
-              },
+              column(t('auditPage.time'), ({ wallMs }) => dateTime(wallMs), { width: 170 }),
+              column(t('accessReport.who'), 'actorName'),
+              column(t('accessReport.what'), (entry) => describeAccess(entry, texts)),
+              column(t('auditPage.subject'), 'subject', { className: 'wrap-anywhere' }),
+              column(t('auditPage.entry'), ({ place, isSigned }) => (
+                <>
+                  <span className="code">{place}</span>{' '}
+                  {!isSigned && <Tag color="red">{t('auditPage.unsigned')}</Tag>}
+                </>
+              )),
             ]}
           />
         </>
@@ -121,9 +110,7 @@ export default function AccessReportPage(): ReactNode {
     );
   };
   return (
-    <>
-      <h1>{t('accessReport.title')}</h1>
-      <p className="hint">{t('accessReport.help')}</p>
+    <Page title={t('accessReport.title')} help={t('accessReport.help')}>
       <Form
         form={form}
         layout="inline"
@@ -131,24 +118,15 @@ export default function AccessReportPage(): ReactNode {
         initialValues={{ identifier: '' }}
         onFinish={search}
       >
-        <Form.Item name="identifier" label={t('accessReport.identifier')}>
-          <Input maxLength={64} autoComplete="off" />
-        </Form.Item>
-        <Form.Item
-          name="days"
-          label={t('accessReport.period')}
-          getValueProps={(days: Days | undefined) => ({ value: days?.map((day) => dayjs(day)) })}
-          getValueFromEvent={(value: unknown, days: Days) => (value === null ? undefined : days)}
-        >
-          <DatePicker.RangePicker className="input-days" format="YYYY-MM-DD" />
-        </Form.Item>
-        <Button type="primary" htmlType="submit" loading={isBusy}>
-          {t('accessReport.search')}
-        </Button>
+        <TextField name="identifier" label={t('accessReport.identifier')} maxLength={64} autoComplete="off" />
+        <Field name="days" label={t('accessReport.period')}>
+          <OptionalDaysPicker />
+        </Field>
+        <SubmitButton loading={isBusy}>{t('accessReport.search')}</SubmitButton>
       </Form>
       {notice}
       {result && <Report asked={result.asked} report={result.report} />}
       <p className="hint gap-above">{t('accessReport.limits')}</p>
-    </>
+    </Page>
   );
 }

@@ -1,15 +1,18 @@
 /** The Compliance page: live technical checks with their rules, and the export for an assessor. */
 import { DownloadOutlined } from '@ant-design/icons';
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, App, Badge, Button, Flex, Table } from 'antd';
+import { Badge, Button, Flex } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi, download } from '#web-admin/ui/api.ts';
-import { dateText, timeText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
+import { download } from '#web-admin/ui/api.ts';
+import { dateText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Check } from '../checks.ts';
 import { describeCheck } from '../model/describe-check.ts';
 
@@ -26,67 +29,55 @@ function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNod
     text: describeCheck(check, texts),
   }));
   return (
-    <Table
-      size="small"
+    <DataTable<(typeof rows)[number]>
       rowKey={({ check }) => check.id}
-      dataSource={rows}
-      pagination={false}
+      rows={rows}
       columns={[
-        {
-          title: t('compliance.result'),
-          width: 120,
-          render: (_, { check, text }) => <Badge status={BADGES[check.state]} text={text.state} />,
-        },
-        {
-          title: t('compliance.check'),
-          width: '42%',
-          render: (_, { text }) => (
+        column(
+          t('compliance.result'),
+          ({ check, text }) => <Badge status={BADGES[check.state]} text={text.state} />,
+          { width: 120 },
+        ),
+        column(
+          t('compliance.check'),
+          ({ text }) => (
             <>
               <b>{text.title}</b>
               <div className="hint">{text.rule}</div>
             </>
           ),
-        },
-        {
-          title: t('compliance.finding'),
-          render: (_, { text }) => (
-            <>
-              {text.findings.map((finding) => (
-                <div key={finding}>{finding}</div>
-              ))}
-              <div className="hint">{text.fix}</div>
-            </>
-          ),
-        },
+          { width: '42%' },
+        ),
+        column(t('compliance.finding'), ({ text }) => (
+          <>
+            {text.findings.map((finding) => (
+              <div key={finding}>{finding}</div>
+            ))}
+            <div className="hint">{text.fix}</div>
+          </>
+        )),
       ]}
     />
   );
 }
 
 export default function CompliancePage(): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { language } = useI18n();
   const { settings } = useSite();
-  const { message } = App.useApp();
-  const query = useQuery({
-    queryKey: ['compliance'],
-    queryFn: () => callApi('GET /api/compliance'),
-    refetchInterval: REFRESH_MS,
-  });
-  const save = useMutation({
-    mutationFn: (wallMs: number) =>
+  const query = useApi('GET /api/compliance', { refetchInterval: REFRESH_MS });
+  const { isBusy, send } = useAction();
+  const save = (wallMs: number): void =>
+    send(() =>
       download(
         'GET /api/compliance/report.pdf',
         { query: { language } },
         `compliance-${dateText(wallMs, settings.zone)}-${language}.pdf`,
       ),
-    onError: (error) => void message.error(errorText(t, error)),
-    networkMode: 'always',
-  });
+    );
   return (
-    <>
-      <h1>{t('compliance.title')}</h1>
-      <Alert type="info" showIcon className="gap-below" title={t('compliance.help')} />
+    <Page title={t('compliance.title')}>
+      <Notice type="info" title={t('compliance.help')} />
       <QueryResult query={query}>
         {({ checks, checkedWallMs }) => (
           <>
@@ -98,14 +89,12 @@ export default function CompliancePage(): ReactNode {
                   text={`${t(`complianceState.${state}`)} ${String(checks.filter((one) => one.state === state).length)}`}
                 />
               ))}
-              <span className="hint">
-                {t('compliance.checkedAt', { time: timeText(checkedWallMs, settings.zone, true) })}
-              </span>
+              <span className="hint">{t('compliance.checkedAt', { time: dateTime(checkedWallMs) })}</span>
               <Button
                 icon={<DownloadOutlined aria-hidden />}
-                loading={save.isPending}
+                loading={isBusy}
                 onClick={() => {
-                  save.mutate(checkedWallMs);
+                  save(checkedWallMs);
                 }}
               >
                 {t('compliance.export')}
@@ -116,6 +105,6 @@ export default function CompliancePage(): ReactNode {
         )}
       </QueryResult>
       <p className="hint">{t('compliance.notChecked')}</p>
-    </>
+    </Page>
   );
 }

@@ -1,13 +1,16 @@
 /** The Cryptography page: the site's profile, its algorithms, and the progress of the re-encryption. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Flex, Popconfirm, Progress, Table, Tag } from 'antd';
+import { Button, Card, Flex, Popconfirm, Progress, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ProfileView } from '../api.ts';
 
 interface Props {
@@ -24,8 +27,8 @@ const ALGORITHMS = [
 ] as const;
 
 function ProfileCard({ view, done }: Props): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const { isBusy, notice, send } = useSubmission();
   const { profile, changedWallMs, obstacles } = view;
   const other = profile === 'sm' ? 'international' : 'sm';
@@ -59,23 +62,19 @@ function ProfileCard({ view, done }: Props): ReactNode {
     >
       {notice}
       {isBlocked ? (
-        <Alert
-          showIcon
+        <Notice
           type="warning"
-          className="gap-below"
           title={t('cryptoProfile.blocked')}
           description={obstacles.map(({ code, id }) => (
             <div key={`${code} ${id}`}>{t(`profileObstacle.${code}`, { id: id.toUpperCase() })}</div>
           ))}
         />
       ) : null}
-      <Table<(typeof ALGORITHMS)[number]>
-        size="small"
+      <DataTable<(typeof ALGORITHMS)[number]>
         rowKey="data"
-        pagination={false}
-        dataSource={ALGORITHMS}
+        rows={ALGORITHMS}
         columns={[
-          { title: t('cryptoProfile.data'), render: (_, { data }) => t(`profileData.${data}`) },
+          column(t('cryptoProfile.data'), ({ data }) => t(`profileData.${data}`)),
           ...(['international', 'sm'] as const).map((name) => ({
             title: (
               <>
@@ -90,15 +89,14 @@ function ProfileCard({ view, done }: Props): ReactNode {
       <p className="hint gap-above">
         {changedWallMs === null
           ? t('cryptoProfile.neverSwitched')
-          : t('cryptoProfile.switchedAt', { time: timeText(changedWallMs, settings.zone, true) })}
+          : t('cryptoProfile.switchedAt', { time: dateTime(changedWallMs) })}
       </p>
     </Card>
   );
 }
 
 function FieldProgress({ fields }: Pick<ProfileView, 'fields'>): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   if (fields === null) return <p>{t('reencryption.waiting')}</p>;
   const { rows, examinedRows, convertedValues, unreadableValues, finishedWallMs } = fields;
   const share = Math.min(99, Math.floor((100 * examinedRows) / Math.max(1, rows)));
@@ -107,17 +105,10 @@ function FieldProgress({ fields }: Pick<ProfileView, 'fields'>): ReactNode {
       <Progress aria-label={t('reencryption.title')} percent={finishedWallMs === null ? share : 100} />
       <p>
         {t('reencryption.counts', { rows: examinedRows, values: convertedValues })}{' '}
-        {finishedWallMs === null
-          ? ''
-          : t('reencryption.finishedAt', { time: timeText(finishedWallMs, zone, true) })}
+        {finishedWallMs === null ? '' : t('reencryption.finishedAt', { time: dateTime(finishedWallMs) })}
       </p>
       {unreadableValues === 0 ? null : (
-        <Alert
-          showIcon
-          type="warning"
-          className="gap-below"
-          title={t('reencryption.unreadable', { count: unreadableValues })}
-        />
+        <Notice type="warning" title={t('reencryption.unreadable', { count: unreadableValues })} />
       )}
     </>
   );
@@ -145,30 +136,26 @@ function ReencryptionCard({ view, done }: Props): ReactNode {
       }
       extra={
         mayRepeat ? (
-          <Button size="small" loading={isBusy} onClick={repeat}>
+          <SmallButton loading={isBusy} onClick={repeat}>
             {t('reencryption.repeat')}
-          </Button>
+          </SmallButton>
         ) : null
       }
     >
       {notice}
       <FieldProgress fields={fields} />
-      <Table<ProfileView['nodes'][number]>
-        size="small"
+      <DataTable<ProfileView['nodes'][number]>
         rowKey="nodeId"
-        pagination={false}
-        dataSource={nodes}
+        rows={nodes}
         columns={[
-          { title: t('reencryption.node'), render: (_, { nodeId }) => nodeId.toUpperCase() },
-          {
-            title: t('reencryption.newRecordings'),
-            render: (_, { recordingProfile: used }) =>
-              t(used === null ? 'reencryption.silent' : `cryptoProfile.${used}`),
-          },
-          {
-            title: t('reencryption.attachmentsLeft'),
-            render: (_, { attachmentsLeft }) => attachmentsLeft ?? t('reencryption.notCounted'),
-          },
+          column(t('reencryption.node'), ({ nodeId }) => nodeId.toUpperCase()),
+          column(t('reencryption.newRecordings'), ({ recordingProfile: used }) =>
+            t(used === null ? 'reencryption.silent' : `cryptoProfile.${used}`),
+          ),
+          column(
+            t('reencryption.attachmentsLeft'),
+            ({ attachmentsLeft }) => attachmentsLeft ?? t('reencryption.notCounted'),
+          ),
         ]}
       />
       <p className="hint gap-above">{t('reencryption.help')}</p>
@@ -178,16 +165,11 @@ function ReencryptionCard({ view, done }: Props): ReactNode {
 
 export default function ProfilePage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['cryptoProfile'],
-    queryFn: () => callApi('GET /api/crypto-profile'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/crypto-profile', { refetchInterval: POLL_INTERVAL_MS });
   const done = (): void => void query.refetch();
   return (
-    <>
-      <h1>{t('nav.cryptoProfile')}</h1>
-      <Alert showIcon type="info" className="gap-below" title={t('cryptoProfile.help')} />
+    <Page title={t('nav.cryptoProfile')}>
+      <Notice type="info" title={t('cryptoProfile.help')} />
       <QueryResult query={query}>
         {(view) => (
           <>
@@ -196,6 +178,6 @@ export default function ProfilePage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,13 +1,14 @@
 /** The Site keys page: the keys in use, the request for a rotation, and its progress. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Descriptions, Flex, Form, Input } from 'antd';
-import { useState, type ReactNode } from 'react';
-import { callApi, saveFile } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { Button, Card, Flex } from 'antd';
+import type { ReactNode } from 'react';
+import { saveFile } from '#web-admin/ui/api.ts';
+import { ApprovalRequest } from '#web-admin/ui/approval-request.tsx';
+import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { FactList, Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { SiteKeysView } from '../api.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
@@ -25,30 +26,17 @@ function RequestDialog({ view, done }: Props): ReactNode {
   const t = useTexts();
   const subject = String(view.rotation);
   return (
-    <FormFrame<{ readonly reason: string }>
+    <ApprovalRequest
       title={t('operationKind.keyRotation')}
-      initial={{}}
-      send={({ reason }) =>
-        callApi('POST /api/approvals', { body: { kind: KIND, subject, reason, hours: VALID_HOURS } })
-      }
+      request={{ kind: KIND, subject, hours: VALID_HOURS }}
       close={done}
-      saveText={t('approval.send')}
     >
       <p>{t('siteKeys.requestHelp')}</p>
-      <Alert
+      <Notice
         type="warning"
-        showIcon
-        className="gap-below"
         title={t('siteKeys.recipients', { hosts: view.hostIds.join(', ').toUpperCase() })}
       />
-      <Form.Item
-        name="reason"
-        label={t('approval.why')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Input.TextArea rows={2} maxLength={500} />
-      </Form.Item>
-    </FormFrame>
+    </ApprovalRequest>
   );
 }
 
@@ -61,42 +49,35 @@ function Notices({ view }: Pick<Props, 'view'>): ReactNode {
     ['needsKit', 'warning', view.needsKit && !view.isRunning],
   ] as const;
   return notices.map(([name, type, isShown]) =>
-    isShown ? (
-      <Alert key={name} type={type} showIcon className="gap-below" title={t(`siteKeys.${name}`)} />
-    ) : null,
+    isShown ? <Notice key={name} type={type} title={t(`siteKeys.${name}`)} /> : null,
   );
 }
 
 function KeysCard({ view, done }: Props): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
-  const [isRequesting, setRequesting] = useState(false);
+  const { t, dateTime } = useTranslator();
   const { isManaged, isRunning, isUnfinished, rotatedWallMs } = view;
   return (
     <Card size="small" className="gap-below" title={t('siteKeys.current')}>
-      <Descriptions
-        size="small"
-        column={1}
+      <FactList
         items={[
           { label: t('siteKeys.dataKey'), children: <code>{view.dataKeyId}</code> },
           { label: t('siteKeys.ca'), children: <code>{view.caFingerprint}</code> },
           {
             label: t('siteKeys.rotated'),
-            children: rotatedWallMs === null ? t('siteKeys.never') : timeText(rotatedWallMs, zone, true),
+            children: rotatedWallMs === null ? t('siteKeys.never') : dateTime(rotatedWallMs),
           },
         ]}
       />
       <p className="hint gap-above">{t('siteKeys.help')}</p>
       <Flex gap="small">
-        <Button
+        <DialogButton
           type="primary"
           disabled={!isManaged || isRunning}
-          onClick={() => {
-            setRequesting(true);
-          }}
+          label={t(isUnfinished && !isRunning ? 'siteKeys.continue' : 'siteKeys.request')}
+          onClosed={done}
         >
-          {t(isUnfinished && !isRunning ? 'siteKeys.continue' : 'siteKeys.request')}
-        </Button>
+          {(close) => <RequestDialog view={view} done={close} />}
+        </DialogButton>
         <Button
           disabled={isUnfinished}
           onClick={() => {
@@ -106,37 +87,19 @@ function KeysCard({ view, done }: Props): ReactNode {
           {t('siteKeys.downloadCa')}
         </Button>
       </Flex>
-      {isRequesting ? (
-        <RequestDialog
-          view={view}
-          done={() => {
-            setRequesting(false);
-            done();
-          }}
-        />
-      ) : null}
     </Card>
   );
 }
 
 export default function SiteKeysPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['site-keys'],
-    queryFn: () => callApi('GET /api/site-keys'),
-    refetchInterval: REFRESH_MS,
-  });
-  const approvals = useQuery({
-    queryKey: ['rotation-approvals'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/site-keys', { refetchInterval: REFRESH_MS });
+  const approvals = useApi('GET /api/approvals', { query: { limit: 50 }, refetchInterval: REFRESH_MS });
   const refresh = (): void => {
     for (const one of [query, approvals]) void one.refetch();
   };
   return (
-    <>
-      <h1>{t('nav.siteKeys')}</h1>
+    <Page title={t('nav.siteKeys')}>
       {approvals.data
         ?.filter(({ kind, state }) => kind === KIND && state === 'pending')
         .map((one) => (
@@ -157,6 +120,6 @@ export default function SiteKeysPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

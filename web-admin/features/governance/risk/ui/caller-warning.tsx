@@ -1,7 +1,7 @@
 /** Tells the agent that the calling number is listed, or has triggered a rule. */
-import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import type { RiskWarning } from '../../../patients/screen-pop/api.ts';
 
 export function CallerWarning({
@@ -16,10 +16,8 @@ export function CallerWarning({
     note,
   ];
   return (
-    <Alert
-      showIcon
+    <Notice
       type="warning"
-      className="gap-below"
       title={t('risk.warning', { reasons: reasons.filter((reason) => reason !== '').join(' · ') })}
     />
   );

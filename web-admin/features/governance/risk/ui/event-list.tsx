@@ -1,15 +1,16 @@
 /** The events that the rules have raised. */
-import { Button, Checkbox, Flex, Form, Segmented, Table, Tag } from 'antd';
+import { Button, Flex, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { DETECTORS } from '#firmware-config/schema/risk.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { LoadOlder, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { RiskEvent } from '../api.ts';
 import { useRisk } from './use-risk.ts';
 
@@ -25,7 +26,6 @@ function LiftDialog({ event, close }: { readonly event: RiskEvent; readonly clos
     <FormFrame<{ isAllowed?: boolean }>
       title={`${t('risk.lift')}: ${subject}`}
       saveText={t('risk.lift')}
-      initial={{}}
       send={({ isAllowed = false }) =>
         callApi('POST /api/risk/events/:eventId/lift', { params: { eventId }, body: { isAllowed } })
       }
@@ -33,17 +33,14 @@ function LiftDialog({ event, close }: { readonly event: RiskEvent; readonly clos
     >
       <p>{t('risk.liftHelp')}</p>
       {DETECTORS[rule.detector] === 'caller' && (
-        <Form.Item name="isAllowed" valuePropName="checked">
-          <Checkbox>{t('risk.liftAllow')}</Checkbox>
-        </Form.Item>
+        <CheckboxField name="isAllowed" label={t('risk.liftAllow')} />
       )}
     </FormFrame>
   );
 }
 
 export function EventList({ restrictions }: { readonly restrictions: number }): ReactNode {
-  const { t, language } = useI18n();
-  const { zone } = useSite().settings;
+  const { t, language, dateTime } = useTranslator();
   const { mayEdit, reload } = useRisk();
   const [only, setOnly] = useState<(typeof FILTERS)[number]>('all');
   const [lifted, setLifted] = useState<RiskEvent>();
@@ -58,9 +55,7 @@ export function EventList({ restrictions }: { readonly restrictions: number }): 
   const stateOf = (event: RiskEvent): string => {
     if (event.isShadow) return t('risk.notApplied');
     if (event.liftedBy !== null) return t('risk.liftedBy', { name: event.liftedBy });
-    return isInForce(event)
-      ? t('risk.until', { time: timeText(event.untilWallMs, zone, true) })
-      : t('risk.ended');
+    return isInForce(event) ? t('risk.until', { time: dateTime(event.untilWallMs) }) : t('risk.ended');
   };
   return (
     <>
@@ -76,54 +71,34 @@ export function EventList({ restrictions }: { readonly restrictions: number }): 
         />
         <Button onClick={reload}>{t('risk.reload')}</Button>
       </Flex>
-      <QueryResult
-        query={list.query}
-        isEmpty={(events) => events.length === 0}
-        emptyText={t('risk.noEvents')}
-      >
-        {() => (
-          <>
-            <Table<RiskEvent>
-              size="small"
-              rowKey="eventId"
-              pagination={false}
-              dataSource={list.found}
-              columns={[
-                { title: t('risk.time'), render: (_, { wallMs }) => timeText(wallMs, zone, true) },
-                { title: t('risk.rule'), render: (_, { rule }) => rule.names[language] },
-                { title: t('risk.subject'), dataIndex: 'subject' },
-                {
-                  title: t('risk.found'),
-                  render: (_, { rule, count }) =>
-                    t(`riskDetector.${rule.detector}`, { count, minutes: rule.windowMinutes }),
-                },
-                {
-                  title: t('risk.action'),
-                  render: (_, { rule }) => <Tag>{t(`riskAction.${rule.action}`)}</Tag>,
-                },
-                { title: t('risk.state'), render: (_, event) => stateOf(event) },
-                {
-                  title: t('risk.handle'),
-                  render: (_, event) =>
-                    mayEdit && (
-                      <Flex gap={8} align="center">
-                        {isInForce(event) && (
-                          <Button size="small" onClick={() => setLifted(event)}>
-                            {t('risk.lift')}
-                          </Button>
-                        )}
-                        {event.ticketId !== null && (
-                          <a href={`#/tickets/${event.ticketId}`}>{t('risk.case')}</a>
-                        )}
-                      </Flex>
-                    ),
-                },
-              ]}
-            />
-            <LoadOlder {...list} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('risk.noEvents')}>
+        <DataTable<RiskEvent>
+          rowKey="eventId"
+          rows={list.found}
+          columns={[
+            column(t('risk.time'), ({ wallMs }) => dateTime(wallMs)),
+            column(t('risk.rule'), ({ rule }) => rule.names[language]),
+            column(t('risk.subject'), 'subject'),
+            column(t('risk.found'), ({ rule, count }) =>
+              t(`riskDetector.${rule.detector}`, { count, minutes: rule.windowMinutes }),
+            ),
+            column(t('risk.action'), ({ rule }) => <Tag>{t(`riskAction.${rule.action}`)}</Tag>),
+            column(t('risk.state'), stateOf),
+            column(
+              t('risk.handle'),
+              (event) =>
+                mayEdit && (
+                  <Flex gap={8} align="center">
+                    {isInForce(event) && (
+                      <SmallButton onClick={() => setLifted(event)}>{t('risk.lift')}</SmallButton>
+                    )}
+                    {event.ticketId !== null && <a href={`#/tickets/${event.ticketId}`}>{t('risk.case')}</a>}
+                  </Flex>
+                ),
+            ),
+          ]}
+        />
+      </LongListResult>
       {lifted && (
         <LiftDialog
           event={lifted}

@@ -1,16 +1,22 @@
 /** The block, watch and allow lists. */
-import { Alert, Button, Flex, Form, Input, Modal, Popconfirm, Radio, Segmented, Table, Upload } from 'antd';
+import { Alert, Button, Flex, Input, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { decodeText } from '#cluster/base/decode-text.ts';
 import { RISK_LISTS, type RiskList } from '#firmware-config/schema/risk.ts';
 import type { Body } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { RadioField, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { LoadOlder, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
+import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
 import type { ListedNumber } from '../api.ts';
 import { useRisk } from './use-risk.ts';
@@ -31,18 +37,10 @@ function AddDialog({ list, close }: { readonly list: RiskList; readonly close: (
       send={(body) => callApi('POST /api/risk/numbers', { body })}
       close={close}
     >
-      <Form.Item name="number" label={t('risk.number')} extra={t('risk.numberHelp')}>
-        <Input autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="list" label={t('risk.list')}>
-        <Radio.Group options={RISK_LISTS.map((value) => ({ value, label: t(`riskList.${value}`) }))} />
-      </Form.Item>
-      <Form.Item name="expiresOn" label={t('risk.lastDay')} extra={t('risk.lastDayHelp')}>
-        <Input type="date" />
-      </Form.Item>
-      <Form.Item name="note" label={t('risk.note')} extra={t('risk.noteHelp')}>
-        <Input maxLength={200} />
-      </Form.Item>
+      <TextField name="number" label={t('risk.number')} extra={t('risk.numberHelp')} autoComplete="off" />
+      <RadioField name="list" label={t('risk.list')} options={codeOptions(t, 'riskList', RISK_LISTS)} />
+      <TextField name="expiresOn" label={t('risk.lastDay')} extra={t('risk.lastDayHelp')} type="date" />
+      <TextField name="note" label={t('risk.note')} extra={t('risk.noteHelp')} maxLength={200} />
     </FormFrame>
   );
 }
@@ -61,25 +59,20 @@ function ImportDialog({ close }: { readonly close: () => void }): ReactNode {
     }
   };
   return (
-    <Modal open width={760} title={t('csv.import')} footer={null} onCancel={close}>
+    <Dialog width={760} title={t('csv.import')} close={close}>
       <p>{t('risk.importHelp')}</p>
       <pre className="config sample">{SAMPLE.join('\n')}</pre>
       <div className="gap-below">
-        <Upload
+        <FileButton
+          type="primary"
+          loading={result === 'busy'}
+          label={t('csv.choose')}
           accept=".csv,text/csv"
-          showUploadList={false}
-          beforeUpload={(file) => {
-            void upload(file);
-            return false;
-          }}
-        >
-          <Button type="primary" loading={result === 'busy'}>
-            {t('csv.choose')}
-          </Button>
-        </Upload>
+          onFile={upload}
+        />
       </div>
       {result !== 'busy' && result}
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -138,50 +131,34 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
       </Flex>
       <p className="hint">{t(`riskListHelp.${list}`)}</p>
       {notice}
-      <QueryResult
-        query={entries.query}
-        isEmpty={(found) => found.length === 0}
-        emptyText={t(number === '' ? 'risk.emptyList' : 'risk.notListed')}
-      >
-        {() => (
-          <>
-            <Table<ListedNumber>
-              size="small"
-              rowKey="entryId"
-              pagination={false}
-              dataSource={entries.found}
-              columns={[
-                { title: t('risk.number'), dataIndex: 'number' },
-                { title: t('risk.list'), render: (_, entry) => t(`riskList.${entry.list}`) },
-                { title: t('risk.note'), dataIndex: 'note' },
-                {
-                  title: t('risk.lastDay'),
-                  render: (_, { expiresWallMs }) =>
-                    expiresWallMs === null ? '–' : dateText(expiresWallMs - 1, zone),
-                },
-                {
-                  title: t('risk.added'),
-                  render: (_, entry) => `${dateText(entry.changedWallMs, zone)} ${entry.changedBy}`,
-                },
-                {
-                  title: t('risk.handle'),
-                  hidden: !mayEdit,
-                  render: (_, { entryId }) => (
-                    <Popconfirm
-                      title={t('risk.removeAsk')}
-                      okText={t('risk.remove')}
-                      onConfirm={() => remove(entryId)}
-                    >
-                      <Button size="small">{t('risk.remove')}</Button>
-                    </Popconfirm>
-                  ),
-                },
-              ]}
-            />
-            <LoadOlder {...entries} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={entries} emptyText={t(number === '' ? 'risk.emptyList' : 'risk.notListed')}>
+        <DataTable<ListedNumber>
+          rowKey="entryId"
+          rows={entries.found}
+          columns={[
+            column(t('risk.number'), 'number'),
+            column(t('risk.list'), (entry) => t(`riskList.${entry.list}`)),
+            column(t('risk.note'), 'note'),
+            column(t('risk.lastDay'), ({ expiresWallMs }) =>
+              expiresWallMs === null ? '–' : dateText(expiresWallMs - 1, zone),
+            ),
+            column(t('risk.added'), (entry) => `${dateText(entry.changedWallMs, zone)} ${entry.changedBy}`),
+            column(
+              t('risk.handle'),
+              ({ entryId }) => (
+                <ConfirmButton
+                  size="small"
+                  label={t('risk.remove')}
+                  question={t('risk.removeAsk')}
+                  okText={t('risk.remove')}
+                  onConfirm={() => remove(entryId)}
+                />
+              ),
+              { hidden: !mayEdit },
+            ),
+          ]}
+        />
+      </LongListResult>
       {dialog === 'add' && <AddDialog list={list} close={close} />}
       {dialog === 'import' && <ImportDialog close={close} />}
     </>

@@ -1,14 +1,19 @@
 /** The rule packs and their steps, the trusted publishers and the feed. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Collapse, Flex, Form, Input, Popconfirm, Table, Tag, Upload } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { App, Button, Collapse, Flex, Form, Input, Tag } from 'antd';
+import type { ReactNode } from 'react';
 import { BUILT_IN_PACK_ID, type RiskRule } from '#firmware-config/schema/risk.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { FeedCheck, PackSource, PackStep, PackView } from '../api.ts';
 import { RISK_SOURCE_MANAGERS } from '../model/roles.ts';
 import { useRisk } from './use-risk.ts';
@@ -50,17 +55,15 @@ function Steps({ pack }: Pick<PackProps, 'pack'>): ReactNode {
               {t(`riskStep.${step}`)}
             </Button>
           ) : (
-            <Popconfirm
+            <ConfirmButton
               key={step}
-              title={t(`riskStepAsk.${step}`)}
-              okText={t(`riskStep.${step}`)}
+              type={type}
               disabled={isBarred}
+              label={t(`riskStep.${step}`)}
+              question={t(`riskStepAsk.${step}`)}
+              okText={t(`riskStep.${step}`)}
               onConfirm={() => take(step)}
-            >
-              <Button type={type} disabled={isBarred}>
-                {t(`riskStep.${step}`)}
-              </Button>
-            </Popconfirm>
+            />
           );
         })}
         {pack.state === 'shadow' && !pack.mayApprove && (
@@ -93,50 +96,39 @@ function Rules({ pack, active }: PackProps): ReactNode {
   return (
     <>
       {dropped.length > 0 && (
-        <Alert
-          showIcon
+        <Notice
           type="warning"
-          className="gap-below"
           title={t('risk.dropped', { names: dropped.map(({ names }) => names[language]).join(', ') })}
         />
       )}
-      <Table<RiskRule>
-        size="small"
+      <DataTable<RiskRule>
         rowKey="id"
-        pagination={false}
-        dataSource={pack.rules}
+        rows={pack.rules}
         columns={[
-          {
-            title: t('risk.rule'),
-            render: (_, rule) => (
-              <>
-                {rule.names[language]} {changeOf(rule)}
-              </>
-            ),
-          },
-          {
-            title: t('risk.threshold'),
-            render: (_, { detector, threshold: count, windowMinutes: minutes, destinations }) =>
+          column(t('risk.rule'), (rule) => (
+            <>
+              {rule.names[language]} {changeOf(rule)}
+            </>
+          )),
+          column(
+            t('risk.threshold'),
+            ({ detector, threshold: count, windowMinutes: minutes, destinations }) =>
               t(`riskDetector.${detector}`, { count, minutes }) +
               (destinations
                 ? ` (${destinations.map((one) => codeText(t, 'riskDestination', one)).join(', ')})`
                 : ''),
-          },
-          {
-            title: t('risk.action'),
-            render: (_, { action, durationMinutes: minutes, opensCase }) =>
-              t(opensCase === true ? 'risk.actionWithCase' : 'risk.actionFor', {
-                action: t(`riskAction.${action}`),
-                minutes,
-              }),
-          },
-          { title: t('risk.trial'), hidden: pack.trial === null, render: (_, { id }) => trialOf(id) },
-          {
-            title: t('risk.shadowEvents'),
+          ),
+          column(t('risk.action'), ({ action, durationMinutes: minutes, opensCase }) =>
+            t(opensCase === true ? 'risk.actionWithCase' : 'risk.actionFor', {
+              action: t(`riskAction.${action}`),
+              minutes,
+            }),
+          ),
+          column(t('risk.trial'), ({ id }) => trialOf(id), { hidden: pack.trial === null }),
+          column(t('risk.shadowEvents'), ({ id }) => eventsOf(id)?.shadow ?? 0, {
             hidden: pack.shadowBy === null,
-            render: (_, { id }) => eventsOf(id)?.shadow ?? 0,
-          },
-          { title: t('risk.events'), hidden: isPending, render: (_, { id }) => eventsOf(id)?.live ?? 0 },
+          }),
+          column(t('risk.events'), ({ id }) => eventsOf(id)?.live ?? 0, { hidden: isPending }),
         ]}
       />
     </>
@@ -144,17 +136,14 @@ function Rules({ pack, active }: PackProps): ReactNode {
 }
 
 function Pack({ pack, active }: PackProps): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const { mayEdit } = useRisk();
   const { publisher, expiresOn, receivedBy, shadowBy, shadowWallMs, approvedBy } = pack;
   const facts = [
     publisher === null ? t('risk.untrusted') : t('risk.signedBy', { name: publisher }),
     t('risk.validUntil', { date: expiresOn }),
     receivedBy === null ? [] : t('risk.uploadedBy', { name: receivedBy }),
-    shadowBy === null
-      ? []
-      : t('risk.shadowBy', { name: shadowBy, time: timeText(shadowWallMs ?? 0, zone, true) }),
+    shadowBy === null ? [] : t('risk.shadowBy', { name: shadowBy, time: dateTime(shadowWallMs ?? 0) }),
     approvedBy === null ? [] : t('risk.approvedBy', { name: approvedBy }),
   ];
   return (
@@ -164,19 +153,11 @@ function Pack({ pack, active }: PackProps): ReactNode {
       </p>
       {mayEdit && <Steps pack={pack} />}
       {pack.notices.map(({ ticketId, title, reviewBy: date }) => (
-        <Alert
+        <Notice
           key={ticketId}
-          showIcon
           type="info"
-          className="gap-below"
           title={t('risk.notice', { title, date })}
-          action={
-            mayEdit && (
-              <Button size="small" href={`#/tickets/${ticketId}`}>
-                {t('risk.reviewTask')}
-              </Button>
-            )
-          }
+          action={mayEdit && <SmallButton href={`#/tickets/${ticketId}`}>{t('risk.reviewTask')}</SmallButton>}
         />
       ))}
       <Rules pack={pack} active={active} />
@@ -200,26 +181,22 @@ function SourceDialog({
       send={(body) => callApi('PUT /api/risk/source', { body })}
       close={close}
     >
-      <Form.Item name="feedUrl" label={t('risk.feedUrl')} extra={t('risk.feedUrlHelp')}>
-        <Input />
-      </Form.Item>
+      <TextField name="feedUrl" label={t('risk.feedUrl')} extra={t('risk.feedUrlHelp')} />
       <p>{t('risk.publishersHelp')}</p>
       <Form.List name="publishers">
         {(fields, { add, remove }) => (
           <>
             {fields.map(({ key, name }) => (
               <Flex key={key} gap={8} align="center">
-                <Form.Item name={[name, 'name']} label={t('risk.publisher')}>
-                  <Input />
-                </Form.Item>
-                <Form.Item
+                <TextField name={[name, 'name']} label={t('risk.publisher')} />
+                <Field
                   name={[name, 'publicKey']}
                   label={t('risk.publicKey')}
                   normalize={(typed: string) => typed.trim()}
                   style={{ flex: 1 }}
                 >
                   <Input />
-                </Form.Item>
+                </Field>
                 <Button onClick={() => remove(name)}>{t('risk.remove')}</Button>
               </Flex>
             ))}
@@ -240,13 +217,11 @@ function Sources({
   readonly source: PackSource;
   readonly feedCheck: FeedCheck | null;
 }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { message } = App.useApp();
   const { mayEdit, reload } = useRisk();
   const { isBusy, notice, send } = useSubmission();
-  const [isEditing, setEditing] = useState(false);
-  const mayTrust = hasRole(account, ...RISK_SOURCE_MANAGERS);
+  const mayTrust = useHasRole(...RISK_SOURCE_MANAGERS);
   const receive = (work: () => Promise<{ readonly isNew: boolean }>): void => {
     send(
       () => work().finally(reload),
@@ -257,53 +232,39 @@ function Sources({
     <>
       <Flex wrap gap={8} align="center" className="gap-below">
         {mayEdit && (
-          <Upload
+          <FileButton
+            loading={isBusy}
+            label={t('risk.upload')}
             accept=".json,application/json"
-            showUploadList={false}
-            beforeUpload={(file) => {
-              receive(async () => callApi('POST /api/risk/packs', { body: { file: await file.text() } }));
-              return false;
-            }}
-          >
-            <Button loading={isBusy}>{t('risk.upload')}</Button>
-          </Upload>
+            onFile={(file) =>
+              receive(async () => callApi('POST /api/risk/packs', { body: { file: await file.text() } }))
+            }
+          />
         )}
         {source.feedUrl !== '' && (mayEdit || mayTrust) && (
           <Button loading={isBusy} onClick={() => receive(() => callApi('POST /api/risk/feed'))}>
             {t('risk.checkFeed')}
           </Button>
         )}
-        {mayTrust && <Button onClick={() => setEditing(true)}>{t('risk.source')}</Button>}
+        {mayTrust && (
+          <DialogButton label={t('risk.source')} onClosed={reload}>
+            {(close) => <SourceDialog source={source} close={close} />}
+          </DialogButton>
+        )}
         <span className="hint">
           {source.publishers.length === 0 ? t('risk.noPublisher') : t('risk.stepsHelp')}{' '}
-          {feedCheck && t('risk.feedChecked', { time: timeText(feedCheck.wallMs, settings.zone, true) })}
+          {feedCheck && t('risk.feedChecked', { time: dateTime(feedCheck.wallMs) })}
         </span>
       </Flex>
       {notice ??
-        (feedCheck?.error && (
-          <Alert
-            showIcon
-            type="warning"
-            className="gap-below"
-            title={codeText(t, 'error', feedCheck.error)}
-          />
-        ))}
-      {isEditing && (
-        <SourceDialog
-          source={source}
-          close={() => {
-            setEditing(false);
-            reload();
-          }}
-        />
-      )}
+        (feedCheck?.error && <Notice type="warning" title={codeText(t, 'error', feedCheck.error)} />)}
     </>
   );
 }
 
 export function PackList(): ReactNode {
   const t = useTexts();
-  const query = useQuery({ queryKey: ['risk', 'packs'], queryFn: () => callApi('GET /api/risk/packs') });
+  const query = useApi('GET /api/risk/packs');
   return (
     <QueryResult query={query}>
       {({ packs, source, feedCheck }) => (

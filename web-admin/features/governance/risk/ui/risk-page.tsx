@@ -1,22 +1,20 @@
 /** Page for the fraud and risk rules: events and their trend, the number lists, and the rule packs. */
-import { useQuery } from '@tanstack/react-query';
 import { Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { EventList } from './event-list.tsx';
 import { NumberLists } from './number-lists.tsx';
 import { PackList } from './pack-list.tsx';
 
 export default function RiskPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({ queryKey: ['risk', 'overview'], queryFn: () => callApi('GET /api/risk') });
+  const query = useApi('GET /api/risk');
   return (
-    <>
-      <h1>{t('nav.risk')}</h1>
-      <p className="hint">{t('risk.help')}</p>
+    <Page title={t('nav.risk')} help={t('risk.help')}>
       <QueryResult query={query}>
         {({ days, restrictions, listed }) => (
           <Tabs
@@ -46,6 +44,6 @@ export default function RiskPage(): ReactNode {
           />
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,20 +1,23 @@
 /** One agreement: its terms, both signatures, revocation and consents. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Descriptions, Flex, Form, Input, Tag, Upload } from 'antd';
+import { Alert, Button, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
 import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AgreementView } from '../api.ts';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS } from '../model/roles.ts';
 import { hasEnded } from '../model/terms.ts';
 import { ConsentList } from './consent-list.tsx';
 import { TermsView } from './terms.tsx';
-import { useAction } from './use-action.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 interface Props {
@@ -42,15 +45,12 @@ export function StateTag({ state }: Pick<AgreementView, 'state'>): ReactNode {
 function HospitalApproval({ agreement: { agreementId, title, partnerName }, reload }: Props): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({
-    queryKey: ['approvals', 'sharing'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: PAGE_SIZE } }),
-  });
+  const query = useApi('GET /api/approvals', { query: { limit: PAGE_SIZE } });
   const again = (): void => {
     void query.refetch();
     reload();
   };
-  const act = useAction(again);
+  const { send } = useAction({ reload: again });
   useReloadOnChange(again);
   const request = query.data?.find(
     ({ kind, subject }) => kind === 'sharingAgreement' && subject === agreementId,
@@ -69,7 +69,7 @@ function HospitalApproval({ agreement: { agreementId, title, partnerName }, relo
         <p>{t('sharing.hospitalHelp')}</p>
       )}
       {hasRole(account, ...SHARING_MANAGERS) && request?.state !== 'pending' && (
-        <Button type="primary" onClick={() => act(callApi('POST /api/approvals', { body }))}>
+        <Button type="primary" onClick={() => send(() => callApi('POST /api/approvals', { body }))}>
           {t('approval.ask')}
         </Button>
       )}
@@ -80,8 +80,8 @@ function HospitalApproval({ agreement: { agreementId, title, partnerName }, relo
 function PartnerSignature({ agreement: { agreementId }, reload }: Props): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const act = useAction(reload);
-  const send = async (file: Blob): Promise<unknown> => {
+  const { send } = useAction({ reload });
+  const upload = async (file: Blob): Promise<unknown> => {
     const bytes = new Uint8Array(await file.slice(0, SIGNATURE_BYTES_MAX).arrayBuffer());
     return callApi('POST /api/sharing/agreements/:agreementId/partner-signature', {
       params: { agreementId },
@@ -93,15 +93,7 @@ function PartnerSignature({ agreement: { agreementId }, reload }: Props): ReactN
       <p>{t('sharing.partnerSignHelp')}</p>
       <p className="code">openssl dgst -sha256 -sign signing.key -out agreement.sig agreement.json</p>
       {hasRole(account, ...SHARING_MANAGERS) && (
-        <Upload
-          showUploadList={false}
-          beforeUpload={(file) => {
-            act(send(file));
-            return false;
-          }}
-        >
-          <Button>{t('sharing.uploadSignature')}</Button>
-        </Upload>
+        <FileButton label={t('sharing.uploadSignature')} onFile={(file) => send(() => upload(file))} />
       )}
     </div>
   );
@@ -109,8 +101,7 @@ function PartnerSignature({ agreement: { agreementId }, reload }: Props): ReactN
 
 function Signatures({ agreement, reload }: Props): ReactNode {
   const { state, isSignedByPartner, signedByHospital: ours } = agreement;
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const ifOpen = (signing: ReactNode): ReactNode => (hasEnded(state) ? t('sharing.notSigned') : signing);
   const hospital =
     ours === null
@@ -118,17 +109,15 @@ function Signatures({ agreement, reload }: Props): ReactNode {
       : t('sharing.signedBy', {
           requestedBy: ours.requestedBy,
           approvedBy: ours.approvedBy,
-          time: timeText(ours.wallMs, zone, true),
+          time: dateTime(ours.wallMs),
         });
   const partner = isSignedByPartner
     ? t('sharing.signed')
     : ifOpen(<PartnerSignature agreement={agreement} reload={reload} />);
   const digest = <span className="code wrap-anywhere">{agreement.documentSha256}</span>;
   return (
-    <Descriptions
+    <FactList
       bordered
-      size="small"
-      column={1}
       items={[
         { key: 'hospital', label: t('sharing.hospitalSignature'), children: hospital },
         { key: 'partner', label: t('sharing.partnerSignature'), children: partner },
@@ -142,11 +131,13 @@ export function AgreementDetail({ agreement, reload }: Props): ReactNode {
   const { agreementId, title, state, partnerName, terms, policy } = agreement;
   const t = useTexts();
   const { account } = useSite();
-  const act = useAction();
+  const { send } = useAction();
   const [isRevoking, setRevoking] = useState(false);
   const params = { agreementId };
   const save = (content: 'document' | 'signedCopy', name: string): void => {
-    act(download('GET /api/sharing/agreements/:agreementId/file', { params, query: { content } }, name));
+    send(() =>
+      download('GET /api/sharing/agreements/:agreementId/file', { params, query: { content } }, name),
+    );
   };
   return (
     <>
@@ -179,9 +170,7 @@ export function AgreementDetail({ agreement, reload }: Props): ReactNode {
           close={() => setRevoking(false)}
         >
           <p>{t('sharing.revokeHelp')}</p>
-          <Form.Item name="reason" label={t('approval.why')}>
-            <Input.TextArea rows={2} maxLength={500} autoFocus />
-          </Form.Item>
+          <TextAreaField name="reason" label={t('approval.why')} rows={2} maxLength={500} autoFocus />
         </FormFrame>
       )}
     </>

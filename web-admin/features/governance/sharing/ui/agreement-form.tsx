@@ -1,12 +1,14 @@
 /** The form that drafts an agreement, with a preview of its terms and policies. */
-import { Checkbox, DatePicker, Form, Input, Select } from 'antd';
+import { Checkbox, DatePicker, Form } from 'antd';
 import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
 import { lastDays } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import type { PartnerView } from '../api.ts';
@@ -51,30 +53,29 @@ export function AgreementForm(props: {
       close={close}
     >
       <div className="form-grid">
-        <Form.Item name="title" label={t('sharing.title')}>
-          <Input maxLength={100} autoFocus />
-        </Form.Item>
-        <Form.Item name="partnerId" label={t('sharing.partner')}>
-          <Select options={partners.map(({ partnerId, name }) => ({ value: partnerId, label: name }))} />
-        </Form.Item>
-        <Form.Item name="condition" label={t('sharing.condition')}>
-          <Input maxLength={200} placeholder="context.hour >= 8 && context.hour < 18" />
-        </Form.Item>
-        <Form.Item name="data" label={t('sharing.data')}>
-          <Checkbox.Group
-            options={DATA_KINDS.map((value) => ({ value, label: t(`sharingData.${value}`) }))}
-          />
-        </Form.Item>
-        <Form.Item name="purposes" label={t('sharing.purposes')}>
-          <Checkbox.Group options={PURPOSES.map((value) => ({ value, label: t(`purposeOfUse.${value}`) }))} />
-        </Form.Item>
-        <Form.Item name="consentMethods" label={t('sharing.methods')}>
-          <Checkbox.Group
-            options={CONSENT_METHODS.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))}
-          />
-        </Form.Item>
+        <TextField name="title" label={t('sharing.title')} maxLength={100} autoFocus />
+        <SelectField
+          name="partnerId"
+          label={t('sharing.partner')}
+          options={partners.map(({ partnerId, name }) => ({ value: partnerId, label: name }))}
+        />
+        <TextField
+          name="condition"
+          label={t('sharing.condition')}
+          maxLength={200}
+          placeholder="context.hour >= 8 && context.hour < 18"
+        />
+        <Field name="data" label={t('sharing.data')}>
+          <Checkbox.Group options={codeOptions(t, 'sharingData', DATA_KINDS)} />
+        </Field>
+        <Field name="purposes" label={t('sharing.purposes')}>
+          <Checkbox.Group options={codeOptions(t, 'purposeOfUse', PURPOSES)} />
+        </Field>
+        <Field name="consentMethods" label={t('sharing.methods')}>
+          <Checkbox.Group options={codeOptions(t, 'sharingMethod', CONSENT_METHODS)} />
+        </Field>
         {(['firstDay', 'lastDay'] as const).map((name) => (
-          <Form.Item
+          <Field
             key={name}
             name={name}
             label={t(`sharing.${name}`)}
@@ -82,7 +83,7 @@ export function AgreementForm(props: {
             getValueFromEvent={(_: unknown, day: string) => day}
           >
             <DatePicker allowClear={false} format="YYYY-MM-DD" />
-          </Form.Item>
+          </Field>
         ))}
       </div>
       <TermsView

@@ -1,19 +1,22 @@
 /** The consents to one agreement: find a patient, record a consent, or withdraw one. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Flex, Form, Input, Popconfirm, Radio, Select, Table, Tag } from 'antd';
+import { Button, Flex, Form, Input, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse, Body } from '#web-admin/http/contract.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { RadioField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AgreementView, ConsentView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
 import { hasEnded } from '../model/terms.ts';
 import { ConsentRecordings } from './consent-recordings.tsx';
-import { useAction } from './use-action.ts';
 
 type Found = ApiResponse<'POST /api/sharing/agreements/:agreementId/consents/search'>;
 type Evidence = Omit<Body<'POST /api/sharing/agreements/:agreementId/consents'>, 'identifier'>;
@@ -27,8 +30,7 @@ function ConsentForm(props: {
 }): ReactNode {
   const { agreement, identifier, found, done, close } = props;
   const { agreementId, terms } = agreement;
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const [form] = Form.useForm<Evidence>();
   const method = Form.useWatch('method', form);
   return (
@@ -44,51 +46,50 @@ function ConsentForm(props: {
       }
       close={close}
     >
-      <Form.Item name="method" label={t('sharing.method')}>
-        <Radio.Group
-          options={terms.consentMethods.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))}
-        />
-      </Form.Item>
+      <RadioField
+        name="method"
+        label={t('sharing.method')}
+        options={codeOptions(t, 'sharingMethod', terms.consentMethods)}
+      />
       {method === 'electronic' && found.forms.length > 0 && (
-        <Form.Item name="formId" label={t('sharing.form')} extra={t('sharing.formHelp')}>
-          <Select
-            allowClear
-            options={found.forms.map(({ formId, wallMs }) => ({
-              value: formId,
-              label: `${timeText(wallMs, zone, true)} · ${formId}`,
-            }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="formId"
+          label={t('sharing.form')}
+          extra={t('sharing.formHelp')}
+          allowClear
+          options={found.forms.map(({ formId, wallMs }) => ({
+            value: formId,
+            label: `${dateTime(wallMs)} · ${formId}`,
+          }))}
+        />
       )}
-      <Form.Item name="reference" label={t('sharing.reference')} extra={t('sharing.referenceHelp')}>
-        <Input maxLength={200} />
-      </Form.Item>
+      <TextField
+        name="reference"
+        label={t('sharing.reference')}
+        extra={t('sharing.referenceHelp')}
+        maxLength={200}
+      />
     </FormFrame>
   );
 }
 
 export function ConsentList({ agreement }: { readonly agreement: AgreementView }): ReactNode {
   const { agreementId, state, terms } = agreement;
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const [identifier, setIdentifier] = useState('');
   const [isRecording, setRecording] = useState(false);
   const [shared, setShared] = useState<ConsentView>();
-  const query = useQuery({
-    queryKey: ['sharing-consents', agreementId, identifier],
-    queryFn: () =>
-      callApi('POST /api/sharing/agreements/:agreementId/consents/search', {
-        params: { agreementId },
-        body: identifier === '' ? {} : { identifier },
-      }),
+  const query = useApi('POST /api/sharing/agreements/:agreementId/consents/search', {
+    params: { agreementId },
+    body: identifier === '' ? {} : { identifier },
   });
   const reload = (): void => void query.refetch();
-  const act = useAction(reload);
+  const { send } = useAction({ reload });
   const found = query.data;
   const patient = found?.patient ?? null;
   const mayShare =
     !hasEnded(state) && terms.data.includes('recordings') && hasRole(account, ...SHARING_MANAGERS);
-  const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   return (
     <>
       <h2 className="form-heading">{t('sharing.consents')}</h2>
@@ -115,60 +116,49 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
         emptyText={t('sharing.noConsent')}
       >
         {({ consents }) => (
-          <Table<ConsentView>
-            size="small"
+          <DataTable<ConsentView>
             rowKey="consentId"
-            dataSource={consents}
-            pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
+            rows={consents}
+            pageSize={20}
             columns={[
-              { title: t('sharing.patient'), dataIndex: 'patient' },
-              {
-                title: t('sharing.state'),
-                render: (_, { withdrawnWallMs: wallMs }) =>
-                  wallMs === null ? (
-                    <Tag color="green">{t('sharing.consented')}</Tag>
-                  ) : (
-                    <Tag>{t('sharing.withdrawn', { time: at(wallMs) })}</Tag>
-                  ),
-              },
-              {
-                title: t('sharing.reference'),
-                render: (_, { method, reference, formId }) => (
-                  <>
-                    {t(`sharingMethod.${method}`)} · {reference}{' '}
-                    {formId !== null && <a href={`#/consents/${formId}`}>{t('sharing.form')}</a>}
-                  </>
+              column(t('sharing.patient'), 'patient'),
+              column(t('sharing.state'), ({ withdrawnWallMs: wallMs }) =>
+                wallMs === null ? (
+                  <Tag color="green">{t('sharing.consented')}</Tag>
+                ) : (
+                  <Tag>{t('sharing.withdrawn', { time: dateTime(wallMs) })}</Tag>
                 ),
-              },
-              {
-                title: t('sharing.recorded'),
-                render: (_, one) => `${at(one.givenWallMs)} · ${one.recordedByName}`,
-              },
-              {
-                title: t('sharing.actions'),
-                render: (_, consent) =>
+              ),
+              column(t('sharing.reference'), ({ method, reference, formId }) => (
+                <>
+                  {t(`sharingMethod.${method}`)} · {reference}{' '}
+                  {formId !== null && <a href={`#/consents/${formId}`}>{t('sharing.form')}</a>}
+                </>
+              )),
+              column(t('sharing.recorded'), (one) => `${dateTime(one.givenWallMs)} · ${one.recordedByName}`),
+              column(
+                t('sharing.actions'),
+                (consent) =>
                   consent.withdrawnWallMs === null && (
                     <Flex gap={8}>
-                      <Popconfirm
-                        title={t('sharing.withdrawQuestion')}
+                      <ConfirmButton
+                        size="small"
+                        label={t('sharing.withdraw')}
+                        question={t('sharing.withdrawQuestion')}
                         onConfirm={() =>
-                          act(
+                          send(() =>
                             callApi('POST /api/sharing/consents/:consentId/withdraw', {
                               params: { consentId: consent.consentId },
                             }),
                           )
                         }
-                      >
-                        <Button size="small">{t('sharing.withdraw')}</Button>
-                      </Popconfirm>
+                      />
                       {mayShare && (
-                        <Button size="small" onClick={() => setShared(consent)}>
-                          {t('nav.recordings')}
-                        </Button>
+                        <SmallButton onClick={() => setShared(consent)}>{t('nav.recordings')}</SmallButton>
                       )}
                     </Flex>
                   ),
-              },
+              ),
             ]}
           />
         )}

@@ -1,15 +1,20 @@
 /** The partners, their keys and their co-signatures of the audit log. */
-import { Button, Empty, Flex, Form, Input, Popconfirm, Table, Tag, Upload } from 'antd';
+import { Button, Empty, Flex, Form, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
-import { dateText, timeText } from '#web-admin/ui/clock.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { dateText } from '#web-admin/ui/clock.ts';
+import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { PartnerInput, PartnerView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
-import { useAction } from './use-action.ts';
 
 const KEY_LENGTH_MAX = 20_000;
 const EXPIRY_WARNING_MS = 30 * 86_400_000;
@@ -45,34 +50,24 @@ function PartnerForm(props: {
       close={close}
     >
       <p className="hint">{t('sharing.partnerHelp')}</p>
-      <Form.Item name="name" label={t('sharing.partnerName')}>
-        <Input maxLength={100} autoFocus />
-      </Form.Item>
+      <TextField name="name" label={t('sharing.partnerName')} maxLength={100} autoFocus />
       {(['certificate', 'signingKey', 'openPgpKey'] as const).map((name) => (
-        <Form.Item
+        <TextAreaField
           key={name}
           name={name}
           label={t(`sharing.${name}`)}
           extra={
-            <Upload
-              showUploadList={false}
-              beforeUpload={async (file) => {
-                form.setFieldValue(name, await file.slice(0, KEY_LENGTH_MAX).text());
-                return false;
-              }}
-            >
-              <Button size="small" type="link">
-                {t('sharing.fromFile')}
-              </Button>
-            </Upload>
+            <FileButton
+              size="small"
+              type="link"
+              label={t('sharing.fromFile')}
+              onFile={async (file) => form.setFieldValue(name, await file.slice(0, KEY_LENGTH_MAX).text())}
+            />
           }
-        >
-          <Input.TextArea
-            rows={2}
-            className="message-text"
-            placeholder={`-----BEGIN ${KEY_FIELDS[name]}-----`}
-          />
-        </Form.Item>
+          rows={2}
+          className="message-text"
+          placeholder={`-----BEGIN ${KEY_FIELDS[name]}-----`}
+        />
       ))}
     </FormFrame>
   );
@@ -83,11 +78,11 @@ export function PartnerList(props: {
   readonly reload: () => void;
 }): ReactNode {
   const { partners, reload } = props;
-  const t = useTexts();
-  const { account, settings } = useSite();
-  const act = useAction(reload);
+  const { t, dateTime } = useTranslator();
+  const { settings } = useSite();
+  const { send } = useAction({ reload });
   const [edited, setEdited] = useState<PartnerView | 'new'>();
-  const mayManage = hasRole(account, ...SHARING_MANAGERS);
+  const mayManage = useHasRole(...SHARING_MANAGERS);
   const save = async (name: keyof typeof CERTIFICATE_FILES): Promise<void> => {
     saveFile(new Blob([(await callApi('GET /api/sharing/certificates'))[name]]), CERTIFICATE_FILES[name]);
   };
@@ -100,7 +95,7 @@ export function PartnerList(props: {
           </Button>
         )}
         {(['server', 'siteCa'] as const).map((name) => (
-          <Button key={name} onClick={() => act(save(name))}>
+          <Button key={name} onClick={() => send(() => save(name))}>
             {t(`sharingFile.${name}`)}
           </Button>
         ))}
@@ -109,65 +104,54 @@ export function PartnerList(props: {
       {partners.length === 0 ? (
         <Empty description={t('sharing.noPartner')} />
       ) : (
-        <Table<PartnerView>
-          size="small"
+        <DataTable<PartnerView>
           rowKey="partnerId"
-          dataSource={partners}
-          pagination={false}
+          rows={partners}
           columns={[
-            { title: t('sharing.partner'), dataIndex: 'name' },
-            {
-              title: t('sharing.fingerprints'),
-              render: (_, { keys }) =>
-                (['client', 'signing', 'openPgp'] as const).map((name) => (
-                  <div key={name} className="code wrap-anywhere">
-                    {t(`sharingKey.${name}`)} {keys[name] || '–'}
-                  </div>
-                )),
-            },
-            {
-              title: t('sharing.certificateExpires'),
-              render: (_, { certificateExpiresWallMs: wallMs }) => (
-                <Tag color={wallMs - nodeNowMs() < EXPIRY_WARNING_MS ? 'red' : 'default'}>
-                  {dateText(wallMs, settings.zone)}
-                </Tag>
-              ),
-            },
-            {
-              title: t('sharing.witnessed'),
-              render: (_, { witnessed }) =>
-                witnessed.length === 0
-                  ? t('sharing.notWitnessed')
-                  : witnessed.map(({ logId, size, wallMs }) => (
-                      <div key={logId}>
-                        {t('sharing.witnessedLog', { logId, size })}
-                        <div className="hint">{timeText(wallMs, settings.zone, true)}</div>
-                      </div>
-                    )),
-            },
-            {
-              title: t('sharing.actions'),
-              hidden: !mayManage,
-              render: (_, partner) => (
+            column(t('sharing.partner'), 'name'),
+            column(t('sharing.fingerprints'), ({ keys }) =>
+              (['client', 'signing', 'openPgp'] as const).map((name) => (
+                <div key={name} className="code wrap-anywhere">
+                  {t(`sharingKey.${name}`)} {keys[name] || '–'}
+                </div>
+              )),
+            ),
+            column(t('sharing.certificateExpires'), ({ certificateExpiresWallMs: wallMs }) => (
+              <Tag color={wallMs - nodeNowMs() < EXPIRY_WARNING_MS ? 'red' : 'default'}>
+                {dateText(wallMs, settings.zone)}
+              </Tag>
+            )),
+            column(t('sharing.witnessed'), ({ witnessed }) =>
+              witnessed.length === 0
+                ? t('sharing.notWitnessed')
+                : witnessed.map(({ logId, size, wallMs }) => (
+                    <div key={logId}>
+                      {t('sharing.witnessedLog', { logId, size })}
+                      <div className="hint">{dateTime(wallMs)}</div>
+                    </div>
+                  )),
+            ),
+            column(
+              t('sharing.actions'),
+              (partner) => (
                 <Flex gap={8}>
-                  <Button size="small" onClick={() => setEdited(partner)}>
-                    {t('sharing.edit')}
-                  </Button>
-                  <Popconfirm
-                    title={t('sharing.removeQuestion')}
+                  <SmallButton onClick={() => setEdited(partner)}>{t('sharing.edit')}</SmallButton>
+                  <ConfirmButton
+                    size="small"
+                    label={t('sharing.remove')}
+                    question={t('sharing.removeQuestion')}
                     onConfirm={() =>
-                      act(
+                      send(() =>
                         callApi('DELETE /api/sharing/partners/:partnerId', {
                           params: { partnerId: partner.partnerId },
                         }),
                       )
                     }
-                  >
-                    <Button size="small">{t('sharing.remove')}</Button>
-                  </Popconfirm>
+                  />
                 </Flex>
               ),
-            },
+              { hidden: !mayManage },
+            ),
           ]}
         />
       )}

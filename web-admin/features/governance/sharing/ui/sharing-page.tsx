@@ -1,12 +1,13 @@
 /** The Data sharing page: agreements and partners. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Empty, Table, Tabs } from 'antd';
+import { Button, Empty, Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AgreementView, PartnerView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
 import { AgreementDetail, StateTag } from './agreement-detail.tsx';
@@ -33,27 +34,21 @@ function AgreementList(props: {
       {agreements.length === 0 ? (
         <Empty description={t(partners.length === 0 ? 'sharing.partnerFirst' : 'sharing.noAgreement')} />
       ) : (
-        <Table<AgreementView>
-          size="small"
+        <DataTable<AgreementView>
           rowKey="agreementId"
-          dataSource={agreements}
-          pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
+          rows={agreements}
+          pageSize={20}
           columns={[
-            {
-              title: t('sharing.title'),
-              render: (_, one) => <a href={`#/sharing/${one.agreementId}`}>{one.title}</a>,
-            },
-            { title: t('sharing.partner'), dataIndex: 'partnerName' },
-            { title: t('sharing.state'), render: (_, { state }) => <StateTag state={state} /> },
-            {
-              title: t('sharing.data'),
-              render: (_, { terms }) => terms.data.map((kind) => t(`sharingData.${kind}`)).join(' · '),
-            },
-            {
-              title: t('sharing.purposes'),
-              render: (_, { terms }) => terms.purposes.map((code) => t(`purposeOfUse.${code}`)).join(' · '),
-            },
-            { title: t('sharing.lastDay'), width: 110, render: (_, { terms }) => terms.lastDay },
+            column(t('sharing.title'), (one) => <a href={`#/sharing/${one.agreementId}`}>{one.title}</a>),
+            column(t('sharing.partner'), 'partnerName'),
+            column(t('sharing.state'), ({ state }) => <StateTag state={state} />),
+            column(t('sharing.data'), ({ terms }) =>
+              terms.data.map((kind) => t(`sharingData.${kind}`)).join(' · '),
+            ),
+            column(t('sharing.purposes'), ({ terms }) =>
+              terms.purposes.map((code) => t(`purposeOfUse.${code}`)).join(' · '),
+            ),
+            column(t('sharing.lastDay'), ({ terms }) => terms.lastDay, { width: 110 }),
           ]}
         />
       )}
@@ -66,7 +61,7 @@ export default function SharingPage(): ReactNode {
   const t = useTexts();
   const [location, navigate] = useLocation();
   const [, , id = ''] = location.split('/');
-  const query = useQuery({ queryKey: ['sharing', id], queryFn: () => callApi('GET /api/sharing') });
+  const query = useApi('GET /api/sharing', { queryKey: ['sharing', id] });
   const reload = (): void => void query.refetch();
   if (id !== '')
     return (
@@ -85,9 +80,7 @@ export default function SharingPage(): ReactNode {
       </>
     );
   return (
-    <>
-      <h1>{t('nav.sharing')}</h1>
-      <p className="hint">{t('sharing.help')}</p>
+    <Page title={t('nav.sharing')} help={t('sharing.help')}>
       <QueryResult query={query}>
         {({ agreements, partners }) => (
           <Tabs
@@ -112,6 +105,6 @@ export default function SharingPage(): ReactNode {
           />
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,14 +1,16 @@
 /** The button on the patient card that lists the patient's consent forms, sends one, and records a withdrawal. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Divider, Table } from 'antd';
+import { App, Divider } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import type { ConsentDraft, ConsentRow } from '../api.ts';
 import { DraftFields, ReasonDialog, StateTag } from './common.tsx';
 
@@ -21,26 +23,18 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
   const { message } = App.useApp();
   const { zone } = useSite().settings;
   const [withdrawnId, setWithdrawnId] = useState<string>();
-  const query = useQuery({
-    queryKey: ['consents', 'call', params],
-    queryFn: () => callApi('GET /api/calls/:callId/patients/:patientRef/consents', { params }),
-  });
-  const columns = [
-    { title: t('consents.sent'), render: (one: ConsentRow) => dateText(one.createdWallMs, zone) },
-    { title: t('consents.form'), render: (one: ConsentRow) => one.titles[language] },
-    {
-      title: t('consents.state'),
-      render: ({ id, state }: ConsentRow) => (
-        <>
-          <StateTag state={state} />{' '}
-          {STATES_BEFORE.withdrawn.includes(state) && (
-            <Button size="small" onClick={() => setWithdrawnId(id)}>
-              {t('consents.withdraw')}
-            </Button>
-          )}
-        </>
-      ),
-    },
+  const query = useApi('GET /api/calls/:callId/patients/:patientRef/consents', { params });
+  const columns: Column<ConsentRow>[] = [
+    column(t('consents.sent'), (one) => dateText(one.createdWallMs, zone)),
+    column(t('consents.form'), (one) => one.titles[language]),
+    column(t('consents.state'), ({ id, state }) => (
+      <>
+        <StateTag state={state} />{' '}
+        {STATES_BEFORE.withdrawn.includes(state) && (
+          <SmallButton onClick={() => setWithdrawnId(id)}>{t('consents.withdraw')}</SmallButton>
+        )}
+      </>
+    )),
   ];
   if (withdrawnId !== undefined)
     return (
@@ -63,7 +57,6 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
       title={t('nav.consents')}
       saveText={t('consents.sendBySms')}
       width={680}
-      initial={{}}
       send={(body) => callApi('POST /api/calls/:callId/patients/:patientRef/consents', { params, body })}
       close={close}
       onSaved={() => {
@@ -75,13 +68,7 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
         {(rows) =>
           rows.length > 0 && (
             <>
-              <Table
-                size="small"
-                rowKey="id"
-                columns={columns}
-                dataSource={rows}
-                pagination={{ pageSize: 4, hideOnSinglePage: true, showSizeChanger: false }}
-              />
+              <DataTable rowKey="id" columns={columns} rows={rows} pageSize={4} />
               <Divider size="small" />
             </>
           )
@@ -94,13 +81,9 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
 
 export function CallConsents({ params }: CallProps): ReactNode {
   const t = useTexts();
-  const [isOpen, setOpen] = useState(false);
   return (
-    <>
-      <Button size="small" onClick={() => setOpen(true)}>
-        {t('nav.consents')}
-      </Button>
-      {isOpen && <CallDialog params={params} close={() => setOpen(false)} />}
-    </>
+    <DialogButton size="small" label={t('nav.consents')}>
+      {(close) => <CallDialog params={params} close={close} />}
+    </DialogButton>
   );
 }

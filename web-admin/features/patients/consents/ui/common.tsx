@@ -1,16 +1,17 @@
 /** The parts that the Consent forms page and the agent's workspace share. */
-import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { Alert, Form, Input, Select, Tag } from 'antd';
+import type { UseQueryResult } from '@tanstack/react-query';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { ConsentState } from '#firmware-config/schema/consent-types.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
-import { callApi } from '#web-admin/ui/api.ts';
+import { SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import './consents.css';
 
-export const TEMPLATES_KEY = ['consents', 'templates'];
+export const TEMPLATES_KEY = ['consent-templates'];
 
 const MARKS: Readonly<Partial<Record<ConsentState, string>>> = {
   complete: '✓ ',
@@ -29,7 +30,7 @@ export function StateTag({ state }: { readonly state: ConsentState }): ReactNode
 }
 
 export function useTemplates(): UseQueryResult<ApiResponse<'GET /api/consent-templates'>> {
-  return useQuery({ queryKey: TEMPLATES_KEY, queryFn: () => callApi('GET /api/consent-templates') });
+  return useApi('GET /api/consent-templates');
 }
 
 /** The fields of a `ConsentDraft`. */
@@ -42,25 +43,29 @@ export function DraftFields(): ReactNode {
         return (
           <>
             {(enabled.length === 0 || clinicians.length === 0) && (
-              <Alert
+              <Notice
                 type="warning"
-                showIcon
-                className="gap-below"
                 title={t(enabled.length === 0 ? 'consents.noTemplates' : 'consents.noClinicians')}
               />
             )}
-            <Form.Item name="templateId" label={t('consents.form')}>
-              <Select options={enabled.map(({ id, titles }) => ({ value: id, label: titles[language] }))} />
-            </Form.Item>
-            <Form.Item name="clinicianId" label={t('consents.clinician')}>
-              <Select
-                showSearch={{ optionFilterProp: 'label' }}
-                options={clinicians.map(({ accountId, name }) => ({ value: accountId, label: name }))}
-              />
-            </Form.Item>
-            <Form.Item name="details" label={t('consents.details')} extra={t('consents.detailsHelp')}>
-              <Input.TextArea rows={2} maxLength={2000} />
-            </Form.Item>
+            <SelectField
+              name="templateId"
+              label={t('consents.form')}
+              options={enabled.map(({ id, titles }) => ({ value: id, label: titles[language] }))}
+            />
+            <SelectField
+              name="clinicianId"
+              label={t('consents.clinician')}
+              showSearch={{ optionFilterProp: 'label' }}
+              options={clinicians.map(({ accountId, name }) => ({ value: accountId, label: name }))}
+            />
+            <TextAreaField
+              name="details"
+              label={t('consents.details')}
+              extra={t('consents.detailsHelp')}
+              rows={2}
+              maxLength={2000}
+            />
           </>
         );
       }}
@@ -79,9 +84,7 @@ export function ReasonDialog(props: {
   return (
     <FormFrame title={title} saveText={title} initial={{ reason: '' }} send={send} close={close}>
       <p>{t(`consents.${action}Help`)}</p>
-      <Form.Item name="reason" label={t('consents.reason')}>
-        <Input.TextArea rows={2} maxLength={500} />
-      </Form.Item>
+      <TextAreaField name="reason" label={t('consents.reason')} rows={2} maxLength={500} />
     </FormFrame>
   );
 }

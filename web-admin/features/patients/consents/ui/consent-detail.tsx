@@ -1,16 +1,18 @@
 /** One consent form: its history, its content, the countersignature and the downloads. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Card, Col, Form, Input, Row, Space } from 'antd';
+import { Alert, App, Button, Card, Col, Row, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { SIGNATURE_PAD, STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentStatus } from '../api.ts';
 import { CONSENT_OFFICERS } from '../model/roles.ts';
 import { ReasonDialog, StateTag } from './common.tsx';
@@ -23,9 +25,9 @@ interface StatusProps {
 
 function Content({ status: { id, state } }: StatusProps): ReactNode {
   const { t, language } = useI18n();
-  const query = useQuery({
+  const query = useApi('GET /api/consents/:id/content', {
+    params: { id },
     queryKey: ['consents', id, 'content', state],
-    queryFn: () => callApi('GET /api/consents/:id/content', { params: { id } }),
   });
   return (
     <QueryResult query={query}>
@@ -79,19 +81,19 @@ function CountersignDialog({ id, close }: { readonly id: string; readonly close:
     <FormFrame
       title={t('consents.countersign')}
       saveText={t('consents.countersign')}
-      initial={{}}
       send={countersign}
       close={close}
     >
       <p>{t('consents.countersignHelp')}</p>
       {hasTotp && (
-        <Form.Item
+        <TextField
           name="code"
           label={t('consents.code')}
           extra={passkeys.length > 0 && t('consents.orPasskey')}
-        >
-          <Input inputMode="numeric" autoComplete="one-time-code" maxLength={6} />
-        </Form.Item>
+          inputMode="numeric"
+          autoComplete="one-time-code"
+          maxLength={6}
+        />
       )}
       {!hasTotp && (
         <p className="hint">{t(passkeys.length > 0 ? 'consents.withPasskey' : 'consents.noFactor')}</p>
@@ -101,26 +103,24 @@ function CountersignDialog({ id, close }: { readonly id: string; readonly close:
 }
 
 function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const { notice, send } = useSubmission();
   const { id, state, callId, events, documents, clinician, expiresWallMs } = status;
-  const time = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   const save = (kind: 'consent' | 'withdrawal'): void =>
-    send(
-      () => download('GET /api/consents/:id/documents/:kind', { params: { id, kind } }, `${kind}-${id}.pdf`),
-      () => undefined,
+    send(() =>
+      download('GET /api/consents/:id/documents/:kind', { params: { id, kind } }, `${kind}-${id}.pdf`),
     );
   return (
     <>
       <Card size="small" className="gap-below" title={t('consents.history')}>
         {events.map(({ kind, wallMs, by }) => (
           <div key={`${kind} ${String(wallMs)}`}>
-            {time(wallMs)} <b>{t(`consentEvent.${kind}`)}</b> {by ?? t('consents.patient')}
+            {dateTime(wallMs)} <b>{t(`consentEvent.${kind}`)}</b> {by ?? t('consents.patient')}
           </div>
         ))}
         {state === 'sent' && (
-          <div className="hint">{t('consents.validUntil', { time: time(expiresWallMs) })}</div>
+          <div className="hint">{t('consents.validUntil', { time: dateTime(expiresWallMs) })}</div>
         )}
         {state === 'signed' && <div className="hint">{t('consents.waitsFor', { name: clinician.name })}</div>}
         {callId !== null && (
@@ -147,7 +147,7 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
             />
           ) : (
             <>
-              <div>{t('consents.stampedAt', { time: time(signedWallMs) })}</div>
+              <div>{t('consents.stampedAt', { time: dateTime(signedWallMs) })}</div>
               <p>{codeText(t, 'consentEmr', emr)}</p>
               {mayRead && <Button onClick={() => save(kind)}>{t('consents.download')}</Button>}
             </>
@@ -182,16 +182,13 @@ function Detail({ status, refresh }: StatusProps & { readonly refresh: () => voi
       },
     );
   const exportEvidence = (): void =>
-    send(
-      () => download('GET /api/consents/:id/evidence', { params }, `evidence-${id}.zip`),
-      () => undefined,
-    );
+    send(() => download('GET /api/consents/:id/evidence', { params }, `evidence-${id}.zip`));
   return (
     <>
       <h1>
         {titles[language]} <StateTag state={state} />
       </h1>
-      {isDemo && <Alert type="warning" showIcon className="gap-below" title={t('consents.demo')} />}
+      {isDemo && <Notice type="warning" title={t('consents.demo')} />}
       <Space wrap className="gap-below">
         {isClinician && state === 'signed' && (
           <Button type="primary" onClick={() => setDialog('countersign')}>
@@ -240,9 +237,8 @@ function Detail({ status, refresh }: StatusProps & { readonly refresh: () => voi
 
 export function ConsentDetail({ id }: { readonly id: string }): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['consents', id],
-    queryFn: () => callApi('GET /api/consents/:id', { params: { id } }),
+  const query = useApi('GET /api/consents/:id', {
+    params: { id },
     // Each refusal is audited.
     refetchInterval: ({ state }) => state.data !== undefined && REFRESH_MS,
   });

@@ -1,15 +1,18 @@
 /** Lists the forms that the user may see, and sends one outside a call. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Form, Input, Select, Space, Table } from 'antd';
+import { App, Button, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { CONSENT_STATES, type ConsentState } from '#firmware-config/schema/consent-types.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { DialogButton } from '#web-admin/ui/buttons.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentRow } from '../api.ts';
 import { CONSENT_SENDERS } from '../model/roles.ts';
 import { DraftFields, StateTag } from './common.tsx';
@@ -34,64 +37,52 @@ function SendDialog({ close }: { readonly close: () => void }): ReactNode {
         close();
       }}
     >
-      <Form.Item name="patientId" label={t('consents.patientId')}>
-        <Input autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="patientName" label={t('consents.patientName')}>
-        <Input autoComplete="off" />
-      </Form.Item>
+      <TextField name="patientId" label={t('consents.patientId')} autoComplete="off" />
+      <TextField name="patientName" label={t('consents.patientName')} autoComplete="off" />
       <DraftFields />
     </FormFrame>
   );
 }
 
 export function ConsentList(): ReactNode {
-  const { t, language } = useI18n();
-  const { account, settings } = useSite();
+  const { t, language, dateTime } = useTranslator();
+  const { account } = useSite();
   const [state, setState] = useState<ConsentState>();
   const [patientId, setPatientId] = useState('');
   const [beforeWallMs, setBefore] = useState<number>();
-  const [isSending, setSending] = useState(false);
   const body = {
     ...(state !== undefined && { state }),
     ...(patientId !== '' && { patientId }),
     ...(beforeWallMs !== undefined && { beforeWallMs }),
   };
-  const query = useQuery({
-    queryKey: ['consents', 'search', body],
-    queryFn: () => callApi('POST /api/consents/search', { body }),
+  const query = useApi('POST /api/consents/search', {
+    body,
     // Each search for a patient is audited.
     refetchInterval: patientId === '' && REFRESH_MS,
   });
   const oldest = query.data?.[LIST_MAX - 1];
-  const columns = [
-    {
-      title: t('consents.sent'),
-      render: (one: ConsentRow) => timeText(one.createdWallMs, settings.zone, true),
-    },
-    {
-      title: t('consents.form'),
-      render: (one: ConsentRow) => <a href={`#/consents/${one.id}`}>{one.titles[language]}</a>,
-    },
-    { title: t('consents.patient'), dataIndex: 'patientName' },
-    { title: t('consents.sender'), render: (one: ConsentRow) => one.sender.name },
-    { title: t('consents.clinician'), render: (one: ConsentRow) => one.clinician.name },
-    { title: t('consents.state'), render: (one: ConsentRow) => <StateTag state={one.state} /> },
+  const columns: Column<ConsentRow>[] = [
+    column(t('consents.sent'), (one) => dateTime(one.createdWallMs)),
+    column(t('consents.form'), (one) => <a href={`#/consents/${one.id}`}>{one.titles[language]}</a>),
+    column(t('consents.patient'), 'patientName'),
+    column(t('consents.sender'), (one) => one.sender.name),
+    column(t('consents.clinician'), (one) => one.clinician.name),
+    column(t('consents.state'), (one) => <StateTag state={one.state} />),
   ];
   return (
     <>
       <Space wrap className="gap-below">
         {hasRole(account, ...CONSENT_SENDERS) && (
-          <Button type="primary" onClick={() => setSending(true)}>
-            {t('consents.send')}
-          </Button>
+          <DialogButton type="primary" label={t('consents.send')} onClosed={() => void query.refetch()}>
+            {(close) => <SendDialog close={close} />}
+          </DialogButton>
         )}
         <Select<ConsentState | undefined>
           allowClear
           className="consent-filter"
           aria-label={t('consents.state')}
           placeholder={t('consents.anyState')}
-          options={CONSENT_STATES.map((value) => ({ value, label: t(`consentState.${value}`) }))}
+          options={codeOptions(t, 'consentState', CONSENT_STATES)}
           onChange={(chosen) => {
             setState(chosen);
             setBefore(undefined);
@@ -115,25 +106,7 @@ export function ConsentList(): ReactNode {
           <Button onClick={() => setBefore(oldest.createdWallMs)}>{t('consents.older')}</Button>
         )}
       </Space>
-      <QueryResult query={query} isEmpty={({ length }) => length === 0} emptyText={t('consents.none')}>
-        {(rows) => (
-          <Table
-            size="small"
-            rowKey="id"
-            columns={columns}
-            dataSource={rows}
-            pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
-          />
-        )}
-      </QueryResult>
-      {isSending && (
-        <SendDialog
-          close={() => {
-            setSending(false);
-            void query.refetch();
-          }}
-        />
-      )}
+      <QueryTable query={query} emptyText={t('consents.none')} rowKey="id" columns={columns} pageSize={20} />
     </>
   );
 }

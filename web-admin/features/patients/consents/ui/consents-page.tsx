@@ -3,6 +3,7 @@ import { Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { CONSENT_USERS, CONSENT_VIEWERS, SIGNING_VIEWERS } from '../model/roles.ts';
 import { ConsentDetail } from './consent-detail.tsx';
@@ -30,9 +31,8 @@ export default function ConsentsPage(): ReactNode {
     children: <Tab />,
   }));
   return (
-    <>
-      <h1>{t('nav.consents')}</h1>
+    <Page title={t('nav.consents')}>
       <Tabs items={items} />
-    </>
+    </Page>
   );
 }

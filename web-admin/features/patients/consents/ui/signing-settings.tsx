@@ -1,66 +1,66 @@
 /** Edits the links, the signing provider and the time-stamp service. It is read-only for a user who may not change them. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Alert, App, Button, Col, Form, Input, InputNumber, Radio, Row, Select, Space } from 'antd';
+import { useQueryClient } from '@tanstack/react-query';
+import { App, Button, Col, Form, Input, InputNumber, Row, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { SIGNING_PROVIDERS, SIGNING_SECRETS } from '#firmware-config/schema/consent-types.ts';
 import type { ConsentSettings } from '#firmware-config/schema/consents.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { Field, RadioField, TextField } from '#web-admin/ui/fields.tsx';
+import { PageForm } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 
 type Provider = ConsentSettings['provider'];
-type Field = Exclude<keyof ConsentSettings, 'hospital' | 'provider'>;
+type FieldName = Exclude<keyof ConsentSettings, 'hospital' | 'provider'>;
 type View = ApiResponse<'GET /api/consents/settings'>;
 
 const SETTINGS_KEY = ['consents', 'settings'];
-const LINK_FIELDS: readonly Field[] = [
+const LINK_FIELDS: readonly FieldName[] = [
   'publicUrl',
   'validHours',
   'signTemplateId',
   'receiptTemplateId',
   'codeTemplateId',
 ];
-const PROVIDER_FIELDS: Readonly<Record<Provider, readonly Field[]>> = {
+const PROVIDER_FIELDS: Readonly<Record<Provider, readonly FieldName[]>> = {
   demo: [],
   pkcs11: ['module', 'tokenLabel', 'keyLabel', 'pin', 'certificates'],
   remote: ['serviceUrl', 'credentialId', 'username', 'password', 'pin'],
 };
-const TRUST_FIELDS: readonly Field[] = [
+const TRUST_FIELDS: readonly FieldName[] = [
   'timeStampUrl',
   'timeStampUsername',
   'timeStampPassword',
   'trustedRoots',
   'caCertificate',
 ];
-const PEM_FIELDS: readonly Field[] = ['certificates', 'trustedRoots', 'caCertificate'];
-const SECRETS: readonly Field[] = SIGNING_SECRETS;
+const PEM_FIELDS: readonly FieldName[] = ['certificates', 'trustedRoots', 'caCertificate'];
+const SECRETS: readonly FieldName[] = SIGNING_SECRETS;
 
 function SettingsForm({ view }: { readonly view: View }): ReactNode {
   const t = useTexts();
-  const { message, modal } = App.useApp();
-  const { account, directory } = useSite();
+  const { modal } = App.useApp();
+  const { directory } = useSite();
   const client = useQueryClient();
   const [form] = Form.useForm<ConsentSettings>();
-  const { isBusy, notice, send } = useSubmission(form);
-  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const { isBusy, notice, send } = useSubmission({ form });
+  const mayChange = useHasRole(...OPERATOR_ROLES);
   const initial = view.settings ?? {
     hospital: directory.hospital,
     validHours: 24,
     provider: 'demo' as const,
   };
   const provider = (Form.useWatch('provider', form) as Provider | undefined) ?? initial.provider;
-  const sms = useQuery({
-    queryKey: ['sms', 'settings'],
-    queryFn: () => callApi('GET /api/sms/settings'),
-    enabled: mayChange,
-  });
+  const sms = useApi('GET /api/sms/settings', { enabled: mayChange });
   const templates = sms.data?.settings.templates.map(({ id, name }) => ({ value: id, label: name }));
 
-  const inputOf = (field: Field): ReactNode => {
+  const inputOf = (field: FieldName): ReactNode => {
     if (field === 'validHours') return <InputNumber precision={0} />;
     if (field.endsWith('TemplateId'))
       return <Select allowClear placeholder={t('signing.builtInText')} options={templates ?? []} />;
@@ -73,25 +73,19 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
       />
     );
   };
-  const itemsOf = (fields: readonly Field[]): ReactNode =>
+  const itemsOf = (fields: readonly FieldName[]): ReactNode =>
     fields.map((field) => (
       <Col key={field} xs={12} xl={6}>
-        <Form.Item name={field} label={t(`signing.${field}`)}>
+        <Field name={field} label={t(`signing.${field}`)}>
           {inputOf(field)}
-        </Form.Item>
+        </Field>
       </Col>
     ));
-  const save = (values: ConsentSettings): void => {
+  const save = async (values: ConsentSettings): Promise<void> => {
     const filled = Object.entries(values).filter(([, value]) => value !== '');
     const body = { ...(Object.fromEntries(filled) as ConsentSettings), version: view.version };
-    send(
-      () => callApi('POST /api/consents/settings', { body }),
-      (saved) => {
-        client.setQueryData(SETTINGS_KEY, saved);
-        form.resetFields([...SIGNING_SECRETS]);
-        void message.success(t('signing.saved'));
-      },
-    );
+    client.setQueryData(SETTINGS_KEY, await callApi('POST /api/consents/settings', { body }));
+    form.resetFields([...SIGNING_SECRETS]);
   };
   const test = (): void =>
     send(
@@ -102,53 +96,45 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
           : modal.error({ title: t('signing.testFailed'), content: problem })),
     );
   return (
-    <Form
+    <PageForm
       name="signing"
       form={form}
-      layout="vertical"
-      disabled={!mayChange}
-      initialValues={initial}
-      onFinish={save}
+      mayEdit={mayChange}
+      initial={initial}
+      save={save}
+      savedText={t('signing.saved')}
+      extra={
+        view.settings !== null && (
+          <Button disabled={isBusy} onClick={test}>
+            {t('signing.test')}
+          </Button>
+        )
+      }
     >
-      {sms.data?.settings.isEnabled === false && (
-        <Alert type="warning" showIcon className="gap-below" title={t('error.SMS_DISABLED')} />
-      )}
+      {sms.data?.settings.isEnabled === false && <Notice type="warning" title={t('error.SMS_DISABLED')} />}
       <Row gutter={16}>
         {(['zh', 'en'] as const).map((language) => (
           <Col key={language} xs={12} xl={6}>
-            <Form.Item name={['hospital', language]} label={t(`signing.hospital.${language}`)}>
-              <Input />
-            </Form.Item>
+            <TextField name={['hospital', language]} label={t(`signing.hospital.${language}`)} />
           </Col>
         ))}
         {itemsOf(LINK_FIELDS)}
       </Row>
-      <Form.Item name="provider" label={t('signing.provider')} extra={t(`signingProvider.${provider}.help`)}>
-        <Radio.Group
-          optionType="button"
-          buttonStyle="solid"
-          options={SIGNING_PROVIDERS.map((value) => ({ value, label: t(`signingProvider.${value}`) }))}
-        />
-      </Form.Item>
+      <RadioField
+        name="provider"
+        label={t('signing.provider')}
+        extra={t(`signingProvider.${provider}.help`)}
+        optionType="button"
+        buttonStyle="solid"
+        options={codeOptions(t, 'signingProvider', SIGNING_PROVIDERS)}
+      />
       <Row gutter={16}>{itemsOf([...PROVIDER_FIELDS[provider], ...TRUST_FIELDS])}</Row>
       {notice}
-      {mayChange && (
-        <Space>
-          <Button type="primary" htmlType="submit" loading={isBusy}>
-            {t('common.save')}
-          </Button>
-          {view.settings !== null && (
-            <Button disabled={isBusy} onClick={test}>
-              {t('signing.test')}
-            </Button>
-          )}
-        </Space>
-      )}
-    </Form>
+    </PageForm>
   );
 }
 
 export function SigningSettings(): ReactNode {
-  const query = useQuery({ queryKey: SETTINGS_KEY, queryFn: () => callApi('GET /api/consents/settings') });
+  const query = useApi('GET /api/consents/settings');
   return <QueryResult query={query}>{(view) => <SettingsForm view={view} />}</QueryResult>;
 }

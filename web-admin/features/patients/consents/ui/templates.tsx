@@ -1,15 +1,19 @@
 /** Lists the templates, and edits one in both languages. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { Button, Col, Form, Input, Row, Select, Switch, Table } from 'antd';
+import { useQueryClient } from '@tanstack/react-query';
+import { Button, Col, Form, Row, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { CONSENT_KINDS } from '#firmware-config/schema/consent-types.ts';
 import type { ConsentText } from '#firmware-config/schema/consents.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { SelectField, SwitchField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentTemplate, TemplateChange } from '../api.ts';
 import { CONSENT_OFFICERS } from '../model/roles.ts';
 import { SAMPLE_TEMPLATES } from '../model/sample-templates.ts';
@@ -22,21 +26,19 @@ function Editor({
   readonly edited: ConsentTemplate | 'new';
   readonly close: () => void;
 }): ReactNode {
-  const { t, language } = useI18n();
-  const { account, settings } = useSite();
+  const { t, language, dateTime } = useTranslator();
   const [form] = Form.useForm<TemplateChange>();
-  const mayChange = hasRole(account, ...CONSENT_OFFICERS);
+  const mayChange = useHasRole(...CONSENT_OFFICERS);
   const known = edited === 'new' ? undefined : edited;
   const id = known?.id ?? '';
-  const { data: versions = [] } = useQuery({
-    queryKey: [...TEMPLATES_KEY, id],
-    queryFn: () => callApi('GET /api/consent-templates/:id', { params: { id } }),
+  const { data: versions = [] } = useApi('GET /api/consent-templates/:id', {
+    params: { id },
     enabled: known !== undefined,
   });
   const sources: readonly (ConsentText & { readonly label: string })[] = [
     ...versions.map((one) => ({
       ...one,
-      label: `v${String(one.version)} ${timeText(one.changedWallMs, settings.zone, true)} ${one.changedBy}`,
+      label: `v${String(one.version)} ${dateTime(one.changedWallMs)} ${one.changedBy}`,
     })),
     ...Object.values(SAMPLE_TEMPLATES).map((one) => ({
       ...one,
@@ -63,19 +65,14 @@ function Editor({
       close={close}
     >
       <Row gutter={16}>
-        <Col span={6}>
-          <Form.Item name="id" label={t('consents.templateId')}>
-            <Input readOnly={known !== undefined} />
-          </Form.Item>
-        </Col>
-        <Col span={6}>
-          <Form.Item name="kind" label={t('consents.kind')}>
-            <Select
-              disabled={!mayChange}
-              options={CONSENT_KINDS.map((value) => ({ value, label: t(`consentKind.${value}`) }))}
-            />
-          </Form.Item>
-        </Col>
+        <TextField span={6} name="id" label={t('consents.templateId')} readOnly={known !== undefined} />
+        <SelectField
+          span={6}
+          name="kind"
+          label={t('consents.kind')}
+          disabled={!mayChange}
+          options={codeOptions(t, 'consentKind', CONSENT_KINDS)}
+        />
         <Col span={9}>
           <Form.Item label={t('consents.load')} htmlFor="template-source">
             <Select<number>
@@ -85,19 +82,21 @@ function Editor({
             />
           </Form.Item>
         </Col>
-        <Col span={3}>
-          <Form.Item name="isEnabled" label={t('consents.enabled')}>
-            <Switch disabled={!mayChange} />
-          </Form.Item>
-        </Col>
+        <SwitchField span={3} name="isEnabled" label={t('consents.enabled')} disabled={!mayChange} />
         {(['zh', 'en'] as const).map((one) => (
           <Col key={one} span={12}>
-            <Form.Item name={['titles', one]} label={t(`consents.title.${one}`)}>
-              <Input readOnly={!mayChange} maxLength={100} />
-            </Form.Item>
-            <Form.Item name={['texts', one]} label={t(`consents.text.${one}`)}>
-              <Input.TextArea readOnly={!mayChange} rows={11} />
-            </Form.Item>
+            <TextField
+              name={['titles', one]}
+              label={t(`consents.title.${one}`)}
+              readOnly={!mayChange}
+              maxLength={100}
+            />
+            <TextAreaField
+              name={['texts', one]}
+              label={t(`consents.text.${one}`)}
+              readOnly={!mayChange}
+              rows={11}
+            />
           </Col>
         ))}
       </Row>
@@ -107,30 +106,20 @@ function Editor({
 }
 
 export function Templates(): ReactNode {
-  const { t, language } = useI18n();
-  const { account, settings } = useSite();
+  const { t, language, dateTime } = useTranslator();
+  const { account } = useSite();
   const client = useQueryClient();
   const [edited, setEdited] = useState<ConsentTemplate | 'new'>();
-  const columns = [
-    {
-      title: t('consents.form'),
-      render: (one: ConsentTemplate) => (
-        <Button type="link" size="small" onClick={() => setEdited(one)}>
-          {one.titles[language]}
-        </Button>
-      ),
-    },
-    { title: t('consents.kind'), render: (one: ConsentTemplate) => t(`consentKind.${one.kind}`) },
-    { title: t('consents.version'), dataIndex: 'version' },
-    {
-      title: t('consents.changed'),
-      render: (one: ConsentTemplate) =>
-        `${timeText(one.changedWallMs, settings.zone, true)} ${one.changedBy}`,
-    },
-    {
-      title: t('consents.state'),
-      render: (one: ConsentTemplate) => t(one.isEnabled ? 'consents.enabled' : 'consents.disabled'),
-    },
+  const columns: Column<ConsentTemplate>[] = [
+    column(t('consents.form'), (one) => (
+      <SmallButton type="link" onClick={() => setEdited(one)}>
+        {one.titles[language]}
+      </SmallButton>
+    )),
+    column(t('consents.kind'), (one) => t(`consentKind.${one.kind}`)),
+    column(t('consents.version'), 'version'),
+    column(t('consents.changed'), (one) => `${dateTime(one.changedWallMs)} ${one.changedBy}`),
+    column(t('consents.state'), (one) => t(one.isEnabled ? 'consents.enabled' : 'consents.disabled')),
   ];
   const close = (): void => {
     setEdited(undefined);
@@ -148,9 +137,7 @@ export function Templates(): ReactNode {
         isEmpty={({ templates }) => templates.length === 0}
         emptyText={t('consents.noTemplates')}
       >
-        {({ templates }) => (
-          <Table size="small" rowKey="id" columns={columns} dataSource={templates} pagination={false} />
-        )}
+        {({ templates }) => <DataTable rowKey="id" columns={columns} rows={templates} />}
       </QueryResult>
       {edited !== undefined && <Editor edited={edited} close={close} />}
     </>

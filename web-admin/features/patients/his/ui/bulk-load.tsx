@@ -1,12 +1,16 @@
 /** Loads a file of patients. This page holds the position in the file, so it must stay open. */
-import { Alert, Button, Form, Input, Progress, Select, Space, Table, Upload } from 'antd';
+import { Alert, Button, Form, Progress, Space } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { instantOf } from '#cluster/base/calendar.ts';
 import type { LoadedSlice, LoadProblem } from '#cluster/contracts/his-bulk.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import type { SavedInterface } from '../api.ts';
 
@@ -33,15 +37,14 @@ function Problems({ problems }: Pick<LoadedSlice, 'problems'>): ReactNode {
       <Button className="gap-above gap-below" onClick={save}>
         {t('bulk.download')}
       </Button>
-      <Table<LoadProblem>
-        size="small"
+      <DataTable<LoadProblem>
         rowKey="line"
-        pagination={{ hideOnSinglePage: true, showSizeChanger: false }}
-        dataSource={problems}
+        pageSize={10}
+        rows={problems}
         columns={[
-          { title: t('bulk.line'), dataIndex: 'line' },
-          { title: t('bulk.outcome'), render: (_, one) => outcomeOf(one) },
-          { title: t('bulk.problem'), dataIndex: 'problem' },
+          column(t('bulk.line'), 'line'),
+          column(t('bulk.outcome'), outcomeOf),
+          column(t('bulk.problem'), 'problem'),
         ]}
       />
     </>
@@ -102,12 +105,10 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
       if (sum.problems.length - total.problems.length >= PROBLEMS_TO_PAUSE) return;
     }
   };
-  const choose = (chosen: File): false => {
+  const choose = (chosen: File): void => {
     setFile(chosen);
     setTotal(START);
-    return false;
   };
-  const rules = [{ required: true, message: t('login.needed') }];
   return (
     <>
       <p className="hint">{t('bulk.help')}</p>
@@ -118,36 +119,22 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
         disabled={isBusy}
         initialValues={options.length === 1 ? { interfaceId: options[0]?.value } : {}}
         onValuesChange={() => setTotal(START)}
-        onFinish={(values) =>
-          send(
-            () => load(values),
-            () => undefined,
-          )
-        }
+        onFinish={(values) => send(() => load(values))}
       >
-        <Form.Item name="interfaceId" label={t('interfaces.interface')} rules={rules}>
-          <Select options={options} />
-        </Form.Item>
-        <Form.Item
+        <SelectField name="interfaceId" label={t('interfaces.interface')} required options={options} />
+        <TextField
           name="exported"
           label={t('bulk.exported', { zone: settings.zone })}
           extra={t('bulk.exportedHelp')}
-          rules={rules}
-        >
-          <Input type="datetime-local" />
-        </Form.Item>
+          required
+          type="datetime-local"
+        />
         <Space wrap>
-          <Upload showUploadList={false} beforeUpload={choose}>
-            <Button>{t('bulk.choose')}</Button>
-          </Upload>
+          <FileButton label={t('bulk.choose')} onFile={choose} />
           {file?.size === 0 ? <span className="bad-text">{t('bulk.empty')}</span> : file?.name}
-          <Button
-            type="primary"
-            htmlType="submit"
-            disabled={isBusy || total.next.offset >= (file?.size ?? 0)}
-          >
+          <SubmitButton disabled={isBusy || total.next.offset >= (file?.size ?? 0)}>
             {t(total === START ? 'bulk.start' : 'bulk.continue')}
-          </Button>
+          </SubmitButton>
           <Button disabled={!isBusy} onClick={() => run.current?.abort()}>
             {t('bulk.pause')}
           </Button>

@@ -1,6 +1,7 @@
 /** The building blocks of the interface form. A field has the texts `interfaceField.<key>` and `interfaceHelp.<key>`. */
 import { Checkbox, Form, Input, Select, Switch } from 'antd';
 import { createContext, use, type ReactNode } from 'react';
+import { Field } from '#web-admin/ui/fields.tsx';
 import { codeText, hasCodeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import type { FormValues } from '../model/form-values.ts';
 
@@ -16,25 +17,25 @@ interface FieldProps {
   readonly children?: ReactNode;
 }
 
-export function Field({ name, row, children = <Input autoComplete="off" /> }: FieldProps): ReactNode {
+export function ConfigField({ name, row, children = <Input autoComplete="off" /> }: FieldProps): ReactNode {
   const t = useTexts();
   const key = row === undefined ? name : `${row[0]}.${name}`;
   return (
-    <Form.Item
+    <Field
       name={[...(row === undefined ? [] : [row[1]]), ...name.split('.')]}
       label={codeText(t, 'interfaceField', key)}
       extra={hasCodeText('interfaceHelp', key) ? codeText(t, 'interfaceHelp', key) : undefined}
     >
       {children}
-    </Form.Item>
+    </Field>
   );
 }
 
 export function CharsetField(): ReactNode {
   return (
-    <Field name="charset">
+    <ConfigField name="charset">
       <Select options={['utf-8', 'gb18030'].map((value) => ({ value, label: value.toUpperCase() }))} />
-    </Field>
+    </ConfigField>
   );
 }
 
@@ -53,7 +54,7 @@ export function SecretField({
     </>
   );
   return (
-    <Form.Item
+    <Field
       name={['secrets', name]}
       label={t(`interfaceField.secrets.${name}`)}
       extra={use(StoredSecrets).includes(name) ? stored : undefined}
@@ -63,7 +64,7 @@ export function SecretField({
       ) : (
         <Input.Password autoComplete="new-password" />
       )}
-    </Form.Item>
+    </Field>
   );
 }
 

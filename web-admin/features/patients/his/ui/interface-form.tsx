@@ -2,13 +2,16 @@
 import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
 import { useState, type ComponentType, type ReactNode } from 'react';
 import type { InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import type { NodeTest, SavedInterface } from '../api.ts';
 import { configOf, initialValuesOf, type FormValues } from '../model/form-values.ts';
-import { CharsetField, Field, SecretField, Section, StoredSecrets } from './fields.tsx';
+import { CharsetField, ConfigField, SecretField, Section, StoredSecrets } from './fields.tsx';
 import { TestResults } from './parts.tsx';
 import { SoapFields } from './soap-fields.tsx';
 
@@ -50,37 +53,37 @@ function Hl7Fields(): ReactNode {
     <>
       <div className="form-grid">
         <CharsetField />
-        <Field name="assigningAuthority" />
-        <Field name="patientIdType" />
+        <ConfigField name="assigningAuthority" />
+        <ConfigField name="patientIdType" />
       </div>
       <Section name="inbound">
-        <Field name="inbound.port">
+        <ConfigField name="inbound.port">
           <InputNumber precision={0} />
-        </Field>
-        <Field name="inbound.sources">
+        </ConfigField>
+        <ConfigField name="inbound.sources">
           <Select {...TAGS} />
-        </Field>
-        <Field name="inbound.isTls">
+        </ConfigField>
+        <ConfigField name="inbound.isTls">
           <Switch />
-        </Field>
-        <Field name="inbound.needsClientCertificate">
+        </ConfigField>
+        <ConfigField name="inbound.needsClientCertificate">
           <Switch />
-        </Field>
+        </ConfigField>
       </Section>
       <Section name="outbound">
-        <Field name="outbound.host" />
+        <ConfigField name="outbound.host" />
         <div className="form-row">
-          <Field name="outbound.port">
+          <ConfigField name="outbound.port">
             <InputNumber precision={0} />
-          </Field>
-          <Field name="outbound.isTls">
+          </ConfigField>
+          <ConfigField name="outbound.isTls">
             <Switch />
-          </Field>
+          </ConfigField>
         </div>
-        <Field name="outbound.sendingApplication" />
-        <Field name="outbound.sendingFacility" />
-        <Field name="outbound.receivingApplication" />
-        <Field name="outbound.receivingFacility" />
+        <ConfigField name="outbound.sendingApplication" />
+        <ConfigField name="outbound.sendingFacility" />
+        <ConfigField name="outbound.receivingApplication" />
+        <ConfigField name="outbound.receivingFacility" />
       </Section>
     </>
   );
@@ -90,21 +93,21 @@ function FhirFields(): ReactNode {
   return (
     <>
       <div className="form-grid">
-        <Field name="url" />
-        <Field name="updatesSlots">
+        <ConfigField name="url" />
+        <ConfigField name="updatesSlots">
           <Switch />
-        </Field>
-        <Field name="patientIdSystem" />
-        <Field name="idNumberSystem" />
+        </ConfigField>
+        <ConfigField name="patientIdSystem" />
+        <ConfigField name="idNumberSystem" />
       </div>
       <Section name="oauth" otherwise={<SecretField name="authorization" />}>
-        <Field name="oauth.tokenUrl" />
-        <Field name="oauth.scope" />
-        <Field name="oauth.clientId" />
+        <ConfigField name="oauth.tokenUrl" />
+        <ConfigField name="oauth.scope" />
+        <ConfigField name="oauth.clientId" />
         <SecretField name="clientSecret" />
-        <Field name="oauth.isSecretInBody">
+        <ConfigField name="oauth.isSecretInBody">
           <Switch />
-        </Field>
+        </ConfigField>
       </Section>
     </>
   );
@@ -115,7 +118,7 @@ function HttpFields(): ReactNode {
   return (
     <>
       <div className="form-grid">
-        <Field name="url" />
+        <ConfigField name="url" />
         <SecretField name="authorization" />
       </div>
       <h2 className="form-heading">{t('interfaces.requests')}</h2>
@@ -125,17 +128,17 @@ function HttpFields(): ReactNode {
           const row = ['requests', index] as const;
           return (
             <>
-              <Field row={row} name="id" />
-              <Field row={row} name="method">
+              <ConfigField row={row} name="id" />
+              <ConfigField row={row} name="method">
                 <Select options={[{ value: 'GET' }, { value: 'POST' }]} />
-              </Field>
-              <Field row={row} name="path" />
-              <Field row={row} name="results">
+              </ConfigField>
+              <ConfigField row={row} name="path" />
+              <ConfigField row={row} name="results">
                 <Select {...TAGS} />
-              </Field>
-              <Field row={row} name="needsIdentity">
+              </ConfigField>
+              <ConfigField row={row} name="needsIdentity">
                 <Switch />
-              </Field>
+              </ConfigField>
             </>
           );
         }}
@@ -160,7 +163,7 @@ export function InterfaceForm({
 }: Editing & { readonly close: () => void }): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<FormValues>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const [results, setResults] = useState<readonly NodeTest[]>([]);
   const KindFields = KIND_FIELDS[kind];
   const test = (): void => {
@@ -190,36 +193,37 @@ export function InterfaceForm({
     >
       <StoredSecrets value={saved?.secretNames ?? []}>
         <div className="form-grid">
-          <Field name="name" />
-          <Form.Item name="id" label={t('interfaceField.id')} rules={[{ validator: checkId }]}>
-            <Input disabled={saved !== undefined} placeholder="his" />
-          </Form.Item>
+          <ConfigField name="name" />
+          <TextField
+            name="id"
+            label={t('interfaceField.id')}
+            rules={[{ validator: checkId }]}
+            disabled={saved !== undefined}
+            placeholder="his"
+          />
           {kind === 'http' ? null : (
-            <Field name="uses">
-              <Select
-                mode="multiple"
-                options={USES[kind].map((value) => ({ value, label: t(`interfaceUse.${value}`) }))}
-              />
-            </Field>
+            <ConfigField name="uses">
+              <Select mode="multiple" options={codeOptions(t, 'interfaceUse', USES[kind])} />
+            </ConfigField>
           )}
           <div className="form-row">
-            <Field name="deadlineMs">
+            <ConfigField name="deadlineMs">
               <InputNumber precision={0} />
-            </Field>
-            <Field name="isEnabled">
+            </ConfigField>
+            <ConfigField name="isEnabled">
               <Switch />
-            </Field>
+            </ConfigField>
           </div>
         </div>
         <KindFields />
         <h2 className="form-heading">{t('interfaces.certificates')}</h2>
-        <Field name="caCertificate">
+        <ConfigField name="caCertificate">
           <Input.TextArea rows={2} spellCheck={false} />
-        </Field>
+        </ConfigField>
         <div className="form-grid">
-          <Field name="certificate">
+          <ConfigField name="certificate">
             <Input.TextArea rows={2} spellCheck={false} />
-          </Field>
+          </ConfigField>
           <SecretField name="privateKey" />
         </div>
       </StoredSecrets>

@@ -1,16 +1,18 @@
 /** Shows each interface with its health on every node, and lets an operator change and test it. */
 import type { UseQueryResult } from '@tanstack/react-query';
-import { Badge, Button, Card, Dropdown, Popconfirm, Space, Table, Tag } from 'antd';
+import { Badge, Button, Card, Dropdown, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { InterfaceKind } from '#firmware-config/schema/interfaces.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { NodeStatus, NodeTest, SavedInterface } from '../api.ts';
 import { destinationOf } from '../model/destination.ts';
 import { InterfaceForm, type Editing } from './interface-form.tsx';
@@ -36,13 +38,12 @@ const BADGES = {
 } as const;
 
 function NodeTable({ rows }: { readonly rows: readonly Row[] }): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const traffic = (summary: string, lastWallMs: number | null): ReactNode => (
     <>
       {summary}
       {lastWallMs === null ? null : (
-        <div className="hint">{t('interfaces.last', { time: timeText(lastWallMs, zone, true) })}</div>
+        <div className="hint">{t('interfaces.last', { time: dateTime(lastWallMs) })}</div>
       )}
     </>
   );
@@ -57,27 +58,24 @@ function NodeTable({ rows }: { readonly rows: readonly Row[] }): ReactNode {
     );
   };
   return (
-    <Table<Row>
-      size="small"
+    <DataTable<Row>
       className="gap-above"
       rowKey="nodeId"
-      pagination={false}
-      dataSource={rows}
+      rows={rows}
       columns={[
-        { title: t('interfaces.node'), width: 70, render: (_, { nodeId }) => nodeId.toUpperCase() },
-        { title: t('interfaces.health'), render: (_, row) => healthOf(row) },
-        {
-          title: t('interfaces.inbound'),
-          width: '22%',
-          render: (_, { status }) =>
+        column(t('interfaces.node'), ({ nodeId }) => nodeId.toUpperCase(), { width: 70 }),
+        column(t('interfaces.health'), healthOf),
+        column(
+          t('interfaces.inbound'),
+          ({ status }) =>
             status && traffic(t('interfaces.received', status.counts), status.lastInboundWallMs),
-        },
-        {
-          title: t('interfaces.outbound'),
-          width: '22%',
-          render: (_, { status }) =>
-            status && traffic(t('interfaces.sent', status.counts), status.lastOutboundWallMs),
-        },
+          { width: '22%' },
+        ),
+        column(
+          t('interfaces.outbound'),
+          ({ status }) => status && traffic(t('interfaces.sent', status.counts), status.lastOutboundWallMs),
+          { width: '22%' },
+        ),
       ]}
     />
   );
@@ -93,7 +91,7 @@ function InterfaceCard(props: {
   const { saved, version, nodes, edit, reload } = props;
   const { config } = saved;
   const t = useTexts();
-  const mayEdit = hasRole(useSite().account, ...OPERATOR_ROLES);
+  const mayEdit = useHasRole(...OPERATOR_ROLES);
   const { isBusy, notice, send } = useSubmission();
   const [results, setResults] = useState<readonly NodeTest[]>([]);
   const rows = nodes.map(({ nodeId, result }) => ({
@@ -116,21 +114,22 @@ function InterfaceCard(props: {
     );
   const actions = (
     <Space>
-      <Button size="small" loading={isBusy} onClick={test}>
+      <SmallButton loading={isBusy} onClick={test}>
         {t('interfaces.test')}
-      </Button>
-      <Button size="small" onClick={edit}>
-        {t('interfaces.edit')}
-      </Button>
-      <Popconfirm
-        title={t(config.isEnabled ? 'interfaces.disableSure' : 'interfaces.enableSure')}
+      </SmallButton>
+      <SmallButton onClick={edit}>{t('interfaces.edit')}</SmallButton>
+      <ConfirmButton
+        size="small"
+        label={t(config.isEnabled ? 'interfaces.disable' : 'interfaces.enable')}
+        question={t(config.isEnabled ? 'interfaces.disableSure' : 'interfaces.enableSure')}
         onConfirm={toggle}
-      >
-        <Button size="small">{t(config.isEnabled ? 'interfaces.disable' : 'interfaces.enable')}</Button>
-      </Popconfirm>
-      <Popconfirm title={t('interfaces.deleteSure')} onConfirm={remove}>
-        <Button size="small">{t('interfaces.delete')}</Button>
-      </Popconfirm>
+      />
+      <ConfirmButton
+        size="small"
+        label={t('interfaces.delete')}
+        question={t('interfaces.deleteSure')}
+        onConfirm={remove}
+      />
     </Space>
   );
   return (
@@ -165,7 +164,7 @@ export function InterfaceList(props: {
 }): ReactNode {
   const { query, nodes } = props;
   const t = useTexts();
-  const mayEdit = hasRole(useSite().account, ...OPERATOR_ROLES);
+  const mayEdit = useHasRole(...OPERATOR_ROLES);
   const [editing, setEditing] = useState<Editing>();
   const reload = (): void => {
     setEditing(undefined);

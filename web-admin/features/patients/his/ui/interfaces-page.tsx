@@ -1,10 +1,10 @@
 /** Page for the interfaces to hospital systems, their outbox and their message log. */
-import { useQuery } from '@tanstack/react-query';
 import { Badge, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { BulkLoad } from './bulk-load.tsx';
 import { InterfaceList } from './interface-list.tsx';
@@ -16,27 +16,14 @@ import { ReviewList } from './review-list.tsx';
 export default function InterfacesPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const list = useQuery({
-    queryKey: ['his-interfaces'],
-    queryFn: () => callApi('GET /api/his/interfaces'),
-    refetchInterval: REFRESH_MS,
-  });
-  const { data: nodes = [] } = useQuery({
-    queryKey: ['his-status'],
-    queryFn: () => callApi('GET /api/his/status'),
-    refetchInterval: REFRESH_MS,
-  });
-  const reviews = useQuery({
-    queryKey: ['his-reviews'],
-    queryFn: () => callApi('GET /api/his/reviews'),
-    refetchInterval: REFRESH_MS,
-  });
+  const list = useApi('GET /api/his/interfaces', { refetchInterval: REFRESH_MS });
+  const { data: nodes = [] } = useApi('GET /api/his/status', { refetchInterval: REFRESH_MS });
+  const reviews = useApi('GET /api/his/reviews', { refetchInterval: REFRESH_MS });
   const names = new Map(list.data?.interfaces.map(({ config }) => [config.id, config.name]));
   const site = nodes.find(({ result }) => result !== null)?.result;
   const deadLetters = site?.interfaces.reduce((sum, { backlog }) => sum + backlog.dead, 0);
   return (
-    <>
-      <h1>{t('nav.interfaces')}</h1>
+    <Page title={t('nav.interfaces')}>
       <p className="hint">
         {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
       </p>
@@ -79,6 +66,6 @@ export default function InterfacesPage(): ReactNode {
             : []),
         ].map((tab) => ({ destroyOnHidden: true, ...tab }))}
       />
-    </>
+    </Page>
   );
 }

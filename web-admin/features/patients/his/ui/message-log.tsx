@@ -1,15 +1,19 @@
 /** The message log of all nodes. The list has no patient data, and opening a message is audited. */
-import { useQuery } from '@tanstack/react-query';
-import { Badge, Button, Checkbox, Form, Input, Modal, Select, Space, Table } from 'antd';
+import { Badge, Button, Checkbox, Form, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { LoggedMessage, MessageContent } from '#cluster/contracts/business.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { LoadOlder, useLongList } from '#web-admin/ui/long-list.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
+import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { FULL_MESSAGE_READERS, MASKED_MESSAGE_READERS } from '../model/roles.ts';
 import { Diagnosis, type InterfaceNames } from './parts.tsx';
 
@@ -30,7 +34,7 @@ function RevealForm({
 }): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ reason: string }>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   return (
     <Form
       form={form}
@@ -40,9 +44,7 @@ function RevealForm({
       }
     >
       <div className="form-row">
-        <Form.Item name="reason" label={t('messageLog.reason')}>
-          <Input maxLength={200} />
-        </Form.Item>
+        <TextField name="reason" label={t('messageLog.reason')} maxLength={200} />
         <Button htmlType="submit" loading={isBusy}>
           {t('messageLog.reveal')}
         </Button>
@@ -61,10 +63,9 @@ function MessageDialog({
 }): ReactNode {
   const { id, type } = message;
   const t = useTexts();
-  const mayReveal = hasRole(useSite().account, ...FULL_MESSAGE_READERS);
-  const query = useQuery({
-    queryKey: ['his-message', id],
-    queryFn: () => callApi('GET /api/his/messages/:id', { params: { id } }),
+  const mayReveal = useHasRole(...FULL_MESSAGE_READERS);
+  const query = useApi('GET /api/his/messages/:id', {
+    params: { id },
     // Every request writes an audit entry.
     refetchOnReconnect: false,
   });
@@ -77,7 +78,7 @@ function MessageDialog({
       </>
     );
   return (
-    <Modal open width={880} title={`${type} · ${String(id)}`} footer={null} onCancel={close}>
+    <Dialog width={880} title={`${type} · ${String(id)}`} close={close}>
       <p className="hint">{t(revealed === undefined ? 'messageLog.masked' : 'messageLog.revealed')}</p>
       {mayReveal && revealed === undefined ? <RevealForm id={id} show={setRevealed} /> : null}
       <QueryResult query={query}>
@@ -92,13 +93,13 @@ function MessageDialog({
           );
         }}
       </QueryResult>
-    </Modal>
+    </Dialog>
   );
 }
 
 export function MessageLog({ names }: { readonly names: InterfaceNames }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const [interfaceId, setInterfaceId] = useState<string>();
   const [onlyProblems, setOnlyProblems] = useState(false);
   const [opened, setOpened] = useState<LoggedMessage>();
@@ -127,56 +128,33 @@ export function MessageLog({ names }: { readonly names: InterfaceNames }): React
         </Checkbox>
         <Button onClick={() => void list.query.refetch()}>{t('messageLog.refresh')}</Button>
       </Space>
-      <QueryResult query={list.query} isEmpty={(all) => all.length === 0} emptyText={t('messageLog.none')}>
-        {() => (
-          <>
-            <Table<LoggedMessage>
-              size="small"
-              rowKey="id"
-              className="gap-below"
-              pagination={false}
-              dataSource={list.found}
-              columns={[
-                {
-                  title: t('messageLog.time'),
-                  render: (_, { wallMs }) => timeText(wallMs, settings.zone, true),
-                },
-                {
-                  title: t('interfaces.interface'),
-                  render: (_, one) => names.get(one.interfaceId) ?? one.interfaceId,
-                },
-                { title: t('interfaces.node'), render: (_, { nodeId }) => nodeId.toUpperCase() },
-                {
-                  title: t('messageLog.direction'),
-                  render: (_, { direction }) =>
-                    t(direction === 'in' ? 'interfaces.inbound' : 'interfaces.outbound'),
-                },
-                { title: t('messageLog.type'), dataIndex: 'type' },
-                {
-                  title: t('messageLog.outcome'),
-                  render: (_, { outcome }) => (
-                    <Badge status={BADGES[outcome]} text={t(`messageOutcome.${outcome}`)} />
-                  ),
-                },
-                {
-                  title: t('messageLog.duration'),
-                  render: (_, { durationMs }) => durationMs && Math.round(durationMs),
-                },
-                {
-                  title: t('interfaces.actions'),
-                  hidden: !hasRole(account, ...MASKED_MESSAGE_READERS),
-                  render: (_, message) => (
-                    <Button size="small" onClick={() => setOpened(message)}>
-                      {t('messageLog.open')}
-                    </Button>
-                  ),
-                },
-              ]}
-            />
-            <LoadOlder {...list} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('messageLog.none')}>
+        <DataTable<LoggedMessage>
+          rowKey="id"
+          className="gap-below"
+          rows={list.found}
+          columns={[
+            column(t('messageLog.time'), ({ wallMs }) => dateTime(wallMs)),
+            column(t('interfaces.interface'), (one) => names.get(one.interfaceId) ?? one.interfaceId),
+            column(t('interfaces.node'), ({ nodeId }) => nodeId.toUpperCase()),
+            column(t('messageLog.direction'), ({ direction }) =>
+              t(direction === 'in' ? 'interfaces.inbound' : 'interfaces.outbound'),
+            ),
+            column(t('messageLog.type'), 'type'),
+            column(t('messageLog.outcome'), ({ outcome }) => (
+              <Badge status={BADGES[outcome]} text={t(`messageOutcome.${outcome}`)} />
+            )),
+            column(t('messageLog.duration'), ({ durationMs }) => durationMs && Math.round(durationMs)),
+            column(
+              t('interfaces.actions'),
+              (message) => (
+                <SmallButton onClick={() => setOpened(message)}>{t('messageLog.open')}</SmallButton>
+              ),
+              { hidden: !hasRole(account, ...MASKED_MESSAGE_READERS) },
+            ),
+          ]}
+        />
+      </LongListResult>
       {opened === undefined ? null : <MessageDialog message={opened} close={() => setOpened(undefined)} />}
     </>
   );

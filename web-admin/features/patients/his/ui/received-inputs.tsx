@@ -1,11 +1,9 @@
 /** Shows the assigning authorities and the unusable values of one interface, and asks which authority is the hospital's. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Popconfirm, Space, Tag } from 'antd';
+import { Alert, Space, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { SavedInterface } from '../api.ts';
 import { REFRESH_MS } from './parts.tsx';
 
@@ -44,13 +42,8 @@ interface Props {
 }
 
 export function ReceivedInputs({ config, save }: Props): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
-  const { data = [] } = useQuery({
-    queryKey: ['his-input-counts'],
-    queryFn: () => callApi('GET /api/his/input-counts'),
-    refetchInterval: REFRESH_MS,
-  });
+  const { t, dateTime } = useTranslator();
+  const { data = [] } = useApi('GET /api/his/input-counts', { refetchInterval: REFRESH_MS });
   const own = data.filter(({ interfaceId }) => interfaceId === config.id);
   const seen = own.filter(({ kind }) => kind === 'authority');
   const unusable = own.filter(({ kind }) => kind !== 'authority');
@@ -94,15 +87,14 @@ export function ReceivedInputs({ config, save }: Props): ReactNode {
                   ) : (
                     save &&
                     next && (
-                      <Popconfirm
-                        title={t('hisInputs.chooseSure', { name: label })}
+                      <ConfirmButton
+                        size="small"
+                        aria-label={`${t('hisInputs.choose')} ${label}`}
+                        label={t('hisInputs.choose')}
+                        question={t('hisInputs.chooseSure', { name: label })}
                         description={t('hisInputs.chooseEffect')}
                         onConfirm={() => save(next)}
-                      >
-                        <Button size="small" aria-label={`${t('hisInputs.choose')} ${label}`}>
-                          {t('hisInputs.choose')}
-                        </Button>
-                      </Popconfirm>
+                      />
                     )
                   )}
                 </Space>
@@ -118,9 +110,7 @@ export function ReceivedInputs({ config, save }: Props): ReactNode {
             {unusable.map(({ kind, count, lastWallMs }) => (
               <span key={kind}>
                 {t(`hisValue.${kind}`)} ({count}){' '}
-                <span className="hint">
-                  {t('interfaces.last', { time: timeText(lastWallMs, zone, true) })}
-                </span>
+                <span className="hint">{t('interfaces.last', { time: dateTime(lastWallMs) })}</span>
               </span>
             ))}
           </Space>

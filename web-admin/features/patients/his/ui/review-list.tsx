@@ -1,14 +1,19 @@
 /** Lists the messages that were put on no patient's card, and lets staff replay, resolve or discard them. */
 import type { UseQueryResult } from '@tanstack/react-query';
-import { Alert, Button, Form, Input, Popconfirm, Radio, Space, Table, Tag } from 'antd';
+import { Alert, Button, Input, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Identity, ReviewContent, ReviewEntry } from '#cluster/contracts/his-review.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, RadioField, TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { FULL_MESSAGE_READERS, MASKED_MESSAGE_READERS } from '../model/roles.ts';
 import type { InterfaceNames } from './parts.tsx';
 
@@ -30,16 +35,14 @@ function Comparison({ stated, stored }: Readonly<Record<'stated' | 'stored', Ide
     return differs ? <mark>{value}</mark> : (value ?? '—');
   };
   return (
-    <Table
-      size="small"
+    <DataTable<{ readonly field: (typeof FIELDS)[number] }>
       rowKey="field"
       className="gap-below"
-      pagination={false}
-      dataSource={FIELDS.map((field) => ({ field }))}
+      rows={FIELDS.map((field) => ({ field }))}
       columns={[
-        { title: t('hisReview.field'), render: (_, { field }) => t(`hisValue.${field}`) },
-        { title: t('hisReview.stated'), render: (_, { field }) => show(stated, field) },
-        { title: t('hisReview.stored'), render: (_, { field }) => show(stored, field) },
+        column(t('hisReview.field'), ({ field }) => t(`hisValue.${field}`)),
+        column(t('hisReview.stated'), ({ field }) => show(stated, field)),
+        column(t('hisReview.stored'), ({ field }) => show(stored, field)),
       ]}
     />
   );
@@ -72,9 +75,7 @@ function ResolveDialog({
         close={close}
       >
         <p className="hint">{t('messageLog.revealed')}</p>
-        <Form.Item name="reason" label={t('messageLog.reason')}>
-          <Input maxLength={200} />
-        </Form.Item>
+        <TextField name="reason" label={t('messageLog.reason')} maxLength={200} />
       </FormFrame>
     );
   }
@@ -88,7 +89,6 @@ function ResolveDialog({
     <FormFrame<Decision>
       title={title}
       width={760}
-      initial={{}}
       saveText={t(entry.canReplay ? 'hisReview.store' : 'hisReview.close')}
       send={resolve}
       close={close}
@@ -96,20 +96,20 @@ function ResolveDialog({
       {stated && stored && <Comparison stated={stated} stored={stored} />}
       <pre className="message-text wrap-anywhere">{text.replaceAll(/\r\n?/g, '\n')}</pre>
       {entry.canReplay ? (
-        <Form.Item name="action" label={t('hisReview.decision')}>
-          <Radio.Group
-            vertical
-            options={actions.map((value) => ({ value, label: t(`hisReviewAction.${value}`) }))}
-            onChange={({ target }) => setAction(target.value as Decision['action'])}
-          />
-        </Form.Item>
+        <RadioField
+          name="action"
+          label={t('hisReview.decision')}
+          vertical
+          options={codeOptions(t, 'hisReviewAction', actions)}
+          onChange={({ target }) => setAction(target.value as Decision['action'])}
+        />
       ) : (
         <p className="hint">{t('hisReview.notKept')}</p>
       )}
       {action === 'assign' ? (
-        <Form.Item name="patientId" label={t('hisValue.id')} preserve={false}>
+        <Field name="patientId" label={t('hisValue.id')} preserve={false}>
           <Input maxLength={200} />
-        </Form.Item>
+        </Field>
       ) : null}
       {action === 'replace' ? <Alert type="warning" showIcon title={t('hisReview.replaceWarning')} /> : null}
     </FormFrame>
@@ -136,8 +136,8 @@ interface Props {
 }
 
 export function ReviewList({ query, names }: Props): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const mayReplay = hasRole(account, ...MASKED_MESSAGE_READERS);
   const { isBusy, notice, send } = useSubmission();
   const [opened, setOpened] = useState<ReviewEntry>();
@@ -152,19 +152,17 @@ export function ReviewList({ query, names }: Props): ReactNode {
   const actionsOf = (entry: ReviewEntry): ReactNode => (
     <Space>
       {hasRole(account, ...FULL_MESSAGE_READERS) ? (
-        <Button size="small" onClick={() => setOpened(entry)}>
-          {t('hisReview.resolve')}
-        </Button>
+        <SmallButton onClick={() => setOpened(entry)}>{t('hisReview.resolve')}</SmallButton>
       ) : null}
-      <Button size="small" disabled={!entry.canReplay || isBusy} onClick={() => run(() => replay(entry.id))}>
+      <SmallButton disabled={!entry.canReplay || isBusy} onClick={() => run(() => replay(entry.id))}>
         {t('hisReview.replay')}
-      </Button>
-      <Popconfirm
-        title={t('hisReview.discardSure')}
+      </SmallButton>
+      <ConfirmButton
+        size="small"
+        label={t('outbox.discard')}
+        question={t('hisReview.discardSure')}
         onConfirm={() => run(() => callApi('DELETE /api/his/reviews/:id', { params: { id: entry.id } }))}
-      >
-        <Button size="small">{t('outbox.discard')}</Button>
-      </Popconfirm>
+      />
     </Space>
   );
   const reasonOf = ({ reason, problem, canReplay }: ReviewEntry): ReactNode => (
@@ -188,34 +186,20 @@ export function ReviewList({ query, names }: Props): ReactNode {
           {t('hisReview.replayAll', { count: replayable.length })}
         </Button>
       ) : null}
-      {summary && (
-        <Alert className="gap-below" type="info" showIcon title={t('hisReview.replayed', summary)} />
-      )}
+      {summary && <Notice type="info" title={t('hisReview.replayed', summary)} />}
       {notice}
       <QueryResult query={query} isEmpty={({ count }) => count === 0} emptyText={t('hisReview.none')}>
         {({ entries, count }) => (
           <>
-            <Table<ReviewEntry>
-              size="small"
+            <DataTable<ReviewEntry>
               rowKey="id"
-              pagination={false}
-              dataSource={entries}
+              rows={entries}
               columns={[
-                {
-                  title: t('messageLog.time'),
-                  render: (_, { wallMs }) => timeText(wallMs, settings.zone, true),
-                },
-                {
-                  title: t('interfaces.interface'),
-                  render: (_, { interfaceId }) => names.get(interfaceId) ?? interfaceId,
-                },
-                { title: t('messageLog.type'), dataIndex: 'type' },
-                { title: t('hisReview.problem'), width: '40%', render: (_, entry) => reasonOf(entry) },
-                {
-                  title: t('interfaces.actions'),
-                  hidden: !mayReplay,
-                  render: (_, entry) => actionsOf(entry),
-                },
+                column(t('messageLog.time'), ({ wallMs }) => dateTime(wallMs)),
+                column(t('interfaces.interface'), ({ interfaceId }) => names.get(interfaceId) ?? interfaceId),
+                column(t('messageLog.type'), 'type'),
+                column(t('hisReview.problem'), reasonOf, { width: '40%' }),
+                column(t('interfaces.actions'), actionsOf, { hidden: !mayReplay }),
               ]}
             />
             {count > entries.length ? (

@@ -1,5 +1,5 @@
 /** The fields of a SOAP interface: the envelope, and a template and a mapping for each operation. */
-import { Alert, Button, Card, Dropdown, Form, Input, Select } from 'antd';
+import { Button, Card, Dropdown, Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
 import {
   COMMON_PLACEHOLDERS,
@@ -7,9 +7,12 @@ import {
   SOAP_OPERATIONS,
   type SoapOperationName,
 } from '#firmware-config/schema/soap-operations.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { WST846_ACTIONS } from '../model/wst846-preset.ts';
-import { CharsetField, Field, SecretField } from './fields.tsx';
+import { CharsetField, ConfigField, SecretField } from './fields.tsx';
 
 const PROTOCOLS = [
   { value: 'soap11', label: 'SOAP 1.1' },
@@ -39,40 +42,36 @@ function OperationCard(props: {
       size="small"
       className="gap-below"
       title={t(`soapOperation.${name}`)}
-      extra={
-        <Button size="small" onClick={remove}>
-          {t('interfaces.delete')}
-        </Button>
-      }
+      extra={<SmallButton onClick={remove}>{t('interfaces.delete')}</SmallButton>}
     >
-      <Form.Item hidden name={[index, 'name']}>
+      <Field hidden name={[index, 'name']}>
         <Input />
-      </Form.Item>
-      <Field row={row} name="action" />
-      <Form.Item name={[index, 'template']} label={t('interfaceField.operations.template')} extra={allowed}>
-        <Input.TextArea {...TEMPLATE} />
-      </Form.Item>
-      {isQuery === true ? <Field row={row} name="itemsPath" /> : null}
+      </Field>
+      <ConfigField row={row} name="action" />
+      <TextAreaField
+        name={[index, 'template']}
+        label={t('interfaceField.operations.template')}
+        extra={allowed}
+        {...TEMPLATE}
+      />
+      {isQuery === true ? <ConfigField row={row} name="itemsPath" /> : null}
       <div className="form-grid">
         {[...requiredFields, ...optionalFields].map((field) => (
-          <Form.Item
+          <TextField
             key={field}
             name={[index, 'fields', field]}
             label={t(requiredFields.includes(field) ? 'interfaces.xpathOf' : 'interfaces.optionalXpathOf', {
               field: codeText(t, 'soapField', field),
             })}
-          >
-            <Input spellCheck={false} />
-          </Form.Item>
+            spellCheck={false}
+          />
         ))}
         {statuses.map((status) => (
-          <Form.Item
+          <TextField
             key={status}
             name={[index, 'statuses', status]}
             label={t('interfaces.codesOf', { status: codeText(t, 'soapStatus', status) })}
-          >
-            <Input />
-          </Form.Item>
+          />
         ))}
       </div>
     </Card>
@@ -111,25 +110,25 @@ export function SoapFields(): ReactNode {
   const t = useTexts();
   return (
     <>
-      <Alert type="warning" showIcon className="gap-below" title={t('interfaces.presetUntested')} />
+      <Notice type="warning" title={t('interfaces.presetUntested')} />
       <div className="form-grid">
-        <Field name="url" />
-        <Field name="soapAction" />
-        <Field name="protocol">
+        <ConfigField name="url" />
+        <ConfigField name="soapAction" />
+        <ConfigField name="protocol">
           <Select options={PROTOCOLS} />
-        </Field>
+        </ConfigField>
         <CharsetField />
-        <Field name="username" />
+        <ConfigField name="username" />
         <SecretField name="password" />
       </div>
-      <Field name="envelope">
+      <ConfigField name="envelope">
         <Input.TextArea {...TEMPLATE} />
-      </Field>
+      </ConfigField>
       <div className="form-grid">
-        <Field name="payloadPath" />
-        <Field name="resultPath" />
-        <Field name="successCodes" />
-        <Field name="emptyCodes" />
+        <ConfigField name="payloadPath" />
+        <ConfigField name="resultPath" />
+        <ConfigField name="successCodes" />
+        <ConfigField name="emptyCodes" />
       </div>
       <h2 className="form-heading">{t('interfaces.operations')}</h2>
       <Operations />

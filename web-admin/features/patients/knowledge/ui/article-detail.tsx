@@ -1,12 +1,15 @@
 /** One version of an article, with the editors' actions and the other versions. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Form, Input, Popconfirm, Select } from 'antd';
+import { Alert, App, Button, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { ArticleView } from '../api.ts';
 import { findApprovalObstacle, TRANSITIONS, type ArticleAction } from '../model/articles.ts';
@@ -35,11 +38,7 @@ function Actions({
     await callApi('POST /api/articles/:articleId/versions/:versionId', input).finally(onChanged);
     void message.success(t(`articleDone.${action}`));
   };
-  const run = (action: ArticleAction): void =>
-    send(
-      () => act(action),
-      () => undefined,
-    );
+  const run = (action: ArticleAction): void => send(() => act(action));
   const allows = (action: ArticleAction): boolean => TRANSITIONS[action].from.includes(state);
   const obstacle = allows('approve') ? findApprovalObstacle(article, account) : undefined;
   const newer = versions.find(
@@ -82,9 +81,12 @@ function Actions({
           <Button onClick={() => setRejecting(true)}>{t('articleAction.reject')}</Button>
         ) : null}
         {(['discard', 'withdraw'] as const).filter(allows).map((action) => (
-          <Popconfirm key={action} title={t(`articleSure.${action}`)} onConfirm={() => run(action)}>
-            <Button>{t(`articleAction.${action}`)}</Button>
-          </Popconfirm>
+          <ConfirmButton
+            key={action}
+            label={t(`articleAction.${action}`)}
+            question={t(`articleSure.${action}`)}
+            onConfirm={() => run(action)}
+          />
         ))}
       </div>
       {notice}
@@ -95,9 +97,9 @@ function Actions({
           showIcon
           title={t('article.hasNewer', { name: newer.author, number: newer.number })}
           action={
-            <Button size="small" onClick={() => show(articleId, newer.versionId)}>
+            <SmallButton onClick={() => show(articleId, newer.versionId)}>
               {t('article.openNewer')}
-            </Button>
+            </SmallButton>
           }
         />
       )}
@@ -112,17 +114,17 @@ function Actions({
         <FormFrame<{ comment: string }>
           title={t('articleAction.reject')}
           saveText={t('articleAction.reject')}
-          initial={{}}
           send={(reason) => act('reject', reason)}
           close={() => setRejecting(false)}
         >
-          <Form.Item
+          <TextAreaField
             name="comment"
             label={t('article.reason')}
             rules={[{ required: true, whitespace: true }]}
-          >
-            <Input.TextArea rows={3} maxLength={500} autoFocus />
-          </Form.Item>
+            rows={3}
+            maxLength={500}
+            autoFocus
+          />
         </FormFrame>
       ) : null}
     </>
@@ -136,13 +138,9 @@ export function ArticleDetail({
 }: Handlers & { readonly articleId: string; readonly versionId: number | undefined }): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
-  const query = useQuery({
-    queryKey: ['articles', articleId, versionId],
-    queryFn: () =>
-      callApi('GET /api/articles/:articleId', {
-        params: { articleId },
-        query: versionId === undefined ? {} : { versionId },
-      }),
+  const query = useApi('GET /api/articles/:articleId', {
+    params: { articleId },
+    query: versionId === undefined ? {} : { versionId },
   });
   return (
     <QueryResult query={query}>

@@ -1,9 +1,13 @@
 /** The form for a new article or version. */
-import { Alert, AutoComplete, Button, Checkbox, Form, Input, Popconfirm } from 'antd';
+import { AutoComplete, Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { CheckboxField, Field, TextField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import type { ArticleContent, ArticleView } from '../api.ts';
@@ -39,10 +43,8 @@ function Conflict({ other }: { readonly other: ArticleView }): ReactNode {
   const t = useTexts();
   return (
     <aside className="article-card" aria-label={t('article.theirs')}>
-      <Alert
+      <Notice
         type="warning"
-        showIcon
-        className="gap-below"
         title={t('article.conflict', { name: other.author, number: other.number })}
         description={t('article.conflictHelp')}
       />
@@ -57,7 +59,7 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
   const t = useTexts();
   const { accountId } = useSite().account;
   const [form] = Form.useForm<Fields>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const [other, setOther] = useState<ArticleView>();
   const { articleId } = edit;
   const latestVersionId = other?.versionId ?? edit.latestVersionId;
@@ -98,12 +100,13 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
   const required = [{ required: true, whitespace: true }];
   return (
     <>
-      <div className="page-head">
-        <h1>{t(edit.latestVersionId === undefined ? 'article.new' : 'article.editing')}</h1>
+      <PageHead title={t(edit.latestVersionId === undefined ? 'article.new' : 'article.editing')}>
         <span className="row-acts">
-          <Popconfirm title={t('article.cancelSure')} onConfirm={() => finish()}>
-            <Button>{t('article.cancel')}</Button>
-          </Popconfirm>
+          <ConfirmButton
+            label={t('article.cancel')}
+            question={t('article.cancelSure')}
+            onConfirm={() => finish()}
+          />
           <Button disabled={isBusy} onClick={() => validateAndSave(false)}>
             {t('article.saveDraft')}
           </Button>
@@ -111,7 +114,7 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
             {t('articleAction.submit')}
           </Button>
         </span>
-      </div>
+      </PageHead>
       {notice === null ? null : <div className="gap-below">{notice}</div>}
       <div className="article-editor">
         <Form
@@ -122,31 +125,36 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
           onValuesChange={(_, fields) => keepUnsavedInput('article', accountId, { ...edit, fields })}
         >
           <div className="article-fields">
-            <Form.Item name="title" label={t('article.title')} rules={required}>
-              <Input maxLength={ARTICLE_LIMITS.title} autoFocus />
-            </Form.Item>
-            <Form.Item name="category" label={t('article.category')} rules={required}>
+            <TextField
+              name="title"
+              label={t('article.title')}
+              rules={required}
+              maxLength={ARTICLE_LIMITS.title}
+              autoFocus
+            />
+            <Field name="category" label={t('article.category')} rules={required}>
               <AutoComplete
                 maxLength={ARTICLE_LIMITS.category}
                 options={categories.map((value) => ({ value }))}
               />
-            </Form.Item>
-            <Form.Item name="keywords" label={t('article.keywords')}>
-              <Input maxLength={ARTICLE_LIMITS.keywords} placeholder={t('article.keywordsHelp')} />
-            </Form.Item>
-            <Form.Item name="expiresOn" label={t('article.expiresOn')}>
-              <Input type="date" max="9999-12-31" />
-            </Form.Item>
+            </Field>
+            <TextField
+              name="keywords"
+              label={t('article.keywords')}
+              maxLength={ARTICLE_LIMITS.keywords}
+              placeholder={t('article.keywordsHelp')}
+            />
+            <TextField name="expiresOn" label={t('article.expiresOn')} type="date" max="9999-12-31" />
           </div>
-          <Form.Item name="html" rules={[{ required: true, message: t('article.textRequired') }]}>
+          <Field name="html" rules={[{ required: true, message: t('article.textRequired') }]}>
             <RichText />
-          </Form.Item>
-          <Form.Item name="isMedication" valuePropName="checked" extra={t('article.medicationHelp')}>
-            <Checkbox>{t('article.isMedication')}</Checkbox>
-          </Form.Item>
-          <Form.Item name="isPublic" valuePropName="checked" extra={t('article.publicHelp')}>
-            <Checkbox>{t('article.isPublic')}</Checkbox>
-          </Form.Item>
+          </Field>
+          <CheckboxField
+            name="isMedication"
+            extra={t('article.medicationHelp')}
+            label={t('article.isMedication')}
+          />
+          <CheckboxField name="isPublic" extra={t('article.publicHelp')} label={t('article.isPublic')} />
         </Form>
         {other === undefined ? null : <Conflict other={other} />}
       </div>

@@ -1,9 +1,10 @@
 /** Imports files as articles, one file after the other. */
 import { InboxOutlined } from '@ant-design/icons';
-import { Alert, AutoComplete, Checkbox, Form, Modal, Upload } from 'antd';
+import { Alert, AutoComplete, Checkbox, Form, Upload } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { ARTICLE_LIMITS } from '../model/articles.ts';
@@ -52,14 +53,7 @@ export function ImportDialog({
     setBusy(false);
   };
   return (
-    <Modal
-      open
-      title={t('articleImport.title')}
-      footer={null}
-      width={620}
-      mask={{ closable: false }}
-      onCancel={close}
-    >
+    <Dialog title={t('articleImport.title')} width={620} mask={{ closable: false }} close={close}>
       <Form layout="vertical">
         <Form.Item label={t('article.category')} htmlFor="import-category">
           <AutoComplete
@@ -99,6 +93,6 @@ export function ImportDialog({
           {outcome}
         </div>
       ))}
-    </Modal>
+    </Dialog>
   );
 }

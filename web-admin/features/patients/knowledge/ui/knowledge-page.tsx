@@ -1,11 +1,12 @@
 /** The knowledge base: search and reading for agents, and the editors' lists. The route is /knowledge/article/version. */
-import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useQueryClient } from '@tanstack/react-query';
 import { Button, Empty, Input, Pagination, Segmented, Select } from 'antd';
 import { lazy, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import type { ArticleView, SearchRequest } from '../api.ts';
@@ -54,9 +55,8 @@ function ArticleLinks({
   const requestKey = JSON.stringify(request);
   const [paging, setPaging] = useState({ requestKey, page: 1 });
   const page = paging.requestKey === requestKey ? paging.page : 1;
-  const query = useQuery({
-    queryKey: ['articles', request, page],
-    queryFn: () => callApi('POST /api/articles/search', { body: { ...request, page } }),
+  const query = useApi('POST /api/articles/search', {
+    body: { ...request, page },
     placeholderData: keepPreviousData,
   });
   // The last article of the last page has moved to another list.
@@ -116,10 +116,7 @@ export default function KnowledgePage(): ReactNode {
   const [category, setCategory] = useState<string>();
   const [isImporting, setImporting] = useState(false);
   const [edit, setEdit] = useState(() => findUnsavedInput('article', account.accountId) as Edit | undefined);
-  const { data: overview } = useQuery({
-    queryKey: ['articles'],
-    queryFn: () => callApi('GET /api/articles'),
-  });
+  const { data: overview } = useApi('GET /api/articles');
   const categories = overview?.categories.map(({ name }) => name) ?? [];
   const reload = (): void => void client.invalidateQueries({ queryKey: ['articles'] });
   const show = (id: string, version: number): void => navigate(`/knowledge/${id}/${String(version)}`);
@@ -143,8 +140,7 @@ export default function KnowledgePage(): ReactNode {
   };
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.knowledge')}</h1>
+      <PageHead title={t('nav.knowledge')}>
         {isEditor(account.roles) ? (
           <span className="row-acts">
             <Segmented
@@ -158,7 +154,7 @@ export default function KnowledgePage(): ReactNode {
             </Button>
           </span>
         ) : null}
-      </div>
+      </PageHead>
       <div className="knowledge-page">
         <section className="article-card" aria-label={t('article.results')}>
           <div className="article-filters">

@@ -1,10 +1,11 @@
 /** The workspace's notes: saved as the agent types, and sent to the HIS on request. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { App, Button, Input, Popconfirm } from 'antd';
+import { App, Input } from 'antd';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useContact } from './use-contact.ts';
@@ -81,20 +82,21 @@ function NoteForm({ draft, isCurrent, change, setFocused }: NoteFormProps): Reac
       {notice}
       <div className="note-actions">
         {patientRef === '' ? null : (
-          <Button size="small" type="primary" loading={isBusy} disabled={!canSend} onClick={sendToHis}>
+          <SmallButton type="primary" loading={isBusy} disabled={!canSend} onClick={sendToHis}>
             {t('callNote.save')}
             {isCurrent ? <kbd>Ctrl+Enter</kbd> : null}
-          </Button>
+          </SmallButton>
         )}
         {isCurrent || patientRef === '' || !draft.isSaved ? null : (
-          <Button size="small" onClick={() => change({ ...draft, isOpen: false })}>
-            {t('callNote.keep')}
-          </Button>
+          <SmallButton onClick={() => change({ ...draft, isOpen: false })}>{t('callNote.keep')}</SmallButton>
         )}
         {isCurrent ? null : (
-          <Popconfirm title={t('callNote.discardSure')} onConfirm={clear}>
-            <Button size="small">{t('callNote.discard')}</Button>
-          </Popconfirm>
+          <ConfirmButton
+            size="small"
+            label={t('callNote.discard')}
+            question={t('callNote.discardSure')}
+            onConfirm={clear}
+          />
         )}
         <SaveState draft={draft} />
       </div>

@@ -1,9 +1,11 @@
 /** The patient card. It only displays what it is given, so any page can use it. */
-import { Alert, Button, Tag } from 'antd';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { timeText, useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { CardView, PatientSummary } from '../api.ts';
 import './screen-pop.css';
@@ -63,9 +65,9 @@ export function PatientSection({ title, rows }: SectionProps): ReactNode {
         <ul>{showsAll ? rows : rows.slice(0, ROWS_SHOWN)}</ul>
       )}
       {showsAll || rows.length <= ROWS_SHOWN ? null : (
-        <Button type="link" size="small" onClick={() => setShowsAll(true)}>
+        <SmallButton type="link" onClick={() => setShowsAll(true)}>
           {t('patient.showAll', { count: rows.length })}
-        </Button>
+        </SmallButton>
       )}
     </section>
   );
@@ -116,9 +118,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
         <PatientName patient={patient} />
         {patient.isVerified ? null : <Tag color="gold">{t('patient.notVerified')}</Tag>}
       </h2>
-      {patient.isDeceased && (
-        <Alert className="gap-below" type="warning" showIcon title={t('patient.deceasedHint')} />
-      )}
+      {patient.isDeceased && <Notice type="warning" title={t('patient.deceasedHint')} />}
       <p className="patient-facts hint">
         {identifiers.map((pair) => (
           <span key={pair[0]}>{pair.join(' ')}</span>
@@ -146,13 +146,9 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
             <time>{date ?? at(wallMs)}</time>
             <span>{title}</span>
             {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
-              <Button
-                size="small"
-                aria-label={`${t('patient.open')} ${title}`}
-                onClick={() => openReport(ref)}
-              >
+              <SmallButton aria-label={`${t('patient.open')} ${title}`} onClick={() => openReport(ref)}>
                 {t('patient.open')}
-              </Button>
+              </SmallButton>
             )}
             <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'reportStatus', status)}</Tag>
           </li>

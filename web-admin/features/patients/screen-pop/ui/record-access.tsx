@@ -1,12 +1,15 @@
 /** Dialogs that request access to a patient's reports and medical record, and show them. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Checkbox, Form, Modal, Radio, Tag } from 'antd';
+import { Alert, Form, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
+import { CheckboxField, RadioField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { CardView } from '../api.ts';
 import { GRANT_MINUTES, PURPOSES } from '../model/record-grants.ts';
@@ -54,15 +57,13 @@ export function AccessDialog({
       saveText={t(isBreakGlass ? 'recordAccess.breakGlassConfirm' : 'approval.send')}
     >
       <p>{t('recordAccess.help', { minutes: GRANT_MINUTES })}</p>
-      <Form.Item name="purpose" label={t('recordAccess.purpose')}>
-        <Radio.Group
-          vertical
-          options={PURPOSES.map((value) => ({ value, label: t(`recordPurpose.${value}`) }))}
-        />
-      </Form.Item>
-      <Form.Item name="breakGlass" valuePropName="checked">
-        <Checkbox>{t('recordAccess.breakGlass')}</Checkbox>
-      </Form.Item>
+      <RadioField
+        name="purpose"
+        label={t('recordAccess.purpose')}
+        vertical
+        options={codeOptions(t, 'recordPurpose', PURPOSES)}
+      />
+      <CheckboxField name="breakGlass" label={t('recordAccess.breakGlass')} />
       {isBreakGlass ? <Alert type="warning" showIcon title={t('recordAccess.breakGlassWarning')} /> : null}
     </FormFrame>
   );
@@ -75,15 +76,11 @@ export function ReportDialog({
 }: DialogProps & { readonly reportRef: string }): ReactNode {
   const t = useTexts();
   const at = useMinuteText();
-  const query = useQuery({
-    queryKey: ['patientReport', params, reportRef],
-    queryFn: () =>
-      callApi('GET /api/calls/:callId/patients/:patientRef/reports/:reportRef', {
-        params: { ...params, reportRef },
-      }),
+  const query = useApi('GET /api/calls/:callId/patients/:patientRef/reports/:reportRef', {
+    params: { ...params, reportRef },
   });
   return (
-    <Modal open title={query.data?.title ?? t('patient.reports')} footer={null} onCancel={close} width={640}>
+    <Dialog title={query.data?.title ?? t('patient.reports')} close={close} width={640}>
       <QueryResult query={query}>
         {({ wallMs, date, status, text }) => (
           <>
@@ -94,19 +91,16 @@ export function ReportDialog({
           </>
         )}
       </QueryResult>
-    </Modal>
+    </Dialog>
   );
 }
 
 export function RecordDialog({ params, close }: DialogProps): ReactNode {
   const t = useTexts();
   const at = useMinuteText();
-  const query = useQuery({
-    queryKey: ['patientRecord', params],
-    queryFn: () => callApi('GET /api/calls/:callId/patients/:patientRef/record', { params }),
-  });
+  const query = useApi('GET /api/calls/:callId/patients/:patientRef/record', { params });
   return (
-    <Modal open title={t('patient.record')} footer={null} onCancel={close} width={640}>
+    <Dialog title={t('patient.record')} close={close} width={640}>
       <QueryResult
         query={query}
         isEmpty={({ medication }) => medication.length === 0}
@@ -131,6 +125,6 @@ export function RecordDialog({ params, close }: DialogProps): ReactNode {
           </section>
         )}
       </QueryResult>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,7 +1,8 @@
 /** Loads the screen pop of a call: first from the index, which is fast, and then from the HIS. */
-import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import type { PopView } from '../api.ts';
 
@@ -25,9 +26,9 @@ export function usePop(callId: string | undefined): Pop {
     state: 'asking',
   });
   const choices = useRef(0);
-  const query = useQuery({
+  const query = useApi('GET /api/calls/:callId/patient', {
+    params: { callId: callId ?? '' },
     queryKey: ['pop', callId],
-    queryFn: () => callApi('GET /api/calls/:callId/patient', { params: { callId: callId ?? '' } }),
     enabled: callId !== undefined,
     retry: QUICK_RETRIES,
     retryDelay: QUICK_RETRY_MS,

@@ -1,11 +1,12 @@
 /** Hits of spoken emergency keywords, false alarms and the time to answer. */
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Card, Segmented, Statistic, Table } from 'antd';
+import { keepPreviousData } from '@tanstack/react-query';
+import { Card, Segmented, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { KeywordQuality } from '../api.ts';
 
 type Figures = KeywordQuality['total'];
@@ -31,26 +32,17 @@ function FiguresTable(props: {
 }): ReactNode {
   const t = useTexts();
   return (
-    <Table<Figures & { readonly name: string }>
-      size="small"
+    <DataTable<Figures & { readonly name: string }>
       rowKey="name"
-      dataSource={props.rows}
-      pagination={{ pageSize: 8, hideOnSinglePage: true, showSizeChanger: false }}
+      rows={props.rows}
+      pageSize={8}
       columns={[
-        { title: props.title, dataIndex: 'name' },
-        { title: t('speech.hits'), dataIndex: 'hits', align: 'right' },
-        {
-          title: t('speech.falseAlarms'),
-          key: 'false',
+        column(props.title, 'name'),
+        column(t('speech.hits'), 'hits', { align: 'right' }),
+        column(t('speech.falseAlarms'), (row) => falseAlarmsText(row), { align: 'right' }),
+        column(t('speech.answerMedian'), ({ answerMedianMs }) => secondsText(t, answerMedianMs), {
           align: 'right',
-          render: (_, row) => falseAlarmsText(row),
-        },
-        {
-          title: t('speech.answerMedian'),
-          key: 'answer',
-          align: 'right',
-          render: (_, { answerMedianMs }) => secondsText(t, answerMedianMs),
-        },
+        }),
       ]}
     />
   );
@@ -126,9 +118,8 @@ function Quality({ total, days, places, phrases, routed }: KeywordQuality): Reac
 export function KeywordQualityCard(): ReactNode {
   const t = useTexts();
   const [days, setDays] = useState(7);
-  const query = useQuery({
-    queryKey: ['speech-keywords', days],
-    queryFn: () => callApi('GET /api/speech/keywords', { query: { days } }),
+  const query = useApi('GET /api/speech/keywords', {
+    query: { days },
     placeholderData: keepPreviousData,
     refetchInterval: REFRESH_MS,
   });

@@ -1,14 +1,16 @@
 /** Page that shows each node's speech recognition, how well keywords work, and what was skipped under overload. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Card, Table, Tag, Typography } from 'antd';
+import { Alert, Card, Tag, Typography } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { LoadSample, SpeechNodeView } from '../api.ts';
 import { KeywordQualityCard } from './keyword-quality.tsx';
 import './speech.css';
@@ -22,10 +24,8 @@ const DOTS = { ready: 'good', loading: 'warn', failed: 'bad', off: 'unknown', un
 function HowToEnable(): ReactNode {
   const t = useTexts();
   return (
-    <Alert
+    <Notice
       type="info"
-      showIcon
-      className="gap-below"
       title={t('speech.offTitle')}
       description={
         <>
@@ -49,38 +49,30 @@ function RecogniserDetails({
   rssBytes,
   priorities,
 }: Recogniser): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   return (
     <>
       <div>{t(`speech.engine.${engine}`, { model })}</div>
       <div className="hint">
         {t('speech.usage', { load: Math.round(100 * load), backlog, memory: bytesText(rssBytes) })}
       </div>
-      <Table<Recogniser['priorities'][number]>
-        size="small"
+      <DataTable<Recogniser['priorities'][number]>
         rowKey="priority"
-        pagination={false}
-        dataSource={priorities}
+        rows={priorities}
         columns={[
-          {
-            title: t('speech.priority'),
-            key: 'priority',
-            render: (_, row) => t(`speech.priority.${row.priority}`),
-          },
-          { title: t('speech.streams'), dataIndex: 'streams', align: 'right' },
-          { title: t('speech.recognised'), dataIndex: 'recognised', align: 'right' },
-          {
-            title: t('speech.skipped'),
-            key: 'skipped',
-            align: 'right',
-            render: (_, { skipped, failed }) => (
+          column(t('speech.priority'), (row) => t(`speech.priority.${row.priority}`)),
+          column(t('speech.streams'), 'streams', { align: 'right' }),
+          column(t('speech.recognised'), 'recognised', { align: 'right' }),
+          column(
+            t('speech.skipped'),
+            ({ skipped, failed }) => (
               <span className={skipped + failed > 0 ? 'bad-text' : undefined}>{skipped + failed}</span>
             ),
-          },
+            { align: 'right' },
+          ),
         ]}
       />
-      <div className="hint">{t('speech.since', { time: timeText(startedWallMs, settings.zone, true) })}</div>
+      <div className="hint">{t('speech.since', { time: dateTime(startedWallMs) })}</div>
     </>
   );
 }
@@ -150,15 +142,10 @@ function LoadHistory({ history }: { readonly history: readonly LoadSample[] }): 
 
 export default function SpeechPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['speech'],
-    queryFn: () => callApi('GET /api/speech'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/speech', { refetchInterval: REFRESH_MS });
   const history = query.data?.history ?? [];
   return (
-    <>
-      <h1>{t('nav.speech')}</h1>
+    <Page title={t('nav.speech')}>
       <QueryResult query={query}>
         {({ nodes }) =>
           nodes.some(({ state }) => state === 'off') &&
@@ -175,6 +162,6 @@ export default function SpeechPage(): ReactNode {
       </QueryResult>
       <KeywordQualityCard />
       {history.length === 0 ? null : <LoadHistory history={history} />}
-    </>
+    </Page>
   );
 }

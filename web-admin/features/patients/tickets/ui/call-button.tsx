@@ -1,7 +1,7 @@
 import { PhoneOutlined } from '@ant-design/icons';
 import { App, Button } from 'antd';
-import { useState, type ReactNode } from 'react';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import type { ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 
@@ -16,24 +16,18 @@ export function CallButton({ label, size, dial }: CallButtonProps): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const isAtPhone = useSeatPart(() => true) === true;
-  const [isBusy, setBusy] = useState(false);
-  const call = async (): Promise<void> => {
-    setBusy(true);
-    try {
-      const { outcome } = await dial();
+  const { isBusy, send } = useAction();
+  const call = (): void =>
+    send(dial, ({ outcome }) => {
       if (outcome === 'done') void message.success(t('tickets.dialling'));
       else void message.warning(codeText(t, 'seatOutcome', outcome));
-    } catch (error) {
-      void message.error(errorText(t, error));
-    }
-    setBusy(false);
-  };
+    });
   return (
     <Button
       size={size}
       icon={<PhoneOutlined aria-hidden />}
       loading={isBusy}
-      onClick={() => void (isAtPhone ? call() : message.warning(t('tickets.noSeat')))}
+      onClick={() => (isAtPhone ? call() : void message.warning(t('tickets.noSeat')))}
     >
       {label}
     </Button>

@@ -1,10 +1,12 @@
 /** The workspace panel that lists the caller's tickets and opens a new one. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button } from 'antd';
+import { App } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useContact } from '../../screen-pop/ui/use-contact.ts';
@@ -17,15 +19,16 @@ export function ContactTickets(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const { message } = App.useApp();
+  const { send } = useAction();
   const reload = useReloadTickets();
   const contact = useContact();
   const callId = contact?.phase === 'ringing' ? undefined : contact?.callId;
   // A dialog stays with its call when the next call arrives.
   const [target, setTarget] = useState<NewTicketTarget>();
   const [ticketId, setTicketId] = useState<string>();
-  const { data, error } = useQuery({
+  const { data, error } = useApi('GET /api/calls/:callId/tickets', {
+    params: { callId: contact?.callId ?? '' },
     queryKey: ['tickets', 'caller', contact?.callId, contact?.patientRef],
-    queryFn: () => callApi('GET /api/calls/:callId/tickets', { params: { callId: contact?.callId ?? '' } }),
     enabled: contact !== undefined,
   });
   const department = data?.department ?? account.departments[0];
@@ -41,29 +44,28 @@ export function ContactTickets(): ReactNode {
       priority: 'high',
       department: department ?? '',
     } as const;
-    callApi('POST /api/tickets', { body }).then(
+    send(
+      () => callApi('POST /api/tickets', { body }),
       ({ number }) => {
         void message.success(t('tickets.opened', { number }));
         void reload();
       },
-      (problem: unknown) => void message.error(errorText(t, problem)),
     );
   };
   useShortcut('Alt+T', t('tickets.new'), openForm);
   useShortcut('Alt+J', t('tickets.reportUnreachable'), reportUnreachable);
   const buttons = (
     <span className="row-acts">
-      <Button
-        size="small"
+      <SmallButton
         disabled={callId === undefined}
         title={t('tickets.reportUnreachable')}
         onClick={reportUnreachable}
       >
         {t('tickets.unreachable')} <kbd>Alt+J</kbd>
-      </Button>
-      <Button size="small" onClick={openForm}>
+      </SmallButton>
+      <SmallButton onClick={openForm}>
         {t('tickets.newShort')} <kbd>Alt+T</kbd>
-      </Button>
+      </SmallButton>
     </span>
   );
   return (

@@ -1,33 +1,26 @@
 /** Plays a voicemail, in its ticket or in the mailbox. */
-import { App, Button } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { fetchBlob } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 
 /** A button that turns into a player. The audio is kept only in memory. */
 export function PlayMessage({ callId }: { readonly callId: string }): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
   const [url, setUrl] = useState<string>();
-  const [isLoading, setLoading] = useState(false);
+  const { isBusy, send } = useAction();
   useEffect(
     () => () => {
       if (url !== undefined) URL.revokeObjectURL(url);
     },
     [url],
   );
-  const load = async (): Promise<void> => {
-    setLoading(true);
-    try {
-      setUrl(
-        URL.createObjectURL(await fetchBlob('POST /api/voicemails/:callId/audio', { params: { callId } })),
-      );
-    } catch (error) {
-      void message.error(errorText(t, error));
-    }
-    setLoading(false);
-  };
+  const load = (): void =>
+    send(
+      () => fetchBlob('POST /api/voicemails/:callId/audio', { params: { callId } }),
+      (audio) => setUrl(URL.createObjectURL(audio)),
+    );
   if (url !== undefined)
     return (
       <audio
@@ -40,8 +33,8 @@ export function PlayMessage({ callId }: { readonly callId: string }): ReactNode 
       />
     );
   return (
-    <Button size="small" loading={isLoading} onClick={() => void load()}>
+    <SmallButton loading={isBusy} onClick={load}>
       {t('voicemail.play')}
-    </Button>
+    </SmallButton>
   );
 }

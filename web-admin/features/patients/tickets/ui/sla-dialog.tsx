@@ -1,7 +1,7 @@
-import { Form, InputNumber } from 'antd';
 import type { ReactNode } from 'react';
 import type { SlaTarget } from '#firmware-config/schema/tickets.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { Field, IntegerField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -22,17 +22,16 @@ export function SlaDialog({ close }: { readonly close: () => void }): ReactNode 
           <p className="hint">{t('tickets.slaHelp')}</p>
           {targets.map(({ priority }, index) => (
             <div key={priority} className="ticket-targets">
-              <Form.Item hidden name={['targets', index, 'priority']}>
+              <Field hidden name={['targets', index, 'priority']}>
                 <input />
-              </Form.Item>
+              </Field>
               {(['responseMinutes', 'resolutionMinutes'] as const).map((name) => (
-                <Form.Item
+                <IntegerField
                   key={name}
                   name={['targets', index, name]}
                   label={t(`tickets.${name}`, { priority: t(`ticketPriority.${priority}`) })}
-                >
-                  <InputNumber min={1} precision={0} />
-                </Form.Item>
+                  min={1}
+                />
               ))}
             </div>
           ))}

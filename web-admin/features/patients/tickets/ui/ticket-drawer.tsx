@@ -1,15 +1,17 @@
 /** One ticket, with the actions that take it from open to closed. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Drawer, Input } from 'antd';
+import { Button, Drawer, Input } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { isMasked } from '#web-admin/auth/model/mask-numbers.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TicketChange, TicketView } from '../api.ts';
 import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { CallButton } from './call-button.tsx';
@@ -40,9 +42,9 @@ function Phone({ ticket: { ticketId, phone } }: TicketProps): ReactNode {
     <>
       {full ?? phone}{' '}
       {full === undefined && isMasked(phone) ? (
-        <Button size="small" title={t('calls.revealHelp')} onClick={reveal}>
+        <SmallButton title={t('calls.revealHelp')} onClick={reveal}>
           {t('calls.reveal')}
-        </Button>
+        </SmallButton>
       ) : null}
       {notice}
     </>
@@ -50,8 +52,8 @@ function Phone({ ticket: { ticketId, phone } }: TicketProps): ReactNode {
 }
 
 function Facts({ ticket }: TicketProps): ReactNode {
-  const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { t, department } = useTranslator();
+  const { settings } = useSite();
   const time = (wallMs: number): string => minuteText(wallMs, settings.zone);
   const target = (dueWallMs: number, doneWallMs: number | null): ReactNode => (
     <>
@@ -66,7 +68,7 @@ function Facts({ ticket }: TicketProps): ReactNode {
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('ticketField.type'), t(`ticketType.${ticket.type}`)],
     [t('tickets.channel'), codeText(t, 'ticketChannel', ticket.channel)],
-    [t('ticketField.department'), departmentName(directory, ticket.department, language)],
+    [t('ticketField.department'), department(ticket.department)],
     [t('ticketField.assignee'), ticket.assignee === '' ? t('tickets.unassigned') : ticket.assigneeName],
     [t('tickets.patient'), ticket.patientName ?? '—'],
     [t('ticketField.phone'), ticket.phone === '' ? '—' : <Phone key={ticket.phone} ticket={ticket} />],
@@ -88,7 +90,6 @@ function Facts({ ticket }: TicketProps): ReactNode {
 function Actions({ ticket }: TicketProps): ReactNode {
   const t = useTexts();
   const { accountId } = useSite().account;
-  const { message } = App.useApp();
   const reload = useReloadTickets();
   const { isBusy, notice, send } = useSubmission();
   const [dialog, setDialog] = useState<'edit' | 'close'>();
@@ -102,7 +103,7 @@ function Actions({ ticket }: TicketProps): ReactNode {
     const request = { params: { ticketId }, body: { revision, change } };
     send(
       () => callApi('PATCH /api/tickets/:ticketId', request).finally(() => void reload()),
-      () => void message.success(t('tickets.saved')),
+      t('tickets.saved'),
     );
   };
   const show = (name?: 'edit' | 'close') => () => {
@@ -198,11 +199,8 @@ export function TicketDrawer({
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
-  const mayEdit = hasRole(useSite().account, ...AGENT_ROLES);
-  const query = useQuery({
-    queryKey: ['tickets', ticketId],
-    queryFn: () => callApi('GET /api/tickets/:ticketId', { params: { ticketId } }),
-  });
+  const mayEdit = useHasRole(...AGENT_ROLES);
+  const query = useApi('GET /api/tickets/:ticketId', { params: { ticketId } });
   const title =
     query.data === undefined ? t('nav.tickets') : `#${String(query.data.number)} ${titleOf(t, query.data)}`;
   return (

@@ -1,13 +1,17 @@
 /** The dialogs that open, edit and close a ticket. */
-import { Alert, App, Form, Input, Radio, Select, type FormInstance } from 'antd';
+import { App, Form, Input, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import { TICKET_PRIORITIES, TICKET_TYPES } from '#firmware-config/schema/tickets.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { Field, RadioField, SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { Notice } from '#web-admin/ui/notice.tsx';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TicketView } from '../api.ts';
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { useReloadTickets, useTicketSettings } from './ticket-parts.tsx';
@@ -33,7 +37,7 @@ function TicketFields(props: {
   const searchable = { optionFilterProp: 'label' };
   return (
     <>
-      <Form.Item name="subject" label={t('ticketField.subject')}>
+      <Field name="subject" label={t('ticketField.subject')}>
         <Input
           ref={subject}
           autoComplete="off"
@@ -42,47 +46,50 @@ function TicketFields(props: {
             if (!event.nativeEvent.isComposing) form.submit();
           }}
         />
-      </Form.Item>
-      <Form.Item name="description" label={t('ticketField.description')} extra={t('tickets.saveKeys')}>
-        <Input.TextArea
-          rows={4}
-          count={{ max: TEXT_LENGTH_MAX }}
-          onPressEnter={(event) => {
-            if (event.ctrlKey) form.submit();
-          }}
-        />
-      </Form.Item>
+      </Field>
+      <TextAreaField
+        name="description"
+        label={t('ticketField.description')}
+        extra={t('tickets.saveKeys')}
+        rows={4}
+        count={{ max: TEXT_LENGTH_MAX }}
+        onPressEnter={(event) => {
+          if (event.ctrlKey) form.submit();
+        }}
+      />
       <div className="ticket-fields">
-        <Form.Item name="type" label={t('ticketField.type')}>
-          <Select options={TICKET_TYPES.map((value) => ({ value, label: t(`ticketType.${value}`) }))} />
-        </Form.Item>
-        <Form.Item name="priority" label={t('ticketField.priority')}>
-          <Select
-            options={TICKET_PRIORITIES.map((value) => ({ value, label: t(`ticketPriority.${value}`) }))}
-          />
-        </Form.Item>
-        <Form.Item
+        <SelectField
+          name="type"
+          label={t('ticketField.type')}
+          options={codeOptions(t, 'ticketType', TICKET_TYPES)}
+        />
+        <SelectField
+          name="priority"
+          label={t('ticketField.priority')}
+          options={codeOptions(t, 'ticketPriority', TICKET_PRIORITIES)}
+        />
+        <Field
           name="phone"
           label={t('ticketField.phone')}
           normalize={(text: string) => text.replaceAll(/[\s-]/g, '')}
         >
           <Input autoComplete="off" inputMode="tel" placeholder={phoneHint ?? ''} />
-        </Form.Item>
-        <Form.Item name="department" label={t('ticketField.department')}>
-          <Select
-            showSearch={searchable}
-            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-            onChange={() => {
-              form.setFieldValue('assignee', '');
-            }}
-          />
-        </Form.Item>
-        <Form.Item name="assignee" label={t('ticketField.assignee')}>
-          <Select
-            showSearch={searchable}
-            options={[{ value: '', label: t('tickets.unassigned') }, ...assignees]}
-          />
-        </Form.Item>
+        </Field>
+        <SelectField
+          name="department"
+          label={t('ticketField.department')}
+          showSearch={searchable}
+          options={namedOptions(directory.departments, language)}
+          onChange={() => {
+            form.setFieldValue('assignee', '');
+          }}
+        />
+        <SelectField
+          name="assignee"
+          label={t('ticketField.assignee')}
+          showSearch={searchable}
+          options={[{ value: '', label: t('tickets.unassigned') }, ...assignees]}
+        />
       </div>
     </>
   );
@@ -167,24 +174,21 @@ interface TicketDialogProps {
 
 /** Lists what another user has saved since `base`. */
 function Conflict({ base, ticket }: { readonly base: TicketView; readonly ticket: TicketView }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const shown = {
     subject: ticket.subject,
     description: ticket.description,
     type: t(`ticketType.${ticket.type}`),
     priority: t(`ticketPriority.${ticket.priority}`),
-    department: departmentName(directory, ticket.department, language),
+    department: department(ticket.department),
     assignee: ticket.assigneeName,
     phone: ticket.phone,
     status: t(`ticketStatus.${ticket.status}`),
   };
   const changed = [...FIELDS, 'status' as const].filter((name) => base[name] !== ticket[name]);
   return (
-    <Alert
+    <Notice
       type="warning"
-      showIcon
-      className="gap-below"
       title={t('tickets.conflict')}
       description={changed.map((name) => (
         <div key={name} className="ticket-text">
@@ -250,9 +254,13 @@ export function CloseTicket({ ticket: { ticketId, revision }, close }: TicketDia
       send={send}
       close={close}
     >
-      <Form.Item name="rating" label={t('ticketField.rating')} extra={t('tickets.ratingHelp')}>
-        <Radio.Group optionType="button" options={options} />
-      </Form.Item>
+      <RadioField
+        name="rating"
+        label={t('ticketField.rating')}
+        extra={t('tickets.ratingHelp')}
+        optionType="button"
+        options={options}
+      />
     </FormFrame>
   );
 }

@@ -2,11 +2,13 @@
 import { DeleteOutlined, PaperClipOutlined } from '@ant-design/icons';
 import { App, Button, Popconfirm, Timeline } from 'antd';
 import { useRef, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, fixText, useI18n } from '#web-admin/ui/i18n.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TicketEvent, TicketView } from '../api.ts';
 import { ATTACHMENT_BYTES_MAX, ATTACHMENT_EXTENSIONS, SIZE_FIX } from '../model/attachment-types.ts';
 import { minuteText, useReloadTickets } from './ticket-parts.tsx';
@@ -49,18 +51,14 @@ export function Attachments({
         const params = { ticketId, sha256 };
         return (
           <span key={sha256}>
-            <Button
-              size="small"
+            <SmallButton
               icon={<PaperClipOutlined aria-hidden />}
-              onClick={() => {
-                send(
-                  () => download('GET /api/tickets/:ticketId/attachments/:sha256', { params }, name),
-                  () => undefined,
-                );
-              }}
+              onClick={() =>
+                send(() => download('GET /api/tickets/:ticketId/attachments/:sha256', { params }, name))
+              }
             >
               {name} ({Math.ceil(bytes / 1024)} KB)
-            </Button>
+            </SmallButton>
             {mayEdit ? (
               <Popconfirm
                 title={t('tickets.removeFile', { name })}
@@ -80,9 +78,9 @@ export function Attachments({
         );
       })}
       {mayEdit ? (
-        <Button size="small" type="dashed" loading={isBusy} onClick={() => picker.current?.click()}>
+        <SmallButton type="dashed" loading={isBusy} onClick={() => picker.current?.click()}>
           {t('tickets.attach')}
-        </Button>
+        </SmallButton>
       ) : null}
       <input
         ref={picker}
@@ -101,14 +99,14 @@ export function Attachments({
 }
 
 function Entry({ event }: { readonly event: TicketEvent }): ReactNode {
-  const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { t, department } = useTranslator();
+  const { settings } = useSite();
   const { kind, actorName, wallMs, detail, text } = event;
   const describe = ({ name, value }: TicketEvent['detail'][number]): string => {
     if (name === 'stage') return codeText(t, 'ticketStage', value);
     const field = codeText(t, 'ticketField', name);
     if (value === '') return name === 'assignee' ? t('tickets.unassigned') : field;
-    const shown = name === 'department' ? departmentName(directory, value, language) : value;
+    const shown = name === 'department' ? department(value) : value;
     return `${field} → ${codeText(t, VALUE_TEXTS[name] ?? '', shown)}`;
   };
   return (

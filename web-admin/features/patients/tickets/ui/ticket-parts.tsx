@@ -1,11 +1,11 @@
 /** What the ticket views share: labels, tags and queries. */
-import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useQueryClient } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TicketFilter, TicketSummary } from '../api.ts';
 import { findDueWallMs } from '../model/ticket-rules.ts';
@@ -20,9 +20,8 @@ const PRIORITY_COLOURS = { urgent: 'red', high: 'orange', normal: 'default', low
 const STATUS_COLOURS = { open: 'gold', inProgress: 'blue', resolved: 'green', closed: 'default' } as const;
 
 export function useTicketSearch(filter: TicketFilter) {
-  return useQuery({
-    queryKey: ['tickets', filter],
-    queryFn: () => callApi('POST /api/tickets/search', { body: filter }),
+  return useApi('POST /api/tickets/search', {
+    body: filter,
     placeholderData: keepPreviousData,
     // Each search for a patient is audited.
     refetchInterval: filter.search === undefined ? REFRESH_MS : false,
@@ -30,7 +29,7 @@ export function useTicketSearch(filter: TicketFilter) {
 }
 
 export function useTicketSettings() {
-  return useQuery({ queryKey: ['ticket-settings'], queryFn: () => callApi('GET /api/ticket-settings') });
+  return useApi('GET /api/ticket-settings');
 }
 
 /** Returns a function that reloads every list and ticket on the page. */

@@ -1,5 +1,5 @@
 /** The tickets of the user's departments, as a list or a board. `#/tickets/<ID>` also opens one of them. */
-import { Button, Checkbox, Empty, Input, Segmented, Select, Table } from 'antd';
+import { Button, Checkbox, Empty, Input, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation, useRoute } from 'wouter';
 import {
@@ -10,9 +10,13 @@ import {
 } from '#firmware-config/schema/tickets.ts';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '#web-admin/auth/model/roles.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TicketFilter, TicketSummary } from '../api.ts';
 import { SLA_EDITORS } from '../model/ticket-rules.ts';
 import { SlaDialog } from './sla-dialog.tsx';
@@ -57,7 +61,7 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
   const departments = directory.departments.filter(({ id }) => isInScope(scope, id));
   const statusOptions = [
     { value: UNCLOSED.join(), label: t('tickets.unclosed') },
-    ...TICKET_STATUSES.map((value) => ({ value, label: t(`ticketStatus.${value}`) })),
+    ...codeOptions(t, 'ticketStatus', TICKET_STATUSES),
     { value: '', label: t('tickets.anyStatus') },
   ];
   return (
@@ -87,22 +91,13 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
           }}
         />
       ) : null}
-      {select(
-        'department',
-        departments.map(({ id, names }) => ({ value: id, label: names[language] })),
-      )}
+      {select('department', namedOptions(departments, language))}
       {select('assignee', [
         { value: account.accountId, label: t('tickets.mine') },
         { value: '', label: t('tickets.unassigned') },
       ])}
-      {select(
-        'type',
-        TICKET_TYPES.map((value) => ({ value, label: t(`ticketType.${value}`) })),
-      )}
-      {select(
-        'priority',
-        TICKET_PRIORITIES.map((value) => ({ value, label: t(`ticketPriority.${value}`) })),
-      )}
+      {select('type', codeOptions(t, 'ticketType', TICKET_TYPES))}
+      {select('priority', codeOptions(t, 'ticketPriority', TICKET_PRIORITIES))}
       <Checkbox
         onChange={({ target }) => {
           set({ isOverdue: target.checked });
@@ -115,8 +110,8 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
 }
 
 function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
-  const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { t, department } = useTranslator();
+  const { settings } = useSite();
   const [page, setPage] = useState(1);
   const query = useTicketSearch({
     ...filter,
@@ -124,43 +119,31 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
     offset: (page - 1) * PAGE_SIZE,
     limit: PAGE_SIZE,
   });
-  const column = (
-    title: string,
-    width: number | undefined,
-    render: (ticket: TicketSummary) => ReactNode,
-  ) => ({
-    title,
-    key: title,
-    ellipsis: true,
-    ...(width === undefined ? {} : { width }),
-    render: (_: unknown, ticket: TicketSummary) => render(ticket),
-  });
-  const columns = [
-    column(t('ticketField.subject'), undefined, (ticket) => (
+  const columns: Column<TicketSummary>[] = [
+    column(t('ticketField.subject'), (ticket) => (
       <a href={linkTo(ticket)}>
         #{ticket.number} {titleOf(t, ticket)}
       </a>
     )),
-    column(t('ticketField.type'), 100, ({ type }) => t(`ticketType.${type}`)),
-    column(t('ticketField.priority'), 80, (ticket) => <PriorityTag ticket={ticket} />),
-    column(t('ticketField.status'), 100, (ticket) => <StatusTag ticket={ticket} />),
-    column(t('ticketField.department'), 115, ({ department }) =>
-      departmentName(directory, department, language),
+    column(t('ticketField.type'), ({ type }) => t(`ticketType.${type}`), { width: 100 }),
+    column(t('ticketField.priority'), (ticket) => <PriorityTag ticket={ticket} />, { width: 80 }),
+    column(t('ticketField.status'), (ticket) => <StatusTag ticket={ticket} />, { width: 100 }),
+    column(t('ticketField.department'), (row) => department(row.department), { width: 115 }),
+    column(t('ticketField.assignee'), ({ assigneeName }) => assigneeName, { width: 100 }),
+    column(
+      t('tickets.created'),
+      ({ createdWallMs }) => minuteText(createdWallMs, settings.zone).slice('2026-'.length),
+      { width: 105 },
     ),
-    column(t('ticketField.assignee'), 100, ({ assigneeName }) => assigneeName),
-    column(t('tickets.created'), 105, ({ createdWallMs }) =>
-      minuteText(createdWallMs, settings.zone).slice('2026-'.length),
-    ),
-    column(t('tickets.due'), 190, (ticket) => <Due ticket={ticket} />),
+    column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 190 }),
   ];
   return (
     <QueryResult query={query}>
       {({ tickets, total }) => (
-        <Table<TicketSummary>
-          size="small"
+        <DataTable<TicketSummary>
           rowKey="ticketId"
-          columns={columns}
-          dataSource={tickets}
+          columns={columns.map((one) => ({ ...one, ellipsis: true }))}
+          rows={tickets}
           pagination={{
             current: page,
             pageSize: PAGE_SIZE,
@@ -169,7 +152,7 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
             showTotal: (count) => t('tickets.total', { count }),
             onChange: setPage,
           }}
-          locale={{ emptyText: <Empty description={t('tickets.none')} /> }}
+          emptyText={<Empty description={t('tickets.none')} />}
         />
       )}
     </QueryResult>
@@ -183,8 +166,7 @@ function BoardColumn({
   readonly filter: TicketFilter;
   readonly status: TicketStatus;
 }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const query = useTicketSearch({ ...filter, statuses: [status], order: 'due', limit: PAGE_SIZE });
   return (
     <section aria-label={t(`ticketStatus.${status}`)}>
@@ -202,7 +184,7 @@ function BoardColumn({
                 </span>
                 <b>{titleOf(t, ticket)}</b>
                 <span className="hint">
-                  {departmentName(directory, ticket.department, language)} ·{' '}
+                  {department(ticket.department)} ·{' '}
                   {ticket.assignee === '' ? t('tickets.unassigned') : ticket.assigneeName}
                 </span>
                 <Due ticket={ticket} />
@@ -233,8 +215,7 @@ export default function TicketsPage(): ReactNode {
   useShortcut('Alt+T', t('tickets.new'), show('new'), mayOpen);
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.tickets')}</h1>
+      <PageHead title={t('nav.tickets')}>
         <span className="row-acts">
           <Segmented
             aria-label={t('tickets.view')}
@@ -254,7 +235,7 @@ export default function TicketsPage(): ReactNode {
             </Button>
           ) : null}
         </span>
-      </div>
+      </PageHead>
       <Filters filter={filter} hasStatus={view === 'list'} onChange={setFilter} />
       {view === 'list' ? (
         <List key={JSON.stringify(filter)} filter={filter} />

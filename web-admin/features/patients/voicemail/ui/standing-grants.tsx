@@ -1,14 +1,19 @@
 /** Plays a message under its department's standing grant, and requests and revokes such grants. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Checkbox, Form, Modal, Popconfirm, Table, Tag } from 'antd';
+import { Checkbox, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { Field } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { ApprovalKeyGuard } from '../../../recording/keys/ui/approval-key.tsx';
 import { RequestCard } from '../../../recording/recordings/ui/request-card.tsx';
@@ -17,7 +22,7 @@ import { useSignRequest } from '../../../recording/recordings/ui/use-sign-reques
 type GrantView = ApiResponse<'GET /api/voicemail-grants'>[number];
 
 export function useStandingGrants() {
-  return useQuery({ queryKey: ['voicemail-grants'], queryFn: () => callApi('GET /api/voicemail-grants') });
+  return useApi('GET /api/voicemail-grants');
 }
 
 function GrantForm(props: {
@@ -30,15 +35,14 @@ function GrantForm(props: {
   const { directory } = useSite();
   const sign = useSignRequest(done);
   const params = { department };
-  const query = useQuery({
+  const query = useApi('GET /api/voicemail-grants/:department/members', {
+    params,
     queryKey: ['voicemail-members', department],
-    queryFn: () => callApi('GET /api/voicemail-grants/:department/members', { params }),
     gcTime: 0,
   });
   return (
     <FormFrame<{ readonly listenerIds?: string[] }>
       title={t('voicemail.grantTitle', { department: departmentName(directory, department, language) })}
-      initial={{}}
       send={({ listenerIds = [] }) =>
         callApi('POST /api/voicemail-grants/:department/requests', { params, body: { listenerIds } }).then(
           sign,
@@ -48,9 +52,9 @@ function GrantForm(props: {
       saveText={t('approval.send')}
     >
       <ApprovalKeyGuard hint={t('grant.signLater')} />
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('voicemail.noMembers')}>
+      <QueryResult query={query} emptyText={t('voicemail.noMembers')}>
         {(members) => (
-          <Form.Item
+          <Field
             name="listenerIds"
             label={t('voicemail.listeners')}
             extra={t('voicemail.listenersHelp')}
@@ -63,7 +67,7 @@ function GrantForm(props: {
                 label: `${displayName} (${name})`,
               }))}
             />
-          </Form.Item>
+          </Field>
         )}
       </QueryResult>
     </FormFrame>
@@ -91,9 +95,8 @@ export function StandingGrants({ close }: { readonly close: () => void }): React
   const { isBusy, notice, send } = useSubmission();
   const [edited, setEdited] = useState<string>();
   const query = useStandingGrants();
-  const requests = useQuery({
-    queryKey: ['voicemail-requests'],
-    queryFn: () => callApi('GET /api/recording-requests', { query: { limit: 100 } }),
+  const requests = useApi('GET /api/recording-requests', {
+    query: { limit: 100 },
     select: (all) => all.filter(({ grant, decisions }) => grant.kind === 'voicemail' && decisions.length > 0),
   });
   const reload = (): void => void Promise.all([query.refetch(), requests.refetch()]);
@@ -101,43 +104,32 @@ export function StandingGrants({ close }: { readonly close: () => void }): React
   const grantOf = (id: string) => query.data?.find(({ department }) => department === id);
   const actions = (department: string): ReactNode => (
     <span className="row-acts">
-      <Button size="small" disabled={isBusy} onClick={() => setEdited(department)}>
+      <SmallButton disabled={isBusy} onClick={() => setEdited(department)}>
         {t(grantOf(department) === undefined ? 'voicemail.request' : 'voicemail.renew')}
-      </Button>
+      </SmallButton>
       {grantOf(department) === undefined ? null : (
-        <Popconfirm
-          title={t('voicemail.revokeSure')}
-          onConfirm={() => {
+        <ConfirmButton
+          size="small"
+          danger
+          label={t('voicemail.revoke')}
+          question={t('voicemail.revokeSure')}
+          onConfirm={() =>
             send(
               () => callApi('DELETE /api/voicemail-grants/:department', { params: { department } }),
               reload,
-            );
-          }}
-        >
-          <Button size="small" danger>
-            {t('voicemail.revoke')}
-          </Button>
-        </Popconfirm>
+            )
+          }
+        />
       )}
     </span>
   );
-  const columns = [
-    {
-      key: 'name',
-      title: t('calls.department'),
-      dataIndex: 'id',
-      render: (id: string) => departmentName(directory, id, language),
-    },
-    {
-      key: 'grant',
-      title: t('voicemail.listeners'),
-      dataIndex: 'id',
-      render: (id: string) => <GrantSummary grant={grantOf(id)} />,
-    },
-    { key: 'actions', title: t('voicemail.actions'), dataIndex: 'id', render: actions },
+  const columns: Column<{ readonly id: string }>[] = [
+    column(t('calls.department'), ({ id }) => departmentName(directory, id, language)),
+    column(t('voicemail.listeners'), ({ id }) => <GrantSummary grant={grantOf(id)} />),
+    column(t('voicemail.actions'), ({ id }) => actions(id)),
   ];
   return (
-    <Modal open width={840} title={t('voicemail.grants')} footer={null} onCancel={close}>
+    <Dialog width={840} title={t('voicemail.grants')} close={close}>
       <p className="hint">{t('voicemail.grantsHelp')}</p>
       {requests.data?.map((one) => (
         <RequestCard key={one.requestId} request={one} done={reload} />
@@ -147,16 +139,8 @@ export function StandingGrants({ close }: { readonly close: () => void }): React
       )}
       {notice}
       <QueryResult query={query}>
-        {() => (
-          <Table
-            size="small"
-            rowKey="id"
-            columns={columns}
-            dataSource={directory.departments}
-            pagination={false}
-          />
-        )}
+        {() => <DataTable rowKey="id" columns={columns} rows={directory.departments} />}
       </QueryResult>
-    </Modal>
+    </Dialog>
   );
 }

@@ -1,14 +1,18 @@
 /** Page that lists the messages of the user's departments. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Empty, Popconfirm, Segmented, Table, Tag } from 'antd';
+import { Empty, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { durationText } from '#web-admin/ui/clock.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
@@ -35,70 +39,52 @@ function Actions({
 }): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { message } = App.useApp();
   const { callId, department, durationMs, callback, handled } = voicemail;
   const mayPlay =
     useStandingGrants().data?.some((one) => one.department === department && one.mayPlay) === true;
   const mayRequest = hasRole(account, ...REQUESTER_ROLES);
-  const markHandled = async (): Promise<void> => {
-    try {
-      await callApi('POST /api/voicemails/:callId/handled', { params: { callId } });
-      void message.success(t('voicemail.marked'));
-    } catch (error) {
-      void message.error(errorText(t, error));
-    }
-    again();
-  };
+  const { send } = useAction({ reload: again });
+  const markHandled = (): void =>
+    send(
+      () => callApi('POST /api/voicemails/:callId/handled', { params: { callId } }),
+      t('voicemail.marked'),
+    );
   return (
     <span className="row-acts">
       {durationMs !== null && (mayPlay || !mayRequest) ? <PlayMessage callId={callId} /> : null}
       {durationMs !== null && !mayPlay && mayRequest ? (
-        <Button size="small" href={`#/recordings/${callId}`}>
-          {t('voicemail.listen')}
-        </Button>
+        <SmallButton href={`#/recordings/${callId}`}>{t('voicemail.listen')}</SmallButton>
       ) : null}
-      <Button size="small" href={`#/tickets/${voicemailTicketId(callId)}`}>
-        {t('voicemail.ticket')}
-      </Button>
+      <SmallButton href={`#/tickets/${voicemailTicketId(callId)}`}>{t('voicemail.ticket')}</SmallButton>
       {handled === null && hasRole(account, ...AGENT_ROLES) ? (
-        <Popconfirm
-          title={t(callback === 'waiting' ? 'voicemail.markAndCancel' : 'voicemail.markSure')}
-          onConfirm={() => void markHandled()}
-        >
-          <Button size="small">{t('voicemail.mark')}</Button>
-        </Popconfirm>
+        <ConfirmButton
+          size="small"
+          label={t('voicemail.mark')}
+          question={t(callback === 'waiting' ? 'voicemail.markAndCancel' : 'voicemail.markSure')}
+          onConfirm={markHandled}
+        />
       ) : null}
     </span>
   );
 }
 
 export default function VoicemailPage(): ReactNode {
-  const { t, language } = useI18n();
-  const { account, settings, directory } = useSite();
-  const [isGranting, setGranting] = useState(false);
+  const { t, dateTime, department } = useTranslator();
+  const { account } = useSite();
   const [list, setList] = useState<'open' | 'handled'>('open');
-  const query = useQuery({
-    queryKey: ['voicemails'],
-    queryFn: () => callApi('GET /api/voicemails'),
-    refetchInterval: REFRESH_MS,
-  });
-  const column = (title: string, render: (voicemail: VoicemailView) => ReactNode) => ({
-    title,
-    key: title,
-    render: (_: unknown, voicemail: VoicemailView) => render(voicemail),
-  });
-  const handledBy = column(t('voicemail.handledBy'), ({ handled }) =>
-    handled === null ? null : `${handled.by} · ${timeText(handled.wallMs, settings.zone, true)}`,
+  const query = useApi('GET /api/voicemails', { refetchInterval: REFRESH_MS });
+  const handledBy = column<VoicemailView>(t('voicemail.handledBy'), ({ handled }) =>
+    handled === null ? null : `${handled.by} · ${dateTime(handled.wallMs)}`,
   );
-  const columns = [
-    column(t('voicemail.time'), ({ wallMs }) => timeText(wallMs, settings.zone, true)),
+  const columns: Column<VoicemailView>[] = [
+    column(t('voicemail.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller }) => (
       <>
         {caller === '' ? t('calls.withheld') : caller}{' '}
         <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
     )),
-    column(t('calls.department'), ({ department }) => departmentName(directory, department, language)),
+    column(t('calls.department'), (row) => department(row.department)),
     column(t('callAudio.duration'), ({ durationMs }) =>
       durationMs === null ? <span className="hint">{t('voicemail.noAudio')}</span> : durationText(durationMs),
     ),
@@ -112,25 +98,13 @@ export default function VoicemailPage(): ReactNode {
   ];
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.voicemail')}</h1>
+      <PageHead title={t('nav.voicemail')}>
         {hasRole(account, ...GRANT_SIGNERS) ? (
-          <Button
-            onClick={() => {
-              setGranting(true);
-            }}
-          >
-            {t('voicemail.grants')}
-          </Button>
+          <DialogButton label={t('voicemail.grants')}>
+            {(close) => <StandingGrants close={close} />}
+          </DialogButton>
         ) : null}
-      </div>
-      {isGranting ? (
-        <StandingGrants
-          close={() => {
-            setGranting(false);
-          }}
-        />
-      ) : null}
+      </PageHead>
       <p className="hint">{t('voicemail.help')}</p>
       <QueryResult query={query}>
         {(lists) => (
@@ -144,13 +118,12 @@ export default function VoicemailPage(): ReactNode {
                 { value: 'handled', label: t('voicemail.handled') },
               ]}
             />
-            <Table<VoicemailView>
-              size="small"
+            <DataTable
               rowKey={({ callId, wallMs }) => `${callId} ${String(wallMs)}`}
               columns={columns}
-              dataSource={lists[list]}
-              pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
-              locale={{ emptyText: <Empty description={t('voicemail.none')} /> }}
+              rows={lists[list]}
+              pageSize={50}
+              emptyText={<Empty description={t('voicemail.none')} />}
             />
           </>
         )}

@@ -1,17 +1,17 @@
 /** Standing notices about set-up mode and the user's own account. */
-import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const SEEN_RESET = 'wardline.seenReset';
 
 export function AccountStrips(): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const { awaits, pendingRoles, checkCode: code = '', reset } = account;
   const isSettingUp = useLivePart(({ snapshot }) =>
     snapshot?.alarms.some((one) => one.code === 'setUpUnfinished'),
@@ -35,17 +35,16 @@ export function AccountStrips(): ReactNode {
         <div className="strip strip-warn" role="note">
           {t('confirmation.wasReset', {
             name: reset.byName,
-            time: timeText(reset.wallMs, settings.zone, true),
+            time: dateTime(reset.wallMs),
           })}{' '}
-          <Button
-            size="small"
+          <SmallButton
             onClick={() => {
               window.localStorage.setItem(SEEN_RESET, String(reset.wallMs));
               setSeenReset(reset.wallMs);
             }}
           >
             {t('confirmation.dismiss')}
-          </Button>
+          </SmallButton>
         </div>
       )}
     </>

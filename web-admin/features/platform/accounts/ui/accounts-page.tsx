@@ -1,15 +1,20 @@
 /** Page for panel accounts and their roles. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Form, Input, Popconfirm, Select, Switch, Table, Tag, Typography } from 'antd';
+import { App, Button, Tag, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '../../login/api.ts';
 import { isApiClient } from '#web-admin/auth/model/roles.ts';
 import { findForbiddenCombination, ROLES, type Role } from '#firmware-config/schema/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { RoleTags, TwoPeopleHelp } from './confirmations.tsx';
@@ -62,21 +67,27 @@ function ResetButton({
   readonly again: () => void;
 }): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const showCode = useShowCode();
   const { accountId, revision } = account;
   const reset = (): void => {
-    callApi('PATCH /api/accounts/:accountId', {
-      params: { accountId },
-      body: { revision, resetSecondFactor: true },
-    })
-      .finally(again)
-      .then(showCode, (error: unknown) => void message.error(errorText(t, error)));
+    send(
+      () =>
+        callApi('PATCH /api/accounts/:accountId', {
+          params: { accountId },
+          body: { revision, resetSecondFactor: true },
+        }).finally(again),
+      showCode,
+    );
   };
   return (
-    <Popconfirm title={t('account.resetSure')} description={t('account.resetHelp')} onConfirm={reset}>
-      <Button size="small">{t('account.reset')}</Button>
-    </Popconfirm>
+    <ConfirmButton
+      size="small"
+      label={t('account.reset')}
+      question={t('account.resetSure')}
+      description={t('account.resetHelp')}
+      onConfirm={reset}
+    />
   );
 }
 
@@ -96,7 +107,6 @@ function AccountForm(props: {
   const { account, close, done } = props;
   const { t, language } = useI18n();
   const { directory } = useSite();
-  const needed = { required: true, message: t('login.needed') };
   const showCode = useShowCode();
   const assigned = (account === undefined ? [] : [...account.roles, ...account.pendingRoles]) as Role[];
   const isOfBefore = (roles: readonly string[]): boolean =>
@@ -112,18 +122,27 @@ function AccountForm(props: {
       send={(values) => save(account, values).then(showCode).finally(done)}
       close={close}
     >
-      <Form.Item name="name" label={t('login.name')} rules={[needed]}>
-        <Input disabled={account !== undefined} maxLength={32} autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="displayName" label={t('first.displayName')} rules={[needed]}>
-        <Input maxLength={64} autoComplete="off" />
-      </Form.Item>
-      <Form.Item
+      <TextField
+        name="name"
+        label={t('login.name')}
+        required
+        disabled={account !== undefined}
+        maxLength={32}
+        autoComplete="off"
+      />
+      <TextField
+        name="displayName"
+        label={t('first.displayName')}
+        required
+        maxLength={64}
+        autoComplete="off"
+      />
+      <SelectField
         name="roles"
         label={t('account.roles')}
         extra={t('account.rolesHelp')}
+        required
         rules={[
-          needed,
           {
             // Mirrors the server's check to give earlier feedback. An account may keep the roles that it already has.
             validator: (_, roles: readonly string[] = []) =>
@@ -132,27 +151,18 @@ function AccountForm(props: {
                 : Promise.resolve(),
           },
         ]}
-      >
-        <Select
-          mode="multiple"
-          options={ROLES.map((role) => ({ value: role, label: codeText(t, 'role', role) }))}
-        />
-      </Form.Item>
-      <Form.Item name="departments" label={t('account.departments')} extra={t('account.departmentsHelp')}>
-        <Select
-          mode="multiple"
-          options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
+        mode="multiple"
+        options={ROLES.map((role) => ({ value: role, label: codeText(t, 'role', role) }))}
+      />
+      <SelectField
+        name="departments"
+        label={t('account.departments')}
+        extra={t('account.departmentsHelp')}
+        mode="multiple"
+        options={namedOptions(directory.departments, language)}
+      />
       {account === undefined ? null : (
-        <Form.Item
-          name="isDisabled"
-          label={t('account.disabled')}
-          extra={t('account.disabledHelp')}
-          valuePropName="checked"
-        >
-          <Switch />
-        </Form.Item>
+        <SwitchField name="isDisabled" label={t('account.disabled')} extra={t('account.disabledHelp')} />
       )}
     </FormFrame>
   );
@@ -168,12 +178,10 @@ function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] 
     .filter(({ roles, isDisabled }) => !isDisabled && findForbiddenCombination(roles).length > 0)
     .map(({ displayName }) => displayName);
   return names.length === 0 ? null : (
-    <Alert
-      showIcon
+    <Notice
       type="warning"
       title={t('account.notSeparated', { names: names.join(', ') })}
       description={t('account.notSeparatedHelp')}
-      className="gap-below"
     />
   );
 }
@@ -187,9 +195,11 @@ function KeyButton({
   readonly again: () => void;
 }): ReactNode {
   const t = useTexts();
-  const { message, modal } = App.useApp();
+  const { modal } = App.useApp();
+  const { send } = useAction();
   const make = (): void => {
-    callApi('POST /api/accounts/:accountId/key', { params: { accountId: account.accountId } }).then(
+    send(
+      () => callApi('POST /api/accounts/:accountId/key', { params: { accountId: account.accountId } }),
       ({ key }) => {
         again();
         void modal.success({
@@ -204,32 +214,30 @@ function KeyButton({
           ),
         });
       },
-      (error: unknown) => void message.error(errorText(t, error)),
     );
   };
   return (
-    <Popconfirm title={t(account.hasKey ? 'account.keyAgainSure' : 'account.keySure')} onConfirm={make}>
-      <Button size="small">{t('account.key')}</Button>
-    </Popconfirm>
+    <ConfirmButton
+      size="small"
+      label={t('account.key')}
+      question={t(account.hasKey ? 'account.keyAgainSure' : 'account.keySure')}
+      onConfirm={make}
+    />
   );
 }
 
 function Accounts(): ReactNode {
   const t = useTexts();
   const { account: own } = useSite();
-  const { message } = App.useApp();
-  const query = useQuery({ queryKey: ['accounts'], queryFn: () => callApi('GET /api/accounts') });
+  const { send } = useAction();
+  const query = useApi('GET /api/accounts');
   const again = (): void => void query.refetch();
   const [shown, setShown] = useState<{ readonly account: AccountView | undefined }>();
   const mayChange = hasRole(own, 'securityAdministrator');
   const revoke = ({ accountId }: AccountView): void => {
-    callApi('POST /api/accounts/:accountId/revoke', { params: { accountId } }).then(
-      () => {
-        void message.success(t('account.revoked'));
-      },
-      (error: unknown) => {
-        void message.error(errorText(t, error));
-      },
+    send(
+      () => callApi('POST /api/accounts/:accountId/revoke', { params: { accountId } }),
+      t('account.revoked'),
     );
   };
   return (
@@ -249,61 +257,37 @@ function Accounts(): ReactNode {
         {(accounts) => (
           <>
             <NotSeparated accounts={accounts} />
-            <Table<AccountView>
-              size="small"
+            <DataTable<AccountView>
               rowKey="accountId"
-              dataSource={[...accounts]}
-              pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+              rows={accounts}
+              pageSize={50}
               columns={[
-                { title: t('login.name'), dataIndex: 'name' },
-                { title: t('first.displayName'), dataIndex: 'displayName' },
-                {
-                  title: t('account.roles'),
-                  dataIndex: 'roles',
-                  render: (_, account) => <RoleTags account={account} />,
-                },
-                {
-                  title: t('account.twoFactor'),
-                  key: 'twoFactor',
-                  render: (_, { hasTotp, passkeys }) =>
-                    [hasTotp ? 'TOTP' : '', passkeys.length > 0 ? t('settings.passkeys') : '']
-                      .filter(Boolean)
-                      .join(' · '),
-                },
-                {
-                  title: t('account.state'),
-                  dataIndex: 'isDisabled',
-                  render: (_, account) => <StateTag account={account} />,
-                },
-                {
-                  title: '',
-                  key: 'act',
-                  render: (_, account) =>
-                    mayChange ? (
-                      <>
-                        <Button
-                          size="small"
-                          onClick={() => {
-                            setShown({ account });
-                          }}
-                        >
-                          {t('account.change')}
-                        </Button>{' '}
-                        <Popconfirm
-                          title={t('account.revokeSure')}
-                          onConfirm={() => {
-                            revoke(account);
-                          }}
-                        >
-                          <Button size="small">{t('account.revoke')}</Button>
-                        </Popconfirm>{' '}
-                        {isApiClient(account.roles) ? <KeyButton account={account} again={again} /> : null}
-                        {isApiClient(account.roles) || account.accountId === own.accountId ? null : (
-                          <ResetButton account={account} again={again} />
-                        )}
-                      </>
-                    ) : null,
-                },
+                column(t('login.name'), 'name'),
+                column(t('first.displayName'), 'displayName'),
+                column(t('account.roles'), (account) => <RoleTags account={account} />),
+                column(t('account.twoFactor'), ({ hasTotp, passkeys }) =>
+                  [hasTotp ? 'TOTP' : '', passkeys.length > 0 ? t('settings.passkeys') : '']
+                    .filter(Boolean)
+                    .join(' · '),
+                ),
+                column(t('account.state'), (account) => <StateTag account={account} />),
+                column('', (account) =>
+                  mayChange ? (
+                    <>
+                      <SmallButton onClick={() => setShown({ account })}>{t('account.change')}</SmallButton>{' '}
+                      <ConfirmButton
+                        size="small"
+                        label={t('account.revoke')}
+                        question={t('account.revokeSure')}
+                        onConfirm={() => revoke(account)}
+                      />{' '}
+                      {isApiClient(account.roles) ? <KeyButton account={account} again={again} /> : null}
+                      {isApiClient(account.roles) || account.accountId === own.accountId ? null : (
+                        <ResetButton account={account} again={again} />
+                      )}
+                    </>
+                  ) : null,
+                ),
               ]}
             />
           </>
@@ -325,10 +309,9 @@ function Accounts(): ReactNode {
 export default function AccountsPage(): ReactNode {
   const t = useTexts();
   return (
-    <>
-      <h1>{t('nav.accounts')}</h1>
+    <Page title={t('nav.accounts')}>
       <TwoPeopleHelp />
       <Accounts />
-    </>
+    </Page>
   );
 }

@@ -1,14 +1,16 @@
 /** A request for two-person approval, with the decisions that the user may make. */
-import { App, Button, Card, Form, Input, Tag } from 'antd';
+import { App, Card, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { mayDecide } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ApprovalView } from '../api.ts';
 
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
@@ -34,14 +36,11 @@ function Refusal({ one, close, done }: DecisionProps & { readonly close: () => v
   return (
     <FormFrame<{ readonly note?: string }>
       title={t('approval.refuse')}
-      initial={{}}
       send={({ note = '' }) => decide(one, 'refuse', note).then(done)}
       close={close}
       saveText={t('approval.refuse')}
     >
-      <Form.Item name="note" label={t('approval.refuseWhy')}>
-        <Input.TextArea rows={3} maxLength={500} autoFocus />
-      </Form.Item>
+      <TextAreaField name="note" label={t('approval.refuseWhy')} rows={3} maxLength={500} autoFocus />
     </FormFrame>
   );
 }
@@ -50,7 +49,6 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const { message } = App.useApp();
-  const [isRefusing, setRefusing] = useState(false);
   /** Disables the buttons until the list shows the outcome. */
   const [isDecided, setDecided] = useState(false);
   const send = (decision: 'approve' | 'withdraw'): void => {
@@ -67,62 +65,31 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
     return (
       <>
         <span className="hint">{t('approval.other')}</span>{' '}
-        <Button
-          size="small"
-          disabled={isDecided}
-          onClick={() => {
-            send('withdraw');
-          }}
-        >
+        <SmallButton disabled={isDecided} onClick={() => send('withdraw')}>
           {t('approval.withdraw')}
-        </Button>
+        </SmallButton>
       </>
     );
   if (!mayDecide(findApprovalRule(one.kind), account.roles)) return null;
   return (
     <>
-      <Button
-        size="small"
-        type="primary"
-        disabled={isDecided}
-        onClick={() => {
-          send('approve');
-        }}
-      >
+      <SmallButton type="primary" disabled={isDecided} onClick={() => send('approve')}>
         {t('approval.approve')}
-      </Button>{' '}
-      <Button
-        size="small"
-        danger
-        disabled={isDecided}
-        onClick={() => {
-          setRefusing(true);
-        }}
-      >
-        {t('approval.refuse')}
-      </Button>
-      {isRefusing ? (
-        <Refusal
-          one={one}
-          done={done}
-          close={() => {
-            setRefusing(false);
-          }}
-        />
-      ) : null}
+      </SmallButton>{' '}
+      <DialogButton size="small" danger disabled={isDecided} label={t('approval.refuse')}>
+        {(close) => <Refusal one={one} done={done} close={close} />}
+      </DialogButton>
     </>
   );
 }
 
 export function Approval({ one, done }: DecisionProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const action = findApprovalRule(one.kind);
   const isOfNode = action?.about === 'node';
   const isOverride = one.kind === 'consoleOverride';
   const roles = action?.approvers.map((role) => codeText(t, 'role', role)).join(', ') ?? '';
   const subject = isOfNode ? one.subject.toUpperCase() : one.subject;
-  const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   return (
     <Card size="small" className="gap-below">
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
@@ -134,9 +101,9 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
       )}
       <p>{isOverride ? t('approval.overrideHelp') : codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">
-        {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}
+        {t('approval.by', { name: one.requestedByName, time: dateTime(one.requestedWallMs) })}
         {(one.state === 'pending' || one.isUsable) && !isOverride
-          ? ` · ${t('approval.until', { time: at(one.expiresWallMs) })}`
+          ? ` · ${t('approval.until', { time: dateTime(one.expiresWallMs) })}`
           : ''}
         {one.decidedByName === null ? '' : ` · ${t('approval.decidedBy', { name: one.decidedByName })}`}
       </p>

@@ -1,11 +1,15 @@
 /** The accounts that await confirmation or review, and the explanation of the two-person rule. */
-import { Alert, Button, Collapse, Form, Input, Table, Tag } from 'antd';
+import { Collapse, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '../../login/api.ts';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 import type { WaitingAccount } from '../api.ts';
@@ -53,7 +57,6 @@ function ConfirmDialog({
   return (
     <FormFrame<{ readonly checkCode: string }>
       title={t('confirmation.of', { name })}
-      initial={{}}
       send={(body) => callApi('POST /api/accounts/:accountId/confirmation', { params: { accountId }, body })}
       close={close}
       saveText={t('confirmation.confirm')}
@@ -62,13 +65,14 @@ function ConfirmDialog({
         {account.name} <RoleTags account={account} />
       </p>
       <p>{t('confirmation.ask', { name })}</p>
-      <Form.Item
+      <TextField
         name="checkCode"
         label={t('confirmation.checkCode')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Input autoComplete="off" autoFocus maxLength={20} />
-      </Form.Item>
+        required
+        autoComplete="off"
+        autoFocus
+        maxLength={20}
+      />
     </FormFrame>
   );
 }
@@ -97,9 +101,9 @@ export function Confirmations(props: {
     if (remaining.every(({ accountId }) => accountId !== own.accountId))
       return t('confirmation.waitingFor', { names: namesOf(remaining) });
     return (
-      <Button size="small" type="primary" onClick={() => setConfirming(account)}>
+      <SmallButton type="primary" onClick={() => setConfirming(account)}>
         {t('confirmation.confirm')}
-      </Button>
+      </SmallButton>
     );
   };
   const section = (awaits: NonNullable<AccountView['awaits']>): ReactNode => {
@@ -109,24 +113,20 @@ export function Confirmations(props: {
       <section className="gap-below">
         <h2>{t(`confirmation.list.${awaits}`)}</h2>
         <p className="hint">{t(`confirmation.list.${awaits}.help`)}</p>
-        <Table<WaitingAccount>
-          size="small"
+        <DataTable<WaitingAccount>
           rowKey={({ account }) => account.accountId}
-          dataSource={rows}
-          pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+          rows={rows}
+          pageSize={10}
           columns={[
-            {
-              title: t('first.displayName'),
-              render: (_, { account }) => `${account.displayName} (${account.name})`,
-            },
-            { title: t('account.roles'), render: (_, { account }) => <RoleTags account={account} /> },
-            { title: t('confirmation.sponsors'), render: (_, { sponsors }) => sponsors.join(', ') },
-            {
-              title: t('confirmation.votes'),
-              render: (_, { voters, votesNeeded }) =>
+            column(t('first.displayName'), ({ account }) => `${account.displayName} (${account.name})`),
+            column(t('account.roles'), ({ account }) => <RoleTags account={account} />),
+            column(t('confirmation.sponsors'), ({ sponsors }) => sponsors.join(', ')),
+            column(
+              t('confirmation.votes'),
+              ({ voters, votesNeeded }) =>
                 `${String(voters.length)}/${String(votesNeeded)} ${namesOf(voters)}`,
-            },
-            { title: t('confirmation.next'), width: '34%', render: (_, one) => nextStepOf(one) },
+            ),
+            column(t('confirmation.next'), nextStepOf, { width: '34%' }),
           ]}
         />
       </section>
@@ -134,9 +134,7 @@ export function Confirmations(props: {
   };
   return (
     <>
-      {confirmers.length < 2 ? (
-        <Alert showIcon type="warning" className="gap-below" title={t('confirmation.alone')} />
-      ) : null}
+      {confirmers.length < 2 ? <Notice type="warning" title={t('confirmation.alone')} /> : null}
       {section('confirmation')}
       {section('review')}
       {hasSpeech ? section('transcripts') : null}

@@ -1,15 +1,18 @@
 /** Searches the alert history. */
-import { Button, DatePicker, Form, Input, Select, Table } from 'antd';
-import dayjs from 'dayjs';
+import { Form } from 'antd';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { OptionalDaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Alert } from '../api.ts';
 import { Acknowledgement } from './acknowledgement.tsx';
 import { useAlarmWords } from './use-alarm-words.ts';
@@ -36,34 +39,23 @@ function Deliveries({ deliveries }: Pick<Alert, 'deliveries'>): ReactNode {
 }
 
 function AlertTable({ alerts }: { readonly alerts: readonly Alert[] }): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const wordsOf = useAlarmWords();
   return (
-    <Table<Alert>
-      size="small"
+    <DataTable<Alert>
       rowKey="alertId"
-      pagination={false}
-      dataSource={alerts}
+      rows={alerts}
       columns={[
-        {
-          title: t('alerts.severity'),
-          render: (_, { severity }) => (
-            <b className={severity === 'critical' ? 'bad-text' : undefined}>{t(`alertEvent.${severity}`)}</b>
-          ),
-        },
-        { title: t('alerts.alarm'), render: (_, alert) => wordsOf(alert).title },
-        { title: t('alerts.raised'), render: (_, { raisedWallMs }) => timeText(raisedWallMs, zone, true) },
-        {
-          title: t('alerts.cleared'),
-          render: (_, { clearedWallMs }) =>
-            clearedWallMs === null ? <b>{t('alerts.open')}</b> : timeText(clearedWallMs, zone, true),
-        },
-        {
-          title: t('alerts.delivery'),
-          render: (_, { deliveries }) => <Deliveries deliveries={deliveries} />,
-        },
-        { title: t('alerts.acknowledgement'), render: (_, alert) => <Acknowledgement alert={alert} /> },
+        column(t('alerts.severity'), ({ severity }) => (
+          <b className={severity === 'critical' ? 'bad-text' : undefined}>{t(`alertEvent.${severity}`)}</b>
+        )),
+        column(t('alerts.alarm'), (alert) => wordsOf(alert).title),
+        column(t('alerts.raised'), ({ raisedWallMs }) => dateTime(raisedWallMs)),
+        column(t('alerts.cleared'), ({ clearedWallMs }) =>
+          clearedWallMs === null ? <b>{t('alerts.open')}</b> : dateTime(clearedWallMs),
+        ),
+        column(t('alerts.delivery'), ({ deliveries }) => <Deliveries deliveries={deliveries} />),
+        column(t('alerts.acknowledgement'), (alert) => <Acknowledgement alert={alert} />),
       ]}
     />
   );
@@ -84,52 +76,36 @@ export function AlertHistory(): ReactNode {
     };
     return callApi('GET /api/alerts', { query });
   };
-  const { query, found, isWhole, readOlder } = useLongList(['alerts', wanted], read, (one) => one.alertId);
+  const list = useLongList(['alerts', wanted], read, (one) => one.alertId);
   const search = (next: SearchValues): void => {
-    if (JSON.stringify(next) === JSON.stringify(wanted)) void query.refetch();
+    if (JSON.stringify(next) === JSON.stringify(wanted)) void list.query.refetch();
     else setWanted(next);
   };
   return (
     <>
       <Form<SearchValues> name="alerts" layout="inline" onFinish={search} className="gap-below">
-        <Form.Item
-          name="days"
-          label={t('records.days')}
-          getValueProps={(days: Days | undefined) => ({ value: days?.map((day) => dayjs(day)) })}
-          getValueFromEvent={(value: unknown, days: Days) => (value === null ? undefined : days)}
-        >
-          <DatePicker.RangePicker className="input-days" format="YYYY-MM-DD" />
-        </Form.Item>
-        <Form.Item name="severity" label={t('alerts.severity')}>
-          <Select
-            allowClear
-            className="select-short"
-            options={(['critical', 'warning'] as const).map((value) => ({
-              value,
-              label: t(`alertEvent.${value}`),
-            }))}
-          />
-        </Form.Item>
-        <Form.Item name="text">
-          <Input
-            allowClear
-            maxLength={100}
-            aria-label={t('alerts.search')}
-            placeholder={t('alerts.search')}
-          />
-        </Form.Item>
-        <Button type="primary" htmlType="submit">
-          {t('records.search')}
-        </Button>
+        <Field name="days" label={t('records.days')}>
+          <OptionalDaysPicker />
+        </Field>
+        <SelectField
+          name="severity"
+          label={t('alerts.severity')}
+          allowClear
+          className="select-short"
+          options={codeOptions(t, 'alertEvent', ['critical', 'warning'])}
+        />
+        <TextField
+          name="text"
+          allowClear
+          maxLength={100}
+          aria-label={t('alerts.search')}
+          placeholder={t('alerts.search')}
+        />
+        <SubmitButton>{t('records.search')}</SubmitButton>
       </Form>
-      <QueryResult query={query} isEmpty={(alerts) => alerts.length === 0} emptyText={t('alerts.none')}>
-        {() => (
-          <>
-            <AlertTable alerts={found} />
-            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('alerts.none')}>
+        <AlertTable alerts={list.found} />
+      </LongListResult>
     </>
   );
 }

@@ -2,6 +2,7 @@
 import { Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { CHANNEL_VIEWERS } from '../model/roles.ts';
 import { AlertHistory } from './alert-history.tsx';
@@ -13,10 +14,8 @@ export default function AlertsPage(): ReactNode {
   const history = { key: 'history', label: t('alerts.history'), children: <AlertHistory /> };
   const channels = { key: 'channels', label: t('channels.title'), children: <ChannelList /> };
   return (
-    <>
-      <h1>{t('nav.alerts')}</h1>
-      <p className="hint">{t('alerts.help')}</p>
+    <Page title={t('nav.alerts')} help={t('alerts.help')}>
       <Tabs destroyOnHidden items={hasRole(account, ...CHANNEL_VIEWERS) ? [history, channels] : [history]} />
-    </>
+    </Page>
   );
 }

@@ -1,9 +1,20 @@
 /** The dialog that adds or edits an alert channel. */
-import { Alert, Col, Form, Input, InputNumber, Radio, Row, Select, Switch } from 'antd';
+import { Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
+import {
+  IntegerField,
+  PasswordField,
+  RadioField,
+  SelectField,
+  SwitchField,
+  TextAreaField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import type { ChannelInput, ChannelView } from '../api.ts';
 
 const KINDS = ['email', 'sms', 'webhook', 'wecom', 'dingtalk'] as const;
@@ -30,41 +41,21 @@ function MailFields({ kept }: { readonly kept: string | undefined }): ReactNode 
   ];
   return (
     <Row gutter={12}>
-      <Col span={12}>
-        <Form.Item name="host" label={t('channels.host')}>
-          <Input placeholder="smtp.example.org" />
-        </Form.Item>
-      </Col>
-      <Col span={5}>
-        <Form.Item name="port" label={t('channels.port')}>
-          <InputNumber precision={0} />
-        </Form.Item>
-      </Col>
-      <Col span={7}>
-        <Form.Item name="security" label={t('channels.security')}>
-          <Select options={securities} />
-        </Form.Item>
-      </Col>
-      <Col span={12}>
-        <Form.Item name="username" label={t('channels.username')}>
-          <Input autoComplete="off" />
-        </Form.Item>
-      </Col>
-      <Col span={12}>
-        <Form.Item name="password" label={t('channels.password')} extra={kept}>
-          <Input.Password autoComplete="new-password" />
-        </Form.Item>
-      </Col>
-      <Col span={12}>
-        <Form.Item name="from" label={t('channels.from')}>
-          <Input placeholder="wardline@example.org" />
-        </Form.Item>
-      </Col>
-      <Col span={12}>
-        <Form.Item name="to" label={t('channels.to')}>
-          <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
-        </Form.Item>
-      </Col>
+      <TextField span={12} name="host" label={t('channels.host')} placeholder="smtp.example.org" />
+      <IntegerField span={5} name="port" label={t('channels.port')} />
+      <SelectField span={7} name="security" label={t('channels.security')} options={securities} />
+      <TextField span={12} name="username" label={t('channels.username')} autoComplete="off" />
+      <PasswordField span={12} name="password" label={t('channels.password')} extra={kept} />
+      <TextField span={12} name="from" label={t('channels.from')} placeholder="wardline@example.org" />
+      <SelectField
+        span={12}
+        name="to"
+        label={t('channels.to')}
+        mode="tags"
+        open={false}
+        suffix={null}
+        tokenSeparators={[',', ';', ' ', '，', '；']}
+      />
     </Row>
   );
 }
@@ -77,17 +68,15 @@ function WebhookFields(props: {
   const t = useTexts();
   return (
     <>
-      {kind === 'webhook' ? null : (
-        <Alert type="info" showIcon className="gap-below" title={t('channels.untested')} />
-      )}
-      <Form.Item name="url" label={t('channels.url')} extra={kept}>
-        <Input autoComplete="off" placeholder="https://" />
-      </Form.Item>
-      {kind === 'wecom' ? null : (
-        <Form.Item name="secret" label={t('channels.secret')} extra={kept}>
-          <Input.Password autoComplete="new-password" />
-        </Form.Item>
-      )}
+      {kind === 'webhook' ? null : <Notice type="info" title={t('channels.untested')} />}
+      <TextField
+        name="url"
+        label={t('channels.url')}
+        extra={kept}
+        autoComplete="off"
+        placeholder="https://"
+      />
+      {kind === 'wecom' ? null : <PasswordField name="secret" label={t('channels.secret')} extra={kept} />}
     </>
   );
 }
@@ -125,50 +114,40 @@ export function ChannelForm(props: {
       send={send}
       close={close}
     >
-      <Form.Item name="kind" label={t('channels.kind')}>
-        <Radio.Group
-          optionType="button"
-          buttonStyle="solid"
-          disabled={saved !== undefined}
-          options={KINDS.map((value) => ({ value, label: t(`channelKind.${value}`) }))}
-        />
-      </Form.Item>
-      <Form.Item name="name" label={t('channels.name')}>
-        <Input maxLength={60} />
-      </Form.Item>
+      <RadioField
+        name="kind"
+        label={t('channels.kind')}
+        optionType="button"
+        buttonStyle="solid"
+        disabled={saved !== undefined}
+        options={codeOptions(t, 'channelKind', KINDS)}
+      />
+      <TextField name="name" label={t('channels.name')} maxLength={60} />
       {kind === 'sms' ? (
-        <Form.Item name="numbers" label={t('sms.number')} extra={t('channels.smsHelp')}>
-          <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
-        </Form.Item>
+        <SelectField
+          name="numbers"
+          label={t('sms.number')}
+          extra={t('channels.smsHelp')}
+          mode="tags"
+          open={false}
+          suffix={null}
+          tokenSeparators={[',', ';', ' ', '，', '；']}
+        />
       ) : (
         <>
           {kind === 'email' ? <MailFields kept={kept} /> : <WebhookFields kind={kind} kept={kept} />}
-          <Form.Item name="caCertificate" label={t('channels.caCertificate')}>
-            <Input.TextArea rows={1} />
-          </Form.Item>
+          <TextAreaField name="caCertificate" label={t('channels.caCertificate')} rows={1} />
         </>
       )}
       <Row gutter={12}>
-        <Col span={10}>
-          <Form.Item name="severity" label={t('channels.severity')}>
-            <Select
-              options={(['warning', 'critical'] as const).map((value) => ({
-                value,
-                label: t(`channels.severity.${value}`),
-              }))}
-            />
-          </Form.Item>
-        </Col>
-        <Col span={9}>
-          <Form.Item name="language" label={t('channels.language')}>
-            <Select options={LANGUAGES} />
-          </Form.Item>
-        </Col>
-        <Col span={5}>
-          <Form.Item name="isEnabled" label={t('channels.isEnabled')}>
-            <Switch />
-          </Form.Item>
-        </Col>
+        <SelectField
+          span={10}
+          name="severity"
+          label={t('channels.severity')}
+          options={codeOptions(t, 'channels.severity', ['warning', 'critical'])}
+        />
+        <SelectField span={9} name="language" label={t('channels.language')} options={LANGUAGES} />
+        <SwitchField span={5} name="isEnabled" label={t('channels.isEnabled')} />
       </Row>
     </FormFrame>
   );

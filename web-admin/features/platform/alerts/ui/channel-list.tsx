@@ -1,15 +1,16 @@
 /** Lists the alert channels with their delivery state, and lets an operator change and test them. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Popconfirm, Space, Table } from 'antd';
+import { Alert, Button, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ChannelView } from '../api.ts';
 import { ChannelForm } from './channel-form.tsx';
 
@@ -21,8 +22,7 @@ interface Test {
 const REFRESH_MS = 5000;
 
 function ChannelState({ channel }: { readonly channel: ChannelView }): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const { isEnabled, problem, pending, lastSentWallMs } = channel;
   if (!isEnabled) return t('channels.disabled');
   if (problem !== null)
@@ -36,7 +36,7 @@ function ChannelState({ channel }: { readonly channel: ChannelView }): ReactNode
     );
   return lastSentWallMs === null
     ? t('channels.idle')
-    : t('channels.lastSent', { time: timeText(lastSentWallMs, zone, true) });
+    : t('channels.lastSent', { time: dateTime(lastSentWallMs) });
 }
 
 function TestResults({ channel, results }: Test): ReactNode {
@@ -63,12 +63,8 @@ function TestResults({ channel, results }: Test): ReactNode {
 
 export function ChannelList(): ReactNode {
   const t = useTexts();
-  const mayEdit = hasRole(useSite().account, ...OPERATOR_ROLES);
-  const query = useQuery({
-    queryKey: ['alert-channels'],
-    queryFn: () => callApi('GET /api/alert-channels'),
-    refetchInterval: REFRESH_MS,
-  });
+  const mayEdit = useHasRole(...OPERATOR_ROLES);
+  const query = useApi('GET /api/alert-channels', { refetchInterval: REFRESH_MS });
   const [editing, setEditing] = useState<{ readonly saved?: ChannelView }>();
   const [test, setTest] = useState<Test>();
   const { isBusy, notice, send } = useSubmission();
@@ -90,19 +86,16 @@ export function ChannelList(): ReactNode {
       send(() => callApi('DELETE /api/alert-channels/:channelId', { params }), reload);
     return (
       <Space>
-        <Button
-          size="small"
-          loading={isBusy && test?.channel.channelId === channel.channelId}
-          onClick={sendTest}
-        >
+        <SmallButton loading={isBusy && test?.channel.channelId === channel.channelId} onClick={sendTest}>
           {t('channels.test')}
-        </Button>
-        <Button size="small" onClick={() => setEditing({ saved: channel })}>
-          {t('channels.edit')}
-        </Button>
-        <Popconfirm title={t('channels.deleteSure')} onConfirm={remove}>
-          <Button size="small">{t('channels.delete')}</Button>
-        </Popconfirm>
+        </SmallButton>
+        <SmallButton onClick={() => setEditing({ saved: channel })}>{t('channels.edit')}</SmallButton>
+        <ConfirmButton
+          size="small"
+          label={t('channels.delete')}
+          question={t('channels.deleteSure')}
+          onConfirm={remove}
+        />
       </Space>
     );
   };
@@ -113,27 +106,19 @@ export function ChannelList(): ReactNode {
           {t('channels.add')}
         </Button>
       ) : null}
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('channels.none')}>
-        {(channels) => (
-          <Table<ChannelView>
-            size="small"
-            rowKey="channelId"
-            pagination={false}
-            dataSource={channels}
-            columns={[
-              { title: t('channels.name'), dataIndex: 'name' },
-              { title: t('channels.kind'), render: (_, { kind }) => t(`channelKind.${kind}`) },
-              { title: t('channels.destination'), render: (_, { to, origin }) => to?.join(', ') ?? origin },
-              {
-                title: t('channels.severity'),
-                render: (_, { severity }) => t(`channels.severity.${severity}`),
-              },
-              { title: t('channels.state'), render: (_, channel) => <ChannelState channel={channel} /> },
-              { title: t('channels.actions'), hidden: !mayEdit, render: (_, channel) => actionsOf(channel) },
-            ]}
-          />
-        )}
-      </QueryResult>
+      <QueryTable<ChannelView>
+        query={query}
+        emptyText={t('channels.none')}
+        rowKey="channelId"
+        columns={[
+          column(t('channels.name'), 'name'),
+          column(t('channels.kind'), ({ kind }) => t(`channelKind.${kind}`)),
+          column(t('channels.destination'), ({ to, origin }) => to?.join(', ') ?? origin),
+          column(t('channels.severity'), ({ severity }) => t(`channels.severity.${severity}`)),
+          column(t('channels.state'), (channel) => <ChannelState channel={channel} />),
+          column(t('channels.actions'), actionsOf, { hidden: !mayEdit }),
+        ]}
+      />
       {notice}
       {test === undefined ? null : <TestResults {...test} />}
       {editing === undefined ? null : <ChannelForm saved={editing.saved} close={reload} />}

@@ -3,6 +3,7 @@ import { Empty, Input, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { AuditSearch } from './audit-search.tsx';
 import { RecordingAccesses } from './recording-accesses.tsx';
 import { Verification } from './verification.tsx';
@@ -41,14 +42,13 @@ export default function AuditPage(): ReactNode {
     { key: 'verification', label: t('auditPage.verification'), children: <Verification /> },
   ];
   return (
-    <>
-      <h1>{t('auditPage.title')}</h1>
+    <Page title={t('auditPage.title')}>
       <Tabs
         destroyOnHidden
         activeKey={items.find(({ key }) => key === tab)?.key ?? 'search'}
         onChange={(key) => navigate(`/audit/${key}`)}
         items={items}
       />
-    </>
+    </Page>
   );
 }

@@ -1,14 +1,15 @@
 /** Searches the audit logs of all nodes. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, DatePicker, Form, Input, Select } from 'antd';
-import dayjs from 'dayjs';
+import { Form, Select } from 'antd';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { OptionalDaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { Field, TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import type { AuditEntryView } from '../api.ts';
@@ -29,10 +30,7 @@ const ACTIONS = Object.keys(getInstalled().messages.zh).flatMap(
 
 function SearchForm({ search }: { readonly search: (wanted: SearchValues) => void }): ReactNode {
   const t = useTexts();
-  const { data: actors = [] } = useQuery({
-    queryKey: ['auditActors'],
-    queryFn: () => callApi('GET /api/audit/actors'),
-  });
+  const { data: actors = [] } = useApi('GET /api/audit/actors');
   const select = (options: { readonly value: string; readonly label: string }[]): ReactNode => (
     <Select
       allowClear
@@ -44,15 +42,10 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
   );
   return (
     <Form<SearchValues> name="audit" layout="inline" onFinish={search} className="gap-below form-wrapped">
-      <Form.Item
-        name="days"
-        label={t('records.days')}
-        getValueProps={(days: Days | undefined) => ({ value: days?.map((day) => dayjs(day)) })}
-        getValueFromEvent={(value: unknown, days: Days) => (value === null ? undefined : days)}
-      >
-        <DatePicker.RangePicker className="input-days" format="YYYY-MM-DD" />
-      </Form.Item>
-      <Form.Item name="actor" label={t('auditPage.actor')}>
+      <Field name="days" label={t('records.days')}>
+        <OptionalDaysPicker />
+      </Field>
+      <Field name="actor" label={t('auditPage.actor')}>
         {select([
           ...actors.map(({ accountId, name, displayName }) => ({
             value: accountId,
@@ -60,21 +53,23 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
           })),
           { value: 'root', label: 'root' },
         ])}
-      </Form.Item>
-      <Form.Item name="action" label={t('auditPage.action')}>
+      </Field>
+      <Field name="action" label={t('auditPage.action')}>
         {select(ACTIONS.map((value) => ({ value, label: codeText(t, 'audit', value) })))}
-      </Form.Item>
-      <Form.Item name="subject" label={t('auditPage.subject')}>
-        <Input allowClear maxLength={200} placeholder={t('auditPage.subjectHelp')} />
-      </Form.Item>
-      <Form.Item name="outcome" label={t('auditPage.outcome')}>
+      </Field>
+      <TextField
+        name="subject"
+        label={t('auditPage.subject')}
+        allowClear
+        maxLength={200}
+        placeholder={t('auditPage.subjectHelp')}
+      />
+      <Field name="outcome" label={t('auditPage.outcome')}>
         {select(
           ['done', 'refused', 'failed'].map((value) => ({ value, label: codeText(t, 'outcome', value) })),
         )}
-      </Form.Item>
-      <Button type="primary" htmlType="submit">
-        {t('records.search')}
-      </Button>
+      </Field>
+      <SubmitButton>{t('records.search')}</SubmitButton>
     </Form>
   );
 }
@@ -94,27 +89,18 @@ export function AuditSearch(): ReactNode {
     };
     return callApi('GET /api/audit', { query });
   };
-  const { query, found, isWhole, readOlder } = useLongList(['audit', wanted], read, placeOf);
+  const list = useLongList(['audit', wanted], read, placeOf);
   return (
     <>
       <SearchForm
         search={(next) => {
-          if (JSON.stringify(next) === JSON.stringify(wanted)) void query.refetch();
+          if (JSON.stringify(next) === JSON.stringify(wanted)) void list.query.refetch();
           else setWanted(next);
         }}
       />
-      <QueryResult
-        query={query}
-        isEmpty={(entries) => entries.length === 0}
-        emptyText={t('auditPage.noEntries')}
-      >
-        {() => (
-          <>
-            <EntryTable entries={found} />
-            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('auditPage.noEntries')}>
+        <EntryTable entries={list.found} />
+      </LongListResult>
     </>
   );
 }

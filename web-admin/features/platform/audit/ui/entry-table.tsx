@@ -1,9 +1,11 @@
 /** A list of audit entries, which marks those that cannot be trusted. */
-import { Alert, Table, Tag } from 'antd';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AuditEntryView } from '../api.ts';
 import { describeAudit } from '../model/describe-audit.ts';
@@ -19,53 +21,34 @@ export function EntryTable({ entries }: { readonly entries: readonly AuditEntryV
   return (
     <>
       {entries.every(({ isSigned }) => isSigned) ? null : (
-        <Alert showIcon type="error" title={t('auditPage.someUnsigned')} className="gap-below" />
+        <Notice type="error" title={t('auditPage.someUnsigned')} />
       )}
-      <Table<AuditEntryView>
-        size="small"
+      <DataTable<AuditEntryView>
         rowKey={placeOf}
-        dataSource={entries}
-        pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+        rows={entries}
+        pageSize={50}
         columns={[
-          {
-            title: t('auditPage.time'),
-            key: 'time',
-            width: 170,
-            render: (_, { wallMs }) => timeText(wallMs, settings.zone, true),
-          },
-          {
-            title: t('auditPage.actor'),
-            key: 'actor',
-            render: (_, { actor, actorName, action }) =>
-              actor === '' && action !== 'login' ? t('auditPage.system') : actorName,
-          },
-          {
-            title: t('auditPage.action'),
-            key: 'action',
-            render: (_, { action, detail }) => (
-              <>
-                {codeText(t, 'audit', action)}
-                {describeAudit(detail, translator).map((line) => (
-                  <div key={line} className="hint wrap-anywhere">
-                    {line}
-                  </div>
-                ))}
-              </>
-            ),
-          },
-          { title: t('auditPage.subject'), dataIndex: 'subject', className: 'wrap-anywhere' },
-          {
-            title: t('auditPage.outcome'),
-            key: 'outcome',
-            render: (_, { outcome }) => (
-              <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
-            ),
-          },
-          {
-            title: t('auditPage.entry'),
-            key: 'entry',
-            width: 190,
-            render: (_, { logId, index, node, isSigned }) => (
+          column(t('auditPage.time'), ({ wallMs }) => timeText(wallMs, settings.zone, true), { width: 170 }),
+          column(t('auditPage.actor'), ({ actor, actorName, action }) =>
+            actor === '' && action !== 'login' ? t('auditPage.system') : actorName,
+          ),
+          column(t('auditPage.action'), ({ action, detail }) => (
+            <>
+              {codeText(t, 'audit', action)}
+              {describeAudit(detail, translator).map((line) => (
+                <div key={line} className="hint wrap-anywhere">
+                  {line}
+                </div>
+              ))}
+            </>
+          )),
+          column(t('auditPage.subject'), 'subject', { className: 'wrap-anywhere' }),
+          column(t('auditPage.outcome'), ({ outcome }) => (
+            <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
+          )),
+          column(
+            t('auditPage.entry'),
+            ({ logId, index, node, isSigned }) => (
               <span title={t('auditPage.place', { logId, index })}>
                 {node.toUpperCase()} #{index}{' '}
                 {isSigned ? (
@@ -75,7 +58,8 @@ export function EntryTable({ entries }: { readonly entries: readonly AuditEntryV
                 )}
               </span>
             ),
-          },
+            { width: 190 },
+          ),
         ]}
       />
     </>

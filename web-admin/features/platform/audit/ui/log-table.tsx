@@ -1,10 +1,10 @@
 /** The result of a verification for each log, with its verified head and its co-signers. */
-import { Table, Tag, Typography } from 'antd';
+import { Tag, Typography } from 'antd';
 import type { ReactNode } from 'react';
 import type { AuditReport, LogReport } from '#cluster/audit/audit-port.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const ROOT_DIGITS_SHOWN = 16;
 
@@ -30,69 +30,52 @@ export function LogTable(props: {
   readonly actionsOf?: (log: LogReport) => ReactNode;
 }): ReactNode {
   const { report, actionsOf } = props;
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const headText = ({ size, wallMs }: { readonly size: number; readonly wallMs: number }): string =>
-    `${t('auditPage.size', { size })} · ${timeText(wallMs, settings.zone, true)}`;
+    `${t('auditPage.size', { size })} · ${dateTime(wallMs)}`;
   return (
     <>
-      <Table<LogReport>
-        size="small"
+      <DataTable<LogReport>
         rowKey="logId"
         className="gap-above"
-        dataSource={report.logs}
-        pagination={false}
+        rows={report.logs}
         scroll={{ x: 'max-content' }}
         columns={[
-          {
-            title: t('auditPage.log'),
-            key: 'log',
-            render: (_, { logId }) => (
+          column(t('auditPage.log'), ({ logId }) => (
+            <>
+              {signerText(t, `admin.${logId.split('-')[0] ?? ''}`)}
+              <div className="hint">{logId}</div>
+            </>
+          )),
+          column(t('auditPage.outcome'), (log) => (
+            <>
+              <Result problem={log.problem} /> {actionsOf?.(log)}
+            </>
+          )),
+          column(t('auditPage.head'), ({ verifiedHead: head, sm2 }) =>
+            head === null ? null : (
               <>
-                {signerText(t, `admin.${logId.split('-')[0] ?? ''}`)}
-                <div className="hint">{logId}</div>
+                <div>{headText(head)}</div>
+                <Typography.Text className="code" copyable={{ text: head.rootHash }}>
+                  {head.rootHash.slice(0, ROOT_DIGITS_SHOWN)}…
+                </Typography.Text>
+                {sm2 === undefined ? null : (
+                  <div>
+                    {t('cryptoProfile.sm2Signed')} <span className="hint">{headText(sm2)}</span>
+                  </div>
+                )}
               </>
             ),
-          },
-          {
-            title: t('auditPage.outcome'),
-            key: 'result',
-            render: (_, log) => (
-              <>
-                <Result problem={log.problem} /> {actionsOf?.(log)}
-              </>
-            ),
-          },
-          {
-            title: t('auditPage.head'),
-            key: 'head',
-            render: (_, { verifiedHead: head, sm2 }) =>
-              head === null ? null : (
-                <>
-                  <div>{headText(head)}</div>
-                  <Typography.Text className="code" copyable={{ text: head.rootHash }}>
-                    {head.rootHash.slice(0, ROOT_DIGITS_SHOWN)}…
-                  </Typography.Text>
-                  {sm2 === undefined ? null : (
-                    <div>
-                      {t('cryptoProfile.sm2Signed')} <span className="hint">{headText(sm2)}</span>
-                    </div>
-                  )}
-                </>
-              ),
-          },
-          {
-            title: t('auditPage.cosigners'),
-            key: 'cosigners',
-            render: (_, { cosigners }) =>
-              cosigners.length === 0
-                ? t('auditPage.noCosigner')
-                : cosigners.map((one) => (
-                    <div key={one.name}>
-                      {signerText(t, one.name)} <span className="hint">{headText(one)}</span>
-                    </div>
-                  )),
-          },
+          ),
+          column(t('auditPage.cosigners'), ({ cosigners }) =>
+            cosigners.length === 0
+              ? t('auditPage.noCosigner')
+              : cosigners.map((one) => (
+                  <div key={one.name}>
+                    {signerText(t, one.name)} <span className="hint">{headText(one)}</span>
+                  </div>
+                )),
+          ),
         ]}
       />
       {report.unreachable.length === 0 ? null : (

@@ -1,13 +1,9 @@
 /** Shows who has accessed a call's recording, and the verified heads that make the list complete. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { EntryTable } from './entry-table.tsx';
 import { LogTable } from './log-table.tsx';
 
@@ -18,11 +14,10 @@ function Verdict({
   report,
   isKnownCall,
 }: ApiResponse<'GET /api/audit/accesses/:callId'>): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const count = accesses.length;
   const show = (type: 'success' | 'info' | 'warning', title: string, description: string): ReactNode => (
-    <Alert showIcon type={type} title={title} description={description} className="gap-below" />
+    <Notice type={type} title={title} description={description} />
   );
   // A mistyped ID must not look like a recording that nobody has accessed.
   if (count === 0 && !isKnownCall)
@@ -33,7 +28,7 @@ function Verdict({
       t(count === 0 ? 'auditPage.unproven' : 'auditPage.partial', { count }),
       t(report === null ? 'auditPage.checking' : 'auditPage.unprovenHelp'),
     );
-  const time = timeText(report.wallMs, settings.zone, true);
+  const time = dateTime(report.wallMs);
   return count === 0
     ? show('success', t('auditPage.never'), t('auditPage.neverHelp', { time }))
     : show('info', t('auditPage.accessed', { count }), t('auditPage.accessedHelp', { time }));
@@ -41,9 +36,9 @@ function Verdict({
 
 /** For the roles in `AUDIT_READERS`. To refresh it at once, invalidate the query `['recordingAccesses']`. */
 export function RecordingAccesses({ callId }: { readonly callId: string }): ReactNode {
-  const query = useQuery({
+  const query = useApi('GET /api/audit/accesses/:callId', {
+    params: { callId },
     queryKey: ['recordingAccesses', callId],
-    queryFn: () => callApi('GET /api/audit/accesses/:callId', { params: { callId } }),
     refetchInterval: REFRESH_MS,
   });
   return (

@@ -1,15 +1,17 @@
 /** Verifies and exports the audit log, and lets the audit administrator deal with damage. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Empty, Form, Input, Popconfirm, Progress, Tag } from 'antd';
+import { Alert, Button, Empty, Progress, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { AuditReport, LogReport, VerificationState } from '#cluster/audit/audit-port.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { LogTable } from './log-table.tsx';
 
 const RUNNING_POLL_MS = 500;
@@ -18,8 +20,8 @@ const IDLE_POLL_MS = 10_000;
 const isDamaged = ({ problem }: LogReport): boolean => problem !== null && problem.kind !== 'behind';
 
 function Summary({ report }: { readonly report: AuditReport }): ReactNode {
-  const t = useTexts();
-  const time = timeText(report.wallMs, useSite().settings.zone, true);
+  const { t, dateTime } = useTranslator();
+  const time = dateTime(report.wallMs);
   if (report.logs.some(isDamaged))
     return <Alert showIcon type="error" title={t('auditPage.damaged', { time })} />;
   return report.isComplete ? (
@@ -36,44 +38,35 @@ function DamageActions(props: {
 }): ReactNode {
   const { logId, isAcknowledged, verify } = props;
   const t = useTexts();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const [isAsking, setAsking] = useState(false);
-  const mayAct = hasRole(useSite().account, 'auditAdministrator');
+  const mayAct = useHasRole('auditAdministrator');
   const params = { logId };
   const repair = (): void => {
-    callApi('POST /api/audit/logs/:logId/repair', { params }).then(
-      verify,
-      (error: unknown) => void message.error(errorText(t, error)),
-    );
+    send(() => callApi('POST /api/audit/logs/:logId/repair', { params }), verify);
   };
   return (
     <div className="row-acts">
       {mayAct ? (
-        <Popconfirm title={t('auditPage.repairSure')} onConfirm={repair}>
-          <Button size="small">{t('auditPage.repair')}</Button>
-        </Popconfirm>
+        <ConfirmButton
+          size="small"
+          label={t('auditPage.repair')}
+          question={t('auditPage.repairSure')}
+          onConfirm={repair}
+        />
       ) : null}
       {isAcknowledged ? <Tag>{t('auditPage.acknowledged')}</Tag> : null}
       {mayAct && !isAcknowledged ? (
-        <Button size="small" onClick={() => setAsking(true)}>
-          {t('auditPage.acknowledge')}
-        </Button>
+        <SmallButton onClick={() => setAsking(true)}>{t('auditPage.acknowledge')}</SmallButton>
       ) : null}
       {isAsking ? (
         <FormFrame<{ reason: string }>
           title={t('auditPage.acknowledgeTitle')}
-          initial={{}}
           saveText={t('auditPage.acknowledge')}
           send={(body) => callApi('POST /api/audit/logs/:logId/acknowledge', { params, body }).then(verify)}
           close={() => setAsking(false)}
         >
-          <Form.Item
-            name="reason"
-            label={t('auditPage.reason')}
-            rules={[{ required: true, message: t('login.needed') }]}
-          >
-            <Input.TextArea maxLength={500} />
-          </Form.Item>
+          <TextAreaField name="reason" label={t('auditPage.reason')} required maxLength={500} />
         </FormFrame>
       ) : null}
     </div>
@@ -123,16 +116,14 @@ function Outcome({
 
 export function Verification(): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
-  const query = useQuery({
-    queryKey: ['auditVerification'],
-    queryFn: () => callApi('GET /api/audit/verification'),
+  const { send } = useAction();
+  const query = useApi('GET /api/audit/verification', {
     refetchInterval: ({ state }) => (state.data?.progress === null ? IDLE_POLL_MS : RUNNING_POLL_MS),
   });
   const verify = (): void => {
-    callApi('POST /api/audit/verification').then(
-      () => query.refetch(),
-      (error: unknown) => void message.error(errorText(t, error)),
+    send(
+      () => callApi('POST /api/audit/verification'),
+      () => void query.refetch(),
     );
   };
   return (

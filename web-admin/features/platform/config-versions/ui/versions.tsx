@@ -1,39 +1,11 @@
 /** Components for versioned configurations: the history, the active version and rollback. */
-import { App, Button, Popconfirm, Table, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { VersionView } from '../api.ts';
-import { toApiError, type ApiError } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
-
-/** Runs a user action, shows its success message or error, and reloads the data. */
-export function useActions(again: () => void) {
-  const { message } = App.useApp();
-  const [error, setError] = useState<ApiError>();
-  const [isBusy, setBusy] = useState(false);
-  const act = (work: () => Promise<unknown>, done: string): void => {
-    setError(undefined);
-    setBusy(true);
-    work()
-      .then(
-        () => {
-          void message.success(done);
-          again();
-        },
-        (problem: unknown) => {
-          setError(toApiError(problem));
-          // Reload anyway, because another user may have made a change first.
-          again();
-        },
-      )
-      .finally(() => {
-        setBusy(false);
-      });
-  };
-  return { act, isBusy, notice: error === undefined ? null : <ErrorNotice error={error} /> };
-}
 
 /** Returns the version that a rollback would activate. */
 function findPrevious(versions: readonly VersionView[]): VersionView | undefined {
@@ -56,14 +28,12 @@ export function RollBackButton(props: {
   const t = useTexts();
   const previous = findPrevious(props.versions);
   return previous === undefined ? null : (
-    <Popconfirm
-      title={t('routing.rollBackSure', { version: previous.version })}
-      onConfirm={() => {
-        props.rollBack(findActive(props.versions));
-      }}
-    >
-      <Button loading={props.isBusy}>{t('routing.rollBack')}</Button>
-    </Popconfirm>
+    <ConfirmButton
+      loading={props.isBusy}
+      label={t('routing.rollBack')}
+      question={t('routing.rollBackSure', { version: previous.version })}
+      onConfirm={() => props.rollBack(findActive(props.versions))}
+    />
   );
 }
 
@@ -78,58 +48,37 @@ export function VersionsTable(props: {
   readonly more?: (version: number) => ReactNode;
 }): ReactNode {
   const { versions, mayChange, activate, hint, more } = props;
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const activeVersion = findActive(versions);
-  const time = (wallMs: number | null): string =>
-    wallMs === null ? '' : timeText(wallMs, settings.zone, true);
+  const time = (wallMs: number | null): string => (wallMs === null ? '' : dateTime(wallMs));
   return (
-    <Table<VersionView>
-      size="small"
+    <DataTable<VersionView>
       rowKey="version"
-      dataSource={[...versions]}
-      pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
+      rows={versions}
+      pageSize={20}
       columns={[
-        {
-          title: t('routing.version'),
-          key: 'version',
-          render: (_, { version, isActive }) => (
+        column(t('routing.version'), ({ version, isActive }) => (
+          <>
+            <b>{version}</b> {isActive ? <Tag color="green">{t('routing.active')}</Tag> : null}
+          </>
+        )),
+        column(t('routing.createdBy'), (one) => `${one.createdBy} ${time(one.createdWallMs)}`),
+        column(t('routing.activatedBy'), (one) => `${one.activatedBy ?? ''} ${time(one.activatedWallMs)}`),
+        column('', ({ version, isActive }) =>
+          isActive || !mayChange ? null : (
             <>
-              <b>{version}</b> {isActive ? <Tag color="green">{t('routing.active')}</Tag> : null}
+              {more?.(version)}{' '}
+              <ConfirmButton
+                size="small"
+                type="primary"
+                label={t('routing.activate')}
+                question={t('routing.activateSure', { version })}
+                description={hint?.(version)}
+                onConfirm={() => activate(version, activeVersion)}
+              />
             </>
           ),
-        },
-        {
-          title: t('routing.createdBy'),
-          key: 'by',
-          render: (_, one) => `${one.createdBy} ${time(one.createdWallMs)}`,
-        },
-        {
-          title: t('routing.activatedBy'),
-          key: 'activated',
-          render: (_, one) => `${one.activatedBy ?? ''} ${time(one.activatedWallMs)}`,
-        },
-        {
-          title: '',
-          key: 'act',
-          render: (_, { version, isActive }) =>
-            isActive || !mayChange ? null : (
-              <>
-                {more?.(version)}{' '}
-                <Popconfirm
-                  title={t('routing.activateSure', { version })}
-                  description={hint?.(version)}
-                  onConfirm={() => {
-                    activate(version, activeVersion);
-                  }}
-                >
-                  <Button size="small" type="primary">
-                    {t('routing.activate')}
-                  </Button>
-                </Popconfirm>
-              </>
-            ),
-        },
+        ),
       ]}
     />
   );

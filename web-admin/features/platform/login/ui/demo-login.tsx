@@ -1,10 +1,10 @@
 /** One-click login to the lab's demo accounts. */
 import { Button, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import type { SessionView } from '../api.ts';
 import type { DemoRole } from '#web-admin/auth/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { enrolBrowserKey } from '#web-admin/ui/browser-key.ts';

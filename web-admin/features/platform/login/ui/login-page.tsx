@@ -1,9 +1,11 @@
 /** The login page: a password, then 2FA. On a new site it first creates an account with the one-time code. */
-import { App, Button, Card, Divider, Form, Input, QRCode, Steps, Typography, type FormInstance } from 'antd';
+import { App, Button, Card, Divider, Form, QRCode, Steps, Typography, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { PasswordField, TextField } from '#web-admin/ui/fields.tsx';
 import type { SessionView } from '../api.ts';
 import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { LanguageButton } from '#web-admin/ui/language-button.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
@@ -21,7 +23,7 @@ interface StepProps {
 function PasswordStep({ setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ name: string; password: string }>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   return (
     <Form
       form={form}
@@ -31,24 +33,25 @@ function PasswordStep({ setSession }: StepProps): ReactNode {
         send(() => callApi('POST /api/session', { body }), setSession);
       }}
     >
-      <Form.Item
+      <TextField
         name="name"
         label={t('login.name')}
         rules={[{ required: true, message: t('login.nameNeeded') }]}
-      >
-        <Input autoComplete="username" autoFocus maxLength={64} />
-      </Form.Item>
-      <Form.Item
+        autoComplete="username"
+        autoFocus
+        maxLength={64}
+      />
+      <PasswordField
         name="password"
         label={t('login.password')}
         rules={[{ required: true, message: t('login.passwordNeeded') }]}
-      >
-        <Input.Password autoComplete="current-password" maxLength={128} />
-      </Form.Item>
+        autoComplete="current-password"
+        maxLength={128}
+      />
       {notice}
-      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+      <SubmitButton block size="large" loading={isBusy} className="gap-above">
         {t('login.next')}
-      </Button>
+      </SubmitButton>
     </Form>
   );
 }
@@ -56,7 +59,7 @@ function PasswordStep({ setSession }: StepProps): ReactNode {
 function FirstStep({ session, setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ code: string; name: string; displayName: string; password: string }>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const needed = [{ required: true, message: t('login.needed') }];
   return (
     <Form
@@ -68,32 +71,34 @@ function FirstStep({ session, setSession }: StepProps): ReactNode {
       }}
     >
       <Typography.Paragraph>{t(session.isFirst ? 'first.intro' : 'first.founderIntro')}</Typography.Paragraph>
-      <Form.Item
+      <TextField
         name="code"
         label={t('first.code')}
-        rules={needed}
+        required
         extra={session.isFirst ? t('first.codeHelp') : null}
-      >
-        <Input autoComplete="off" autoFocus maxLength={40} />
-      </Form.Item>
-      <Form.Item name="name" label={t('login.name')} rules={needed}>
-        <Input autoComplete="username" maxLength={32} />
-      </Form.Item>
-      <Form.Item name="displayName" label={t('first.displayName')} rules={needed}>
-        <Input autoComplete="name" maxLength={64} />
-      </Form.Item>
-      <Form.Item
+        autoComplete="off"
+        autoFocus
+        maxLength={40}
+      />
+      <TextField name="name" label={t('login.name')} required autoComplete="username" maxLength={32} />
+      <TextField
+        name="displayName"
+        label={t('first.displayName')}
+        required
+        autoComplete="name"
+        maxLength={64}
+      />
+      <PasswordField
         name="password"
         label={t('login.password')}
         extra={t('first.passwordHelp')}
         rules={[...needed, { min: 12, message: t('first.passwordHelp') }]}
-      >
-        <Input.Password autoComplete="new-password" maxLength={128} />
-      </Form.Item>
+        maxLength={128}
+      />
       {notice}
-      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+      <SubmitButton block size="large" loading={isBusy} className="gap-above">
         {t('first.make')}
-      </Button>
+      </SubmitButton>
     </Form>
   );
 }
@@ -102,8 +107,7 @@ function EnrolmentCodeStep({ setSession }: StepProps): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const [form] = Form.useForm<{ name: string; code: string; password?: string }>();
-  const { isBusy, notice, send } = useSubmission(form);
-  const needed = [{ required: true, message: t('login.needed') }];
+  const { isBusy, notice, send } = useSubmission({ form });
   const done = (session: SessionView): void => {
     if (session.state === 'none') void message.success(t('enrolment.nowLogIn'));
     setSession(session);
@@ -119,19 +123,25 @@ function EnrolmentCodeStep({ setSession }: StepProps): ReactNode {
       }}
     >
       <Typography.Paragraph>{t('enrolment.intro')}</Typography.Paragraph>
-      <Form.Item name="name" label={t('login.name')} rules={needed}>
-        <Input autoComplete="username" autoFocus maxLength={64} />
-      </Form.Item>
-      <Form.Item name="code" label={t('enrolment.code')} rules={needed}>
-        <Input autoComplete="off" maxLength={40} />
-      </Form.Item>
-      <Form.Item name="password" label={t('enrolment.password')} extra={t('enrolment.passwordHelp')}>
-        <Input.Password autoComplete="new-password" maxLength={128} />
-      </Form.Item>
+      <TextField
+        name="name"
+        label={t('login.name')}
+        required
+        autoComplete="username"
+        autoFocus
+        maxLength={64}
+      />
+      <TextField name="code" label={t('enrolment.code')} required autoComplete="off" maxLength={40} />
+      <PasswordField
+        name="password"
+        label={t('enrolment.password')}
+        extra={t('enrolment.passwordHelp')}
+        maxLength={128}
+      />
       {notice}
-      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+      <SubmitButton block size="large" loading={isBusy} className="gap-above">
         {t('login.next')}
-      </Button>
+      </SubmitButton>
     </Form>
   );
 }
@@ -167,7 +177,7 @@ function EntryStep({ session, setSession }: StepProps): ReactNode {
 function useStep(setSession: StepProps['setSession'], form?: FormInstance) {
   const t = useTexts();
   const { message } = App.useApp();
-  const sending = useSubmission(form);
+  const sending = useSubmission({ form });
   const send = (work: () => Promise<SessionView>): void => {
     sending.send(
       () =>
@@ -201,20 +211,21 @@ function CodeForm({
         send(() => callApi('POST /api/session/totp', { body: { code: code.replaceAll(' ', '') } }));
       }}
     >
-      <Form.Item name="code" label={label} rules={[{ required: true, message: t('twoFactor.codeNeeded') }]}>
-        <Input
-          inputMode="numeric"
-          autoComplete="one-time-code"
-          autoFocus
-          maxLength={7}
-          size="large"
-          className="code-input"
-        />
-      </Form.Item>
+      <TextField
+        name="code"
+        label={label}
+        rules={[{ required: true, message: t('twoFactor.codeNeeded') }]}
+        inputMode="numeric"
+        autoComplete="one-time-code"
+        autoFocus
+        maxLength={7}
+        size="large"
+        className="code-input"
+      />
       {notice}
-      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+      <SubmitButton block size="large" loading={isBusy} className="gap-above">
         {t('twoFactor.finish')}
-      </Button>
+      </SubmitButton>
     </Form>
   );
 }

@@ -1,14 +1,16 @@
 /** The steps of an operation: before it starts, while it runs, and afterwards. */
 import { LoadingOutlined } from '@ant-design/icons';
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Flex, Popconfirm, Steps, Tag, Typography } from 'antd';
+import { Flex, Steps, Tag, Typography } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import { dateTimeText } from '#cluster/base/calendar.ts';
 import type { Operation, Params, StepRecord } from '#ops/runner/plan.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { describeStep, secondsText } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
@@ -62,10 +64,7 @@ function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNo
 /** The steps that an operation with these parameters would run. */
 export function OperationPreview(props: { readonly kind: string; readonly params: Params }): ReactNode {
   const { kind, params } = props;
-  const query = useQuery({
-    queryKey: ['operation-preview', kind, params],
-    queryFn: () => callApi('POST /api/operations/preview', { body: { kind, params } }),
-  });
+  const query = useApi('POST /api/operations/preview', { body: { kind, params } });
   return (
     <QueryResult query={query}>
       {({ steps }) => <StepList steps={steps.map((id) => ({ id, state: 'pending' }))} />}
@@ -78,10 +77,9 @@ function Summary({ operation }: { readonly operation: Operation }): ReactNode {
   const texts = useOperationTexts();
   const { account } = useSite();
   const { operationId, state, participants, startedWallMs, endedWallMs, abortedBy, nodeId } = operation;
-  const abort = useMutation({
-    mutationFn: () => callApi('POST /api/operations/:operationId/abort', { params: { operationId } }),
-    networkMode: 'always',
-  });
+  const { isBusy, notice, send } = useSubmission();
+  const abort = (): void =>
+    send(() => callApi('POST /api/operations/:operationId/abort', { params: { operationId } }));
   const facts = [
     dateTimeText(startedWallMs, texts.zone),
     participants.join(', ') || t('operation.scheduled'),
@@ -98,20 +96,17 @@ function Summary({ operation }: { readonly operation: Operation }): ReactNode {
         </span>
         <ReportButtons operation={operation} />
         {state === 'running' && hasRole(account, ...OPERATOR_ROLES) ? (
-          <Popconfirm
-            title={t('operation.abortQuestion')}
+          <ConfirmButton
+            danger
+            loading={isBusy}
+            label={t('operation.abort')}
+            question={t('operation.abortQuestion')}
             okText={t('operation.abort')}
-            onConfirm={() => {
-              abort.mutate();
-            }}
-          >
-            <Button danger loading={abort.isPending}>
-              {t('operation.abort')}
-            </Button>
-          </Popconfirm>
+            onConfirm={abort}
+          />
         ) : null}
       </Flex>
-      {abort.error === null ? null : <ErrorNotice error={toApiError(abort.error)} />}
+      {notice}
     </Flex>
   );
 }
@@ -123,9 +118,8 @@ export function OperationProgress(props: {
 }): ReactNode {
   const { operationId, onFinished } = props;
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['operation', operationId],
-    queryFn: () => callApi('GET /api/operations/:operationId', { params: { operationId } }),
+  const query = useApi('GET /api/operations/:operationId', {
+    params: { operationId },
     refetchInterval: ({ state }) => (state.data?.endedWallMs === undefined ? POLL_INTERVAL_MS : false),
   });
   const { data: operation, isError } = query;
@@ -137,9 +131,7 @@ export function OperationProgress(props: {
   if (operation === undefined) return <QueryResult query={query}>{() => null}</QueryResult>;
   return (
     <>
-      {isError ? (
-        <Alert type="info" showIcon className="gap-below" title={t('operation.reconnecting')} />
-      ) : null}
+      {isError ? <Notice type="info" title={t('operation.reconnecting')} /> : null}
       <Summary operation={operation} />
       <StepList steps={operation.steps} />
     </>

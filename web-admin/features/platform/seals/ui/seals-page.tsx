@@ -1,13 +1,16 @@
 /** The Store integrity page: sealed rows that were changed outside the panel. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Popconfirm, Table } from 'antd';
+import { Alert, Card } from 'antd';
 import type { ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { NodeSealsView } from '../api.ts';
 
 const POLL_INTERVAL_MS = 5000;
@@ -19,8 +22,8 @@ function Findings({
   readonly nodes: readonly NodeSealsView[];
   readonly reload: () => void;
 }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const { isBusy, notice, send } = useSubmission();
   const rows = nodes
     .flatMap(({ node, findings }) =>
@@ -34,37 +37,29 @@ function Findings({
   if (rows.length === 0) return <Alert type="success" showIcon title={t('seals.intact')} />;
   return (
     <Card size="small">
-      <Alert
+      <Notice type="error" title={t('alarm.sealBroken')} description={t('seals.next')} />
+      <DataTable<(typeof rows)[number]>
         className="gap-below"
-        type="error"
-        showIcon
-        title={t('alarm.sealBroken')}
-        description={t('seals.next')}
-      />
-      <Table
-        size="small"
-        className="gap-below"
-        dataSource={rows}
+        rows={rows}
         pagination={{ hideOnSinglePage: true }}
         scroll={{ x: true }}
         columns={[
-          { title: t('seals.time'), render: (_, { wallMs }) => timeText(wallMs, settings.zone, true) },
-          { title: t('seals.node'), render: (_, { node }) => node.toUpperCase() },
-          { title: t('seals.table'), render: (_, { table }) => codeText(t, 'sealedTable', table) },
-          { title: t('seals.id'), render: (_, { id }) => id.replaceAll(/["[\]]/g, '') },
-          { title: t('seals.problem'), render: (_, { problem }) => t(`sealProblem.${problem}`) },
+          column(t('seals.time'), ({ wallMs }) => dateTime(wallMs)),
+          column(t('seals.node'), ({ node }) => node.toUpperCase()),
+          column(t('seals.table'), ({ table }) => codeText(t, 'sealedTable', table)),
+          column(t('seals.id'), ({ id }) => id.replaceAll(/["[\]]/g, '')),
+          column(t('seals.problem'), ({ problem }) => t(`sealProblem.${problem}`)),
         ]}
       />
       {notice}
       {hasRole(account, 'securityAdministrator') && (
-        <Popconfirm
-          title={t('seals.clearSure')}
+        <ConfirmButton
+          type="primary"
+          loading={isBusy}
+          label={t('seals.clear')}
+          question={t('seals.clearSure')}
           onConfirm={() => send(() => callApi('POST /api/seals/clear'), reload)}
-        >
-          <Button type="primary" loading={isBusy}>
-            {t('seals.clear')}
-          </Button>
-        </Popconfirm>
+        />
       )}
     </Card>
   );
@@ -72,31 +67,19 @@ function Findings({
 
 export default function SealsPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['seals'],
-    queryFn: () => callApi('GET /api/seals'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/seals', { refetchInterval: POLL_INTERVAL_MS });
   return (
-    <>
-      <h1>{t('nav.seals')}</h1>
-      <p className="hint">{t('seals.help')}</p>
+    <Page title={t('nav.seals')} help={t('seals.help')}>
       <QueryResult query={query}>
         {({ nodes, silentNodes }) => (
           <>
             {silentNodes.map((node) => (
-              <Alert
-                key={node}
-                className="gap-below"
-                type="warning"
-                showIcon
-                title={t('seals.silent', { node: node.toUpperCase() })}
-              />
+              <Notice key={node} type="warning" title={t('seals.silent', { node: node.toUpperCase() })} />
             ))}
             <Findings nodes={nodes} reload={() => void query.refetch()} />
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,11 +1,15 @@
 /** Lists approval keys, with the actions that the user may take on each. */
-import { Button, Checkbox, Form, Popconfirm, Table, Tag } from 'antd';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { CheckboxField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ApprovalKeyView } from '../api.ts';
 import { ENDORSER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from './approval-key.tsx';
@@ -29,7 +33,6 @@ function EndorseForm({ one, done, close }: KeyProps & { readonly close: () => vo
   return (
     <FormFrame<{ readonly isCompared: boolean }>
       title={t('approvalKey.endorseTitle', { name: `${displayName} (${credential.accountName})` })}
-      initial={{}}
       send={endorse}
       close={close}
       saveText={t('approvalKey.endorse')}
@@ -37,13 +40,11 @@ function EndorseForm({ one, done, close }: KeyProps & { readonly close: () => vo
       <ApprovalKeyGuard />
       <p>{t('approvalKey.endorseHelp')}</p>
       <p className="key">{fingerprint}</p>
-      <Form.Item
+      <CheckboxField
         name="isCompared"
-        valuePropName="checked"
         rules={[{ required: true, type: 'enum', enum: [true], message: t('approvalKey.compareFirst') }]}
-      >
-        <Checkbox>{t('approvalKey.compared')}</Checkbox>
-      </Form.Item>
+        label={t('approvalKey.compared')}
+      />
     </FormFrame>
   );
 }
@@ -62,27 +63,20 @@ function Actions({ one, done }: KeyProps): ReactNode {
     <>
       <span className="row-acts">
         {isPending && !isOwn && !hasEndorsed && hasRole(account, ...ENDORSER_ROLES) ? (
-          <Button
-            size="small"
-            type="primary"
-            onClick={() => {
-              setEndorsing(true);
-            }}
-          >
+          <SmallButton type="primary" onClick={() => setEndorsing(true)}>
             {t('approvalKey.endorse')}
-          </Button>
+          </SmallButton>
         ) : null}
         {isOwn || hasRole(account, 'securityAdministrator') ? (
-          <Popconfirm
-            title={t('approvalKey.revokeSure')}
-            onConfirm={() => {
-              send(() => callApi('POST /api/approval-keys/revoke', { body: { credentialId } }), done);
-            }}
-          >
-            <Button size="small" loading={isBusy}>
-              {t('approvalKey.revoke')}
-            </Button>
-          </Popconfirm>
+          <ConfirmButton
+            size="small"
+            loading={isBusy}
+            label={t('approvalKey.revoke')}
+            question={t('approvalKey.revokeSure')}
+            onConfirm={() =>
+              send(() => callApi('POST /api/approval-keys/revoke', { body: { credentialId } }), done)
+            }
+          />
         ) : null}
       </span>
       {notice}
@@ -131,42 +125,32 @@ interface TableProps {
 const ORDER = ['pending', 'unknown', 'pinned', 'revoked'];
 
 export function ApprovalKeyTable({ keys, localId, done }: TableProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   return (
-    <Table<ApprovalKeyView>
-      size="small"
+    <DataTable<ApprovalKeyView>
       scroll={{ x: true }}
       rowKey={({ credential }) => credential.credentialId}
-      pagination={{ hideOnSinglePage: true, pageSize: 20, showSizeChanger: false }}
-      locale={{ emptyText: <span className="hint">{t('approvalKey.none')}</span> }}
-      dataSource={keys.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state))}
+      pageSize={20}
+      emptyText={<span className="hint">{t('approvalKey.none')}</span>}
+      rows={keys.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state))}
       columns={[
-        {
-          title: t('approvalKey.owner'),
-          render: (_, { displayName, credential }) => (
-            <>
-              {displayName} <div className="hint">{credential.accountName}</div>
-            </>
-          ),
-        },
-        {
-          title: t('approvalKey.key'),
-          render: (_, { credential, label, enrolledWallMs }) => (
-            <>
-              {t(`approvalKeyKind.${credential.kind}`)} · {label}{' '}
-              {credential.credentialId === localId ? <Tag>{t('approvalKey.thisBrowser')}</Tag> : null}
-              <div className="hint">
-                {enrolledWallMs === null
-                  ? t('approvalKey.onlyInVault')
-                  : timeText(enrolledWallMs, settings.zone, true)}
-              </div>
-            </>
-          ),
-        },
-        { title: t('vault.fingerprint'), render: (_, { fingerprint }) => <code>{fingerprint ?? '–'}</code> },
-        { title: t('daemon.state'), render: (_, one) => <State one={one} /> },
-        { title: t('vault.actions'), render: (_, one) => <Actions one={one} done={done} /> },
+        column(t('approvalKey.owner'), ({ displayName, credential }) => (
+          <>
+            {displayName} <div className="hint">{credential.accountName}</div>
+          </>
+        )),
+        column(t('approvalKey.key'), ({ credential, label, enrolledWallMs }) => (
+          <>
+            {t(`approvalKeyKind.${credential.kind}`)} · {label}{' '}
+            {credential.credentialId === localId ? <Tag>{t('approvalKey.thisBrowser')}</Tag> : null}
+            <div className="hint">
+              {enrolledWallMs === null ? t('approvalKey.onlyInVault') : dateTime(enrolledWallMs)}
+            </div>
+          </>
+        )),
+        column(t('vault.fingerprint'), ({ fingerprint }) => <code>{fingerprint ?? '–'}</code>),
+        column(t('daemon.state'), (one) => <State one={one} />),
+        column(t('vault.actions'), (one) => <Actions one={one} done={done} />),
       ]}
     />
   );

@@ -1,13 +1,13 @@
 /** Signing with the logged-in user's approval key. */
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { Alert, Button } from 'antd';
+import { Button } from 'antd';
 import { canonicalize } from 'json-canonicalize';
 import type { ReactNode } from 'react';
 import type { Approval } from '#cluster/contracts/key-vault.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { ApiError, callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { ApprovalKeyView } from '../api.ts';
@@ -124,10 +124,8 @@ export function ApprovalKeyGuard({ hint, children }: GuardProps): ReactNode {
   return (
     <QueryResult query={query}>
       {({ usable: [key] }) => (
-        <Alert
-          showIcon
+        <Notice
           type="warning"
-          className="gap-below"
           title={t(
             key === undefined
               ? 'approvalKey.needed'

@@ -1,15 +1,18 @@
 /** The Keys page: the key vaults, their encryption keys, and everyone's approval keys. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Card, Dropdown, Popconfirm, Table, Tag } from 'antd';
+import { App, Button, Card, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { DAY_MS } from '#cluster/base/durations.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { VaultView } from '../api.ts';
 import { ApprovalKeyTable, PinningHelp } from './approval-key-table.tsx';
 import { CLASSES } from '../model/retention-classes.ts';
@@ -31,35 +34,28 @@ function KeyTable({ keys }: Pick<VaultView, 'keys'>): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
   return (
-    <Table<Key>
-      size="small"
+    <DataTable<Key>
       scroll={{ x: true }}
       rowKey="fingerprint"
-      pagination={{ hideOnSinglePage: true, pageSize: 9, showSizeChanger: false }}
-      dataSource={keys.toReversed()}
+      pageSize={9}
+      rows={keys.toReversed()}
       columns={[
-        { title: t('retention.quarter'), dataIndex: 'period' },
-        { title: t('retention.class'), render: (_, key) => t(`retentionClass.${key.retentionClass}`) },
-        {
-          title: t('daemon.state'),
-          render: (_, key) => {
-            const state = stateOf(key, keys);
-            return <Tag color={state === 'current' ? 'green' : 'default'}>{t(`vaultKeyState.${state}`)}</Tag>;
-          },
-        },
-        {
-          title: t('vault.ageDays'),
-          render: (_, key) => Math.max(0, Math.floor((nodeNowMs() - key.createdWallMs) / DAY_MS)),
-        },
-        { title: t('vault.encryptsUntil'), render: (_, key) => dateText(key.expiresWallMs, zone) },
-        {
-          title: t('retention.destruction'),
-          render: (_, key) => dateText(key.destroyedWallMs ?? key.destroyableWallMs, zone),
-        },
-        {
-          title: t('vault.fingerprint'),
-          render: (_, { fingerprint }) => <code title={fingerprint}>{fingerprint.slice(0, 16)}</code>,
-        },
+        column(t('retention.quarter'), 'period'),
+        column(t('retention.class'), (key) => t(`retentionClass.${key.retentionClass}`)),
+        column(t('daemon.state'), (key) => {
+          const state = stateOf(key, keys);
+          return <Tag color={state === 'current' ? 'green' : 'default'}>{t(`vaultKeyState.${state}`)}</Tag>;
+        }),
+        column(t('vault.ageDays'), (key) =>
+          Math.max(0, Math.floor((nodeNowMs() - key.createdWallMs) / DAY_MS)),
+        ),
+        column(t('vault.encryptsUntil'), (key) => dateText(key.expiresWallMs, zone)),
+        column(t('retention.destruction'), (key) =>
+          dateText(key.destroyedWallMs ?? key.destroyableWallMs, zone),
+        ),
+        column(t('vault.fingerprint'), ({ fingerprint }) => (
+          <code title={fingerprint}>{fingerprint.slice(0, 16)}</code>
+        )),
       ]}
     />
   );
@@ -114,24 +110,21 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
             <Button size="small">{t('vault.download')}</Button>
           </Dropdown>
           {hasRole(account, 'securityAdministrator') ? (
-            <Popconfirm title={t('vault.rotateSure')} onConfirm={rotate} disabled={!isReady}>
-              <Button size="small" disabled={!isReady} loading={isBusy}>
-                {t('vault.rotate')}
-              </Button>
-            </Popconfirm>
+            <ConfirmButton
+              size="small"
+              disabled={!isReady}
+              loading={isBusy}
+              label={t('vault.rotate')}
+              question={t('vault.rotateSure')}
+              onConfirm={rotate}
+            />
           ) : null}
         </span>
       }
     >
       {notice}
       {isReady ? null : (
-        <Alert
-          showIcon
-          type="warning"
-          className="gap-below"
-          title={codeText(t, 'vaultNext', state)}
-          description={vault.problem}
-        />
+        <Notice type="warning" title={codeText(t, 'vaultNext', state)} description={vault.problem} />
       )}
       {token === null ? null : (
         <p>
@@ -154,25 +147,11 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
 
 export default function KeysPage(): ReactNode {
   const t = useTexts();
-  const vaults = useQuery({
-    queryKey: ['vaults'],
-    queryFn: () => callApi('GET /api/vaults'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
-  const backlog = useQuery({
-    queryKey: ['vaults', 'backlog'],
-    queryFn: () => callApi('GET /api/vaults/backlog'),
-    refetchInterval: BACKLOG_INTERVAL_MS,
-  });
-  const approvalKeys = useQuery({
-    queryKey: ['approvalKeys'],
-    queryFn: () => callApi('GET /api/approval-keys'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const vaults = useApi('GET /api/vaults', { refetchInterval: POLL_INTERVAL_MS });
+  const backlog = useApi('GET /api/vaults/backlog', { refetchInterval: BACKLOG_INTERVAL_MS });
+  const approvalKeys = useApi('GET /api/approval-keys', { refetchInterval: POLL_INTERVAL_MS });
   return (
-    <>
-      <h1>{t('nav.keys')}</h1>
-      <p className="hint">{t('vault.help')}</p>
+    <Page title={t('nav.keys')} help={t('vault.help')}>
       <QueryResult query={vaults}>
         {(all) =>
           all.map((vault) => (
@@ -196,6 +175,6 @@ export default function KeysPage(): ReactNode {
           )}
         </QueryResult>
       </Card>
-    </>
+    </Page>
   );
 }

@@ -1,15 +1,19 @@
 /** Shows the S3 settings, and lets an administrator test, change and remove them. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Descriptions, Form, Input, InputNumber, Popconfirm } from 'antd';
+import { Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { IntegerField, PasswordField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { S3Input } from '../api.ts';
 import { STORAGE_EDITORS } from '../model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { knownErrorText } from '#web-admin/ui/error-text.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 
 type TestResults = ApiResponse<'POST /api/recording-storage/s3/test'>;
@@ -29,7 +33,7 @@ function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly clo
   const t = useTexts();
   const [form] = Form.useForm<S3Input>();
   const [results, setResults] = useState<TestResults>([]);
-  const testing = useSubmission(form);
+  const testing = useSubmission({ form });
   const test = (): void => {
     setResults([]);
     const body = bodyOf(form.getFieldsValue());
@@ -48,39 +52,28 @@ function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly clo
         </Button>
       }
     >
-      <Form.Item name="endpoint" label={t('storage.endpoint')}>
-        <Input placeholder="https://s3.example.org:9000" />
-      </Form.Item>
-      <Form.Item name="bucket" label={t('storage.bucket')}>
-        <Input />
-      </Form.Item>
-      <Form.Item name="region" label={t('storage.region')}>
-        <Input />
-      </Form.Item>
-      <Form.Item name="accessKeyId" label={t('storage.accessKeyId')}>
-        <Input autoComplete="off" />
-      </Form.Item>
-      <Form.Item
+      <TextField name="endpoint" label={t('storage.endpoint')} placeholder="https://s3.example.org:9000" />
+      <TextField name="bucket" label={t('storage.bucket')} />
+      <TextField name="region" label={t('storage.region')} />
+      <TextField name="accessKeyId" label={t('storage.accessKeyId')} autoComplete="off" />
+      <PasswordField
         name="secretAccessKey"
         label={t('storage.secretAccessKey')}
         extra={saved === null ? undefined : t('storage.secretKept')}
-      >
-        <Input.Password autoComplete="new-password" />
-      </Form.Item>
-      <Form.Item name="caCertificate" label={t('storage.caCertificate')} extra={t('storage.caHelp')}>
-        <Input.TextArea rows={2} />
-      </Form.Item>
-      <Form.Item name="ageDays" label={t('storage.ageDays')}>
-        <InputNumber min={1} precision={0} />
-      </Form.Item>
+      />
+      <TextAreaField
+        name="caCertificate"
+        label={t('storage.caCertificate')}
+        extra={t('storage.caHelp')}
+        rows={2}
+      />
+      <IntegerField name="ageDays" label={t('storage.ageDays')} min={1} />
       {testing.notice}
       {results.map(({ nodeId, error }) => {
         const problem = error && (knownErrorText(t, { ...error, retryable: false }) ?? error.message);
         return (
-          <Alert
+          <Notice
             key={nodeId}
-            showIcon
-            className="gap-below"
             type={problem === null ? 'success' : 'error'}
             title={t('storage.testResult', {
               node: nodeId.toUpperCase(),
@@ -96,10 +89,7 @@ function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly clo
 export function S3Settings(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({
-    queryKey: ['recording-storage-s3'],
-    queryFn: () => callApi('GET /api/recording-storage/s3'),
-  });
+  const query = useApi('GET /api/recording-storage/s3');
   const [isEditing, setEditing] = useState(false);
   const removal = useSubmission();
   const reload = (): void => {
@@ -116,9 +106,7 @@ export function S3Settings(): ReactNode {
           {settings === null ? (
             <p>{t('storage.noS3')}</p>
           ) : (
-            <Descriptions
-              size="small"
-              column={1}
+            <FactList
               className="gap-below"
               items={(['endpoint', 'bucket', 'region', 'accessKeyId', 'ageDays'] as const).map((key) => ({
                 key,
@@ -133,9 +121,12 @@ export function S3Settings(): ReactNode {
                 {t(settings === null ? 'storage.setUp' : 'storage.edit')}
               </Button>
               {settings === null ? null : (
-                <Popconfirm title={t('storage.removeSure')} onConfirm={remove}>
-                  <Button loading={removal.isBusy}>{t('storage.remove')}</Button>
-                </Popconfirm>
+                <ConfirmButton
+                  loading={removal.isBusy}
+                  label={t('storage.remove')}
+                  question={t('storage.removeSure')}
+                  onConfirm={remove}
+                />
               )}
             </div>
           ) : (

@@ -1,27 +1,25 @@
 /** Page that shows where recordings are stored, how fast the disks fill and what has not been copied yet. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Card, Col, Descriptions, Progress, Row } from 'antd';
+import { Alert, Card, Col, Progress, Row } from 'antd';
 import type { ReactNode } from 'react';
+import { FactList, Page } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { NodeStorage } from '../api.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
 import { S3Settings } from './s3-settings.tsx';
 
 const REFRESH_MS = 5000;
 
 function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeStorage }): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   if (disk === null)
     return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
   const { usedBytes, freeBytes, daily, fullWallMs } = disk;
-  const forecast =
-    fullWallMs === null ? t('storage.neverFull') : timeText(fullWallMs, settings.zone, true).slice(0, 10);
+  const forecast = fullWallMs === null ? t('storage.neverFull') : dateTime(fullWallMs).slice(0, 10);
   const backlogItems = backlog.map(({ target, parts, bytes, oldestAgeMs }) => ({
     label: target === 's3' ? t('storage.toS3') : t('storage.toNode', { node: target.toUpperCase() }),
     children:
@@ -36,9 +34,7 @@ function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeSt
         percent={freeBytes === 0 ? 100 : Math.round((100 * usedBytes) / (usedBytes + freeBytes))}
         status={freeBytes === 0 ? 'exception' : 'normal'}
       />
-      <Descriptions
-        size="small"
-        column={1}
+      <FactList
         className="gap-above gap-below"
         items={[
           { label: t('storage.used'), children: bytesText(usedBytes) },
@@ -63,15 +59,9 @@ function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeSt
 
 export default function StoragePage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['recording-storage'],
-    queryFn: () => callApi('GET /api/recording-storage'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/recording-storage', { refetchInterval: REFRESH_MS });
   return (
-    <>
-      <h1>{t('nav.recordingStorage')}</h1>
-      <p className="hint">{t('storage.help')}</p>
+    <Page title={t('nav.recordingStorage')} help={t('storage.help')}>
       <QueryResult query={query} isEmpty={(nodes) => nodes.length === 0}>
         {(nodes) => (
           <Row gutter={[14, 14]}>
@@ -88,6 +78,6 @@ export default function StoragePage(): ReactNode {
       <Card size="small" className="gap-above" title={t('storage.s3')}>
         <S3Settings />
       </Card>
-    </>
+    </Page>
   );
 }

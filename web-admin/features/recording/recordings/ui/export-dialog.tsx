@@ -1,11 +1,15 @@
 /** Exports a recording as a WAV file, or encrypted to a recipient's OpenPGP key. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Form, Input, Modal, Radio, Upload } from 'antd';
+import { Alert, Form } from 'antd';
 import { useRef, useState, type ReactNode } from 'react';
 import { callApi, urlOf } from '#web-admin/ui/api.ts';
+import { RadioField, TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { GapList } from './player.tsx';
 
 const KEY_LENGTH_MAX = 100_000;
@@ -24,16 +28,12 @@ function Started({
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['playback', playbackId],
-    queryFn: () => callApi('GET /api/playbacks/:playbackId', { params: { playbackId } }),
-    refetchInterval: 2000,
-  });
+  const query = useApi('GET /api/playbacks/:playbackId', { params: { playbackId }, refetchInterval: 2000 });
   return (
-    <Modal open title={t('callAudio.export')} footer={null} onCancel={close}>
+    <Dialog title={t('callAudio.export')} close={close}>
       <p>{t('audioExport.started')}</p>
       <QueryResult query={query}>{({ gaps }) => <GapList gaps={gaps} />}</QueryResult>
-    </Modal>
+    </Dialog>
   );
 }
 
@@ -75,38 +75,29 @@ export function ExportDialog({
       }}
       saveText={t('callAudio.export')}
     >
-      <Form.Item name="format" label={t('audioExport.format')}>
-        <Radio.Group
-          options={(['encrypted', 'wav'] as const).map((value) => ({
-            value,
-            label: t(`audioExport.${value}`),
-          }))}
-        />
-      </Form.Item>
+      <RadioField
+        name="format"
+        label={t('audioExport.format')}
+        options={codeOptions(t, 'audioExport', ['encrypted', 'wav'])}
+      />
       {isWav ? (
         <Alert type="warning" showIcon title={t('audioExport.wavWarning')} />
       ) : (
         <>
-          <Form.Item
+          <TextAreaField
             name="recipientKey"
             label={t('audioExport.key')}
-            rules={[{ required: true, message: t('login.needed') }]}
-          >
-            <Input.TextArea
-              rows={5}
-              maxLength={KEY_LENGTH_MAX}
-              placeholder="-----BEGIN PGP PUBLIC KEY BLOCK-----"
-            />
-          </Form.Item>
-          <Upload
-            showUploadList={false}
-            beforeUpload={async (file) => {
-              form.setFieldValue('recipientKey', await file.slice(0, KEY_LENGTH_MAX).text());
-              return false;
-            }}
-          >
-            <Button>{t('audioExport.keyFile')}</Button>
-          </Upload>
+            required
+            rows={5}
+            maxLength={KEY_LENGTH_MAX}
+            placeholder="-----BEGIN PGP PUBLIC KEY BLOCK-----"
+          />
+          <FileButton
+            label={t('audioExport.keyFile')}
+            onFile={async (file) =>
+              form.setFieldValue('recipientKey', await file.slice(0, KEY_LENGTH_MAX).text())
+            }
+          />
           <p>
             <a href="/api/export-certificates" download>
               {t('audioExport.certificate')}

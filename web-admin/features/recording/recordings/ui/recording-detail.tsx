@@ -1,13 +1,15 @@
 /** One recording: the player, the user's requests, and where and how long the recording is kept. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Descriptions, Table, Tag } from 'antd';
+import { Button, Card, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AUDIT_READERS } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { toApiError } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
@@ -25,8 +27,7 @@ import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
 type Part = RecordingView['parts'][number];
 
 function Facts({ recording }: { readonly recording: RecordingView }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department, agent } = useTranslator();
   const { seat } = useTranslator();
   const { call, callId, durationMs } = recording;
   const ofCall =
@@ -43,35 +44,32 @@ function Facts({ recording }: { readonly recording: RecordingView }): ReactNode 
             children: (
               <span>
                 {call.isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}{' '}
-                {departmentName(directory, call.department, language)}
+                {department(call.department)}
               </span>
             ),
           },
-          { label: t('records.agent'), children: agentName(directory, call.agent) },
+          { label: t('records.agent'), children: agent(call.agent) },
         ];
   const items = [
     ...ofCall,
     { label: t('callAudio.duration'), children: durationText(durationMs) },
     { label: t('callAudio.callId'), children: callId },
   ];
-  return <Descriptions size="small" column={1} items={items} />;
+  return <FactList items={items} />;
 }
 
 /** The consent and the other recording steps of the CDR. */
 function Consent({ callId }: { readonly callId: string }): ReactNode {
   const translator = useTranslator();
   const { settings } = useSite();
-  const query = useQuery({
-    queryKey: ['call', callId],
-    queryFn: () => callApi('GET /api/calls/:callId', { params: { callId } }),
+  const query = useApi('GET /api/calls/:callId', {
+    params: { callId },
     select: ({ steps }) => steps.filter(({ kind }) => kind.startsWith('recording')),
   });
   return (
     <QueryResult query={query} isEmpty={(steps) => steps.length === 0}>
       {(steps) => (
-        <Descriptions
-          size="small"
-          column={1}
+        <FactList
           colon={false}
           items={steps.map((step) => ({
             label: timeText(step.wallMs, settings.zone),
@@ -88,12 +86,7 @@ function Consent({ callId }: { readonly callId: string }): ReactNode {
 function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const column = (title: string, text: (part: Part) => string) => ({
-    title,
-    key: title,
-    render: (_: unknown, part: Part) => text(part),
-  });
-  const columns = [
+  const columns: Column<Part>[] = [
     column(t('records.opened'), ({ startedWallMs }) => timeText(startedWallMs, settings.zone)),
     column(t('calls.node'), ({ node }) => node.toUpperCase()),
     column(t('callAudio.duration'), ({ durationMs, isTranscript }) =>
@@ -102,7 +95,7 @@ function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
     column(t('callAudio.size'), ({ bytes }) => bytesText(bytes)),
     column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
   ];
-  return <Table<Part> size="small" rowKey="partId" columns={columns} dataSource={parts} pagination={false} />;
+  return <DataTable rowKey="partId" columns={columns} rows={parts} />;
 }
 
 interface AccessProps {
@@ -154,10 +147,7 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
 }
 
 function useRecording(callId: string) {
-  const query = useQuery({
-    queryKey: ['recording', callId],
-    queryFn: () => callApi('GET /api/recordings/:callId', { params: { callId } }),
-  });
+  const query = useApi('GET /api/recordings/:callId', { params: { callId } });
   useReloadOnChange(() => void query.refetch());
   return query;
 }
@@ -182,21 +172,20 @@ export function RecordingDetail(props: {
   readonly playsAtOnce: boolean;
 }): ReactNode {
   const { callId, playsAtOnce } = props;
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const query = useRecording(callId);
   const again = (): void => void query.refetch();
   const started = query.data?.recording.startedWallMs;
   return (
     <>
-      <div className="page-head">
-        <h1>
-          {started === undefined
-            ? t('nav.recordings')
-            : t('callAudio.title', { time: timeText(started, settings.zone, true) })}
-        </h1>
+      <PageHead
+        title={
+          started === undefined ? t('nav.recordings') : t('callAudio.title', { time: dateTime(started) })
+        }
+      >
         <a href="#/recordings">{t('callAudio.back')}</a>
-      </div>
+      </PageHead>
       <QueryResult query={query}>
         {({ recording, requests }) => (
           <>

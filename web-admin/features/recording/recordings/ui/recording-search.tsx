@@ -1,16 +1,19 @@
 /** Recording search. Each row offers the user's next step: request or play. */
-import { Button, DatePicker, Form, Input, Select, Switch, Table, Tag } from 'antd';
-import dayjs from 'dayjs';
+import { Button, Form, Tag } from 'antd';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { SmallButton, SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { durationText } from '#web-admin/ui/clock.ts';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import type { RecordingView } from '../api.ts';
@@ -53,59 +56,41 @@ interface SearchFormProps {
 
 function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
   const { t, language } = useI18n();
-  const { directory, settings } = useSite();
-  const shown = (days: Days): [dayjs.Dayjs, dayjs.Dayjs] => [dayjs(days[0]), dayjs(days[1])];
+  const { directory } = useSite();
   return (
     <Form name="search" layout="inline" initialValues={first} onFinish={search} className="recording-search">
-      <Form.Item
-        name="days"
-        label={t('records.days')}
-        getValueProps={(days: Days) => ({ value: shown(days) })}
-        getValueFromEvent={(_: unknown, days: Days) => days}
-      >
-        <DatePicker.RangePicker
-          allowClear={false}
-          className="input-days"
-          format="YYYY-MM-DD"
-          presets={[1, 7, 30, 90].map((days) => ({
-            label: days === 1 ? t('records.today') : t('records.lastDays', { days }),
-            value: () => shown(lastDays(days, nodeNowMs(), settings.zone)),
-          }))}
-        />
-      </Form.Item>
-      <Form.Item
+      <Field name="days" label={t('records.days')}>
+        <DaysPicker />
+      </Field>
+      <TextField
         name="number"
         label={t('records.number')}
         rules={[{ pattern: /^\+?[\d ()./-]*$/, message: t('records.numberWrong') }]}
-      >
-        <Input allowClear maxLength={32} placeholder={t('records.numberHint')} className="input-short" />
-      </Form.Item>
-      <Form.Item name="department" label={t('calls.department')}>
-        <Select
-          allowClear
-          className="select-short"
-          options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
-      <Form.Item name="agent" label={t('records.agent')}>
-        <Select
-          allowClear
-          showSearch={{ optionFilterProp: 'label' }}
-          className="select-short"
-          popupMatchSelectWidth={false}
-          options={directory.agents.map(({ id, name }) => ({ value: id, label: `${name} ${id}` }))}
-        />
-      </Form.Item>
-      <Form.Item name="callId" label={t('callAudio.callId')}>
-        <Input allowClear maxLength={64} />
-      </Form.Item>
-      <Form.Item name="isEmergency" label={t('records.emergencies')} valuePropName="checked">
-        <Switch />
-      </Form.Item>
+        allowClear
+        maxLength={32}
+        placeholder={t('records.numberHint')}
+        className="input-short"
+      />
+      <SelectField
+        name="department"
+        label={t('calls.department')}
+        allowClear
+        className="select-short"
+        options={namedOptions(directory.departments, language)}
+      />
+      <SelectField
+        name="agent"
+        label={t('records.agent')}
+        allowClear
+        showSearch={{ optionFilterProp: 'label' }}
+        className="select-short"
+        popupMatchSelectWidth={false}
+        options={directory.agents.map(({ id, name }) => ({ value: id, label: `${name} ${id}` }))}
+      />
+      <TextField name="callId" label={t('callAudio.callId')} allowClear maxLength={64} />
+      <SwitchField name="isEmergency" label={t('records.emergencies')} />
       <span className="row-acts">
-        <Button type="primary" htmlType="submit">
-          {t('records.search')}
-        </Button>
+        <SubmitButton>{t('records.search')}</SubmitButton>
         {children}
       </span>
     </Form>
@@ -113,8 +98,8 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
 }
 
 export function RecordingSearch({ play }: { readonly play: (callId: string) => void }): ReactNode {
-  const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { t, dateTime, department, agent } = useTranslator();
+  const { settings } = useSite();
   const { seat } = useTranslator();
   const [wanted, setWanted] = useState<SearchValues>(() => ({
     days: lastDays(7, nodeNowMs(), settings.zone),
@@ -125,21 +110,12 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
     const body = { ...filterOf(wanted, settings.zone), ...before, limit: PAGE_SIZE };
     return callApi('POST /api/recordings/search', { body });
   };
-  const { query, found, isWhole, readOlder } = useLongList(
-    ['recordings', wanted],
-    read,
-    ({ callId }) => callId,
-  );
-  const again = (): void => void query.refetch();
+  const list = useLongList(['recordings', wanted], read, ({ callId }) => callId);
+  const again = (): void => void list.query.refetch();
   useReloadOnChange(again);
-  const column = (title: string, render: (recording: RecordingView) => ReactNode) => ({
-    title,
-    key: title,
-    render: (_: unknown, recording: RecordingView) => render(recording),
-  });
-  const columns = [
+  const columns: Column<RecordingView>[] = [
     column(t('records.opened'), ({ callId, startedWallMs }) => (
-      <a href={`#/recordings/${callId}`}>{timeText(startedWallMs, settings.zone, true)}</a>
+      <a href={`#/recordings/${callId}`}>{dateTime(startedWallMs)}</a>
     )),
     column(t('calls.caller'), ({ call }) => {
       if (call === null) return <Tag>{t('callAudio.noCdr')}</Tag>;
@@ -148,10 +124,10 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
     column(t('calls.department'), ({ call }) => (
       <>
         {call?.isEmergency === true ? <Tag color="red">{t('emergency.title')}</Tag> : null}{' '}
-        {departmentName(directory, call?.department ?? null, language)}
+        {department(call?.department ?? null)}
       </>
     )),
-    column(t('records.agent'), ({ call }) => agentName(directory, call?.agent ?? null)),
+    column(t('records.agent'), ({ call }) => agent(call?.agent ?? null)),
     column(t('callAudio.duration'), ({ durationMs }) => durationText(durationMs)),
     column(t('callAudio.class'), ({ retentionClass }) => codeText(t, 'retentionClass', retentionClass)),
     column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
@@ -160,15 +136,13 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
       if (access === 'pending' || access === 'unsigned') return <StateTag state={access} />;
       if (access === 'approved')
         return (
-          <Button size="small" type="primary" onClick={() => play(callId)}>
+          <SmallButton type="primary" onClick={() => play(callId)}>
             {t('callAudio.play')}
-          </Button>
+          </SmallButton>
         );
       return (
         <>
-          <Button size="small" onClick={() => setRequested(recording)}>
-            {t('callAudio.request')}
-          </Button>{' '}
+          <SmallButton onClick={() => setRequested(recording)}>{t('callAudio.request')}</SmallButton>{' '}
           {access === 'none' ? null : <StateTag state={access} />}
         </>
       );
@@ -183,21 +157,15 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
       >
         <Button onClick={() => setRequested('range')}>{t('grant.rangeTitle')}</Button>
       </SearchForm>
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('callAudio.none')}>
-        {() => (
-          <>
-            <Table<RecordingView>
-              size="small"
-              rowKey="callId"
-              columns={columns}
-              dataSource={found}
-              pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
-              scroll={{ x: 'max-content' }}
-            />
-            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('callAudio.none')}>
+        <DataTable
+          rowKey="callId"
+          columns={columns}
+          rows={list.found}
+          pageSize={50}
+          scroll={{ x: 'max-content' }}
+        />
+      </LongListResult>
       {requested === 'range' ? <RangeDialog close={close} done={again} /> : null}
       {typeof requested === 'object' ? (
         <RequestDialog recording={requested} close={close} done={again} />

@@ -1,11 +1,10 @@
 /** Page for call recordings. `#/recordings/<call ID>` shows one recording. */
-import { useQuery } from '@tanstack/react-query';
 import { Card, Tabs } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { RecordingDetail } from './recording-detail.tsx';
 import { RecordingSearch } from './recording-search.tsx';
 import './recordings.css';
@@ -13,7 +12,7 @@ import { RequestList } from './request-list.tsx';
 
 function Policies(): ReactNode {
   const t = useTexts();
-  const query = useQuery({ queryKey: ['policies'], queryFn: () => callApi('GET /api/recording-policies') });
+  const query = useApi('GET /api/recording-policies');
   return (
     <QueryResult query={query}>
       {({ schema, policies }) => (

@@ -1,12 +1,17 @@
 /** A request for recordings. Its terms are rendered from the grant, which is exactly what both people sign. */
-import { Button, Card, Descriptions, Form, Input, Tag } from 'antd';
+import { Button, Card, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RequestView } from '../api.ts';
 import type { RequestState } from '../model/access-request.ts';
@@ -68,25 +73,21 @@ function Decisions({ request, done }: RequestProps): ReactNode {
         </Button>
       ) : null}
       {ending === undefined ? null : (
-        <Button
-          size="small"
+        <SmallButton
           loading={isBusy}
           onClick={() => send(() => callApi(DECIDE, { params, body: { decision: ending } }), done)}
         >
           {t(ending === 'withdraw' ? 'approval.withdraw' : 'grant.revoke')}
-        </Button>
+        </SmallButton>
       )}
       {isRefusing ? (
         <FormFrame<{ readonly note?: string }>
           title={t('approval.refuse')}
-          initial={{}}
           send={({ note = '' }) => callApi(DECIDE, { params, body: { decision: 'refuse', note } }).then(done)}
           close={() => setRefusing(false)}
           saveText={t('approval.refuse')}
         >
-          <Form.Item name="note" label={t('approval.refuseWhy')}>
-            <Input.TextArea rows={3} maxLength={500} autoFocus />
-          </Form.Item>
+          <TextAreaField name="note" label={t('approval.refuseWhy')} rows={3} maxLength={500} autoFocus />
         </FormFrame>
       ) : null}
     </>
@@ -94,8 +95,8 @@ function Decisions({ request, done }: RequestProps): ReactNode {
 }
 
 function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
-  const { t, language } = useI18n();
-  const { account, directory, settings } = useSite();
+  const { t, department, dateTime } = useTranslator();
+  const { account, settings } = useSite();
   const { grant, listenerNames } = request;
   const isVoicemail = grant.kind === 'voicemail';
   const departments = grant.mailbox === undefined ? request.departments : [grant.mailbox];
@@ -106,7 +107,7 @@ function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
     callId
   );
   const permits = grant.actions.includes('export') ? 'grant.playExport' : 'grant.playOnly';
-  const names = departments.map((id) => departmentName(directory, id, language)).join(', ');
+  const names = departments.map(department).join(', ');
   const items = [
     { label: t('grant.scope'), children: scopeText(t, request, settings.zone) },
     {
@@ -120,16 +121,15 @@ function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
           { label: t('grant.caseNumber'), children: grant.caseNumber },
           { label: t('grant.actions'), children: t(permits, { count: grant.usesMax }) },
         ]),
-    { label: t('grant.expires'), children: timeText(grant.expiresWallMs, settings.zone, true) },
+    { label: t('grant.expires'), children: dateTime(grant.expiresWallMs) },
   ];
-  return <Descriptions size="small" column={{ xs: 1, sm: 1, md: 1, lg: 2, xl: 2, xxl: 3 }} items={items} />;
+  return <FactList column={{ xs: 1, sm: 1, md: 1, lg: 2, xl: 2, xxl: 3 }} items={items} />;
 }
 
 export function RequestCard({ request, done }: RequestProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { grant, state, decidedByName, decisionNote, revokedByName } = request;
-  const time = timeText(request.requestedWallMs, settings.zone, true);
+  const time = dateTime(request.requestedWallMs);
   const history = [
     decidedByName === null || state === 'withdrawn' || grant.isBreakGlass
       ? []

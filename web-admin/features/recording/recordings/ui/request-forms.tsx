@@ -1,14 +1,25 @@
 /** Dialogs that request a recording or a time range, or break glass. */
-import { Alert, Checkbox, DatePicker, Form, Input, InputNumber, Select, Slider } from 'antd';
+import { Checkbox, DatePicker, Slider } from 'antd';
 import dayjs from 'dayjs';
 import { useState, type ReactNode } from 'react';
 import { instantOf } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
+import {
+  CheckboxField,
+  Field,
+  IntegerField,
+  SelectField,
+  TextAreaField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { Notice } from '#web-admin/ui/notice.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RecordingView } from '../api.ts';
 import { useSignRequest } from './use-sign-request.ts';
@@ -34,14 +45,15 @@ const HOURS = 24;
 function ReasonField(): ReactNode {
   const t = useTexts();
   return (
-    <Form.Item
+    <TextAreaField
       name="reason"
       label={t('approval.why')}
       extra={t('grant.reasonHelp')}
-      rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
-    >
-      <Input.TextArea rows={2} maxLength={500} autoFocus />
-    </Form.Item>
+      notBlank
+      rows={2}
+      maxLength={500}
+      autoFocus
+    />
   );
 }
 
@@ -53,24 +65,23 @@ function TermsFields(): ReactNode {
     <>
       <ApprovalKeyGuard hint={t('grant.signLater')} />
       <ReasonField />
-      <Form.Item name="caseNumber" label={t('grant.caseNumber')} rules={[{ ...needed, whitespace: true }]}>
-        <Input maxLength={100} placeholder={t('grant.caseHelp')} />
-      </Form.Item>
-      <Form.Item name="hours" label={t('approval.hours')} rules={[needed]}>
-        <InputNumber min={1} max={168} precision={0} />
-      </Form.Item>
+      <TextField
+        name="caseNumber"
+        label={t('grant.caseNumber')}
+        rules={[{ ...needed, whitespace: true }]}
+        maxLength={100}
+        placeholder={t('grant.caseHelp')}
+      />
+      <IntegerField name="hours" label={t('approval.hours')} required min={1} max={168} />
       {hasRole(account, 'complianceOfficer') ? (
-        <Form.Item name="export" valuePropName="checked">
-          <Checkbox>{t('grant.withExport')}</Checkbox>
-        </Form.Item>
+        <CheckboxField name="export" label={t('grant.withExport')} />
       ) : null}
     </>
   );
 }
 
 export function RequestDialog({ recording, close, done }: RecordingDialogProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const sign = useSignRequest(done);
   const { callId, startedWallMs, endedWallMs } = recording;
   const seconds = Math.ceil((endedWallMs - startedWallMs) / 1000);
@@ -89,8 +100,8 @@ export function RequestDialog({ recording, close, done }: RecordingDialogProps):
       saveText={t('approval.send')}
     >
       <p className="hint">
-        {timeText(startedWallMs, settings.zone, true)} · {recording.call?.caller} ·{' '}
-        {durationText(first * 1000)}–{durationText(last * 1000)}
+        {dateTime(startedWallMs)} · {recording.call?.caller} · {durationText(first * 1000)}–
+        {durationText(last * 1000)}
       </p>
       <TermsFields />
       <Checkbox
@@ -140,12 +151,12 @@ interface RangeTerms extends Terms {
 }
 
 export function RangeDialog({ close, done }: DialogProps): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, dateTime } = useTranslator();
   const { account, directory, settings } = useSite();
   const sign = useSignRequest(done);
   const seesAll = hasRole(account, 'complianceOfficer', 'dutyManager');
   const departments = directory.departments.filter(({ id }) => seesAll || account.departments.includes(id));
-  const agoText = (ms: number): string => timeText(nodeNowMs() - ms, settings.zone, true);
+  const agoText = (ms: number): string => dateTime(nodeNowMs() - ms);
   const send = ({ range, ...terms }: RangeTerms): Promise<void> => {
     const [from = 0, to = 0] = range.map((time) => instantOf(time, settings.zone));
     return callApi('POST /api/recording-requests', { body: { ...terms, from, to } }).then(sign);
@@ -158,25 +169,22 @@ export function RangeDialog({ close, done }: DialogProps): ReactNode {
       close={close}
       saveText={t('approval.send')}
     >
-      <Form.Item
+      <Field
         name="range"
         label={t('grant.range')}
         getValueProps={(range: readonly string[]) => ({ value: range.map((time) => dayjs(time)) })}
         getValueFromEvent={(_: unknown, range: readonly string[]) => range}
       >
         <DatePicker.RangePicker showTime allowClear={false} format="YYYY-MM-DD HH:mm:ss" />
-      </Form.Item>
-      <Form.Item
+      </Field>
+      <SelectField
         name="department"
         label={t('calls.department')}
-        rules={[{ required: !seesAll, message: t('login.needed') }]}
-      >
-        <Select
-          allowClear={seesAll}
-          placeholder={seesAll ? t('grant.allDepartments') : ''}
-          options={departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
+        required={!seesAll}
+        allowClear={seesAll}
+        placeholder={seesAll ? t('grant.allDepartments') : ''}
+        options={namedOptions(departments, language)}
+      />
       <TermsFields />
     </FormFrame>
   );
@@ -202,12 +210,11 @@ export function BreakGlassDialog({ recording, close, done }: RecordingDialogProp
   return (
     <FormFrame<Pick<Terms, 'reason'>>
       title={t('breakGlass.title')}
-      initial={{}}
       send={send}
       close={close}
       saveText={t('breakGlass.confirm')}
     >
-      <Alert type="warning" showIcon className="gap-below" title={t('breakGlass.warning')} />
+      <Notice type="warning" title={t('breakGlass.warning')} />
       <ApprovalKeyGuard />
       <ReasonField />
     </FormFrame>

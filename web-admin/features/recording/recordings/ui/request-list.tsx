@@ -1,16 +1,16 @@
 /** Lists of requests for recordings: the user's own, and the approvers' inbox with break-glass reviews. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Form, Input } from 'antd';
+import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { BreakGlassView, RequestView } from '../api.ts';
 import { RequestCard } from './request-card.tsx';
 
@@ -58,21 +58,18 @@ function BreakGlass({
   readonly access: BreakGlassView;
   readonly done: () => void;
 }): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const [isReviewing, setReviewing] = useState(false);
   const { grantId, mayReview, requesterName, callId, wallMs, reason } = access;
   const title = t(access.isPatientRecord === true ? 'breakGlass.usedForRecord' : 'breakGlass.used', {
     name: requesterName,
     callId,
-    time: timeText(wallMs, settings.zone, true),
+    time: dateTime(wallMs),
   });
   return (
     <>
-      <Alert
+      <Notice
         type={reason === null ? 'error' : 'warning'}
-        showIcon
-        className="gap-below"
         title={title}
         description={
           <>
@@ -87,7 +84,6 @@ function BreakGlass({
       {isReviewing ? (
         <FormFrame<{ readonly note: string }>
           title={t('breakGlass.review')}
-          initial={{}}
           send={(body) =>
             callApi('POST /api/break-glass/:requestId/review', { params: { requestId: grantId }, body }).then(
               done,
@@ -96,13 +92,14 @@ function BreakGlass({
           close={() => setReviewing(false)}
         >
           <p>{title}</p>
-          <Form.Item
+          <TextAreaField
             name="note"
             label={t('breakGlass.finding')}
-            rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
-          >
-            <Input.TextArea rows={3} maxLength={500} autoFocus />
-          </Form.Item>
+            notBlank
+            rows={3}
+            maxLength={500}
+            autoFocus
+          />
         </FormFrame>
       ) : null}
     </>
@@ -115,10 +112,7 @@ export function RecordingInbox(): ReactNode {
   const count = useLivePart(
     ({ snapshot }) => snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'],
   );
-  const query = useQuery({
-    queryKey: ['breakGlass', count],
-    queryFn: () => callApi('GET /api/break-glass'),
-  });
+  const query = useApi('GET /api/break-glass', { queryKey: ['breakGlass', count] });
   return (
     <>
       <h2 className="gap-below">{t('grant.inbox')}</h2>

@@ -1,12 +1,10 @@
 /** The transcript beside the player. It follows the playback, and a click on a time plays from that line. */
-import { useQuery } from '@tanstack/react-query';
 import { Alert } from 'antd';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
-import { useQueryError } from '#web-admin/ui/queries.tsx';
+import { useApi, useQueryError } from '#web-admin/ui/queries.tsx';
 import type { PlaybackView } from '../api.ts';
 import { TranscriptLine } from './transcript-line.tsx';
 
@@ -20,10 +18,7 @@ interface StoredTranscriptProps {
 export function StoredTranscript({ playback, positionMs, seek }: StoredTranscriptProps): ReactNode {
   const t = useTexts();
   const { playbackId, startWallMs } = playback;
-  const query = useQuery({
-    queryKey: ['storedTranscript', playbackId],
-    queryFn: () => callApi('GET /api/playbacks/:playbackId/transcript', { params: { playbackId } }),
-  });
+  const query = useApi('GET /api/playbacks/:playbackId/transcript', { params: { playbackId } });
   const error = useQueryError(query);
   const { lines = [], isIncomplete = false } = query.data ?? {};
   const current = lines.findLast((line) => line.startWallMs <= startWallMs + Math.round(positionMs));

@@ -1,13 +1,15 @@
 /** A recording's retention class, expiry and holds, for the recording's page. */
-import { useQuery } from '@tanstack/react-query';
-import { Card, Form, Radio } from 'antd';
+import { Card } from 'antd';
 import type { ReactNode } from 'react';
 import type { RetentionClass } from '#cluster/contracts/recorder.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
+import { RadioField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { CallRetentionView } from '../api.ts';
 import { RETENTION_READER_ROLES } from '../model/retention-rules.ts';
@@ -23,22 +25,18 @@ function RaiseForm(props: DialogProps & CallProps & Pick<CallRetentionView, 'lon
   return (
     <FormFrame<{ readonly retentionClass: RetentionClass; readonly reason: string }>
       title={t('retention.raise')}
-      initial={{}}
       send={(body) =>
         callApi('POST /api/retention/calls/:callId/class', { params: { callId }, body }).then(done)
       }
       close={close}
     >
       <p className="hint">{t('retention.raiseHelp')}</p>
-      <Form.Item
+      <RadioField
         name="retentionClass"
         label={t('retention.class')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Radio.Group
-          options={longerClasses.map((value) => ({ value, label: t(`retentionClass.${value}`) }))}
-        />
-      </Form.Item>
+        required
+        options={codeOptions(t, 'retentionClass', longerClasses)}
+      />
       <ReasonField />
     </FormFrame>
   );
@@ -59,11 +57,7 @@ export function CallRetention({ callId }: CallProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const isReader = hasRole(account, ...RETENTION_READER_ROLES);
-  const query = useQuery({
-    queryKey: ['retention', 'call', callId],
-    queryFn: () => callApi('GET /api/retention/calls/:callId', { params: { callId } }),
-    enabled: isReader,
-  });
+  const query = useApi('GET /api/retention/calls/:callId', { params: { callId }, enabled: isReader });
   if (!isReader) return null;
   const done = (): void => void query.refetch();
   const { longerClasses = [], expiredWallMs } = query.data ?? {};

@@ -1,14 +1,17 @@
 /** The list of legal holds, and the forms that place one and request its release. */
-import { App, Button, DatePicker, Form, Input, Radio, Table, Tag } from 'antd';
+import { App, DatePicker, Form, Tag } from 'antd';
 import type { Dayjs } from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import { periodOf } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, RadioField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { HoldView } from '../api.ts';
 
 export interface DialogProps {
@@ -28,15 +31,7 @@ const RELEASE_REQUEST_HOURS = 72;
 
 export function ReasonField(): ReactNode {
   const t = useTexts();
-  return (
-    <Form.Item
-      name="reason"
-      label={t('retention.reason')}
-      rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
-    >
-      <Input.TextArea rows={3} maxLength={500} />
-    </Form.Item>
-  );
+  return <TextAreaField name="reason" label={t('retention.reason')} notBlank rows={3} maxLength={500} />;
 }
 
 /** A button that opens a dialog. */
@@ -47,14 +42,7 @@ export function DialogButton(props: {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button
-        size="small"
-        onClick={() => {
-          setOpen(true);
-        }}
-      >
-        {props.label}
-      </Button>
+      <SmallButton onClick={() => setOpen(true)}>{props.label}</SmallButton>
       {isOpen
         ? props.children(() => {
             setOpen(false);
@@ -70,7 +58,6 @@ export function HoldForm({ callId, close, done }: DialogProps & { readonly callI
   const { zone } = useSite().settings;
   const [form] = Form.useForm<HoldValues>();
   const scope = Form.useWatch('scope', form);
-  const needed = [{ required: true, whitespace: true, message: t('login.needed') }];
   const scopeOf = ({ days, callId: entered = '' }: HoldValues) => {
     if (days === undefined) return { callId: callId ?? entered.trim() };
     const { from, to } = periodOf([days[0].format('YYYY-MM-DD'), days[1].format('YYYY-MM-DD')], zone);
@@ -92,33 +79,24 @@ export function HoldForm({ callId, close, done }: DialogProps & { readonly callI
       <p className="hint">{t('hold.help')}</p>
       {callId === undefined ? (
         <>
-          <Form.Item name="scope" label={t('hold.scope')}>
-            <Radio.Group
-              options={[
-                { value: 'days', label: t('hold.days') },
-                { value: 'call', label: t('hold.oneCall') },
-              ]}
-            />
-          </Form.Item>
+          <RadioField
+            name="scope"
+            label={t('hold.scope')}
+            options={[
+              { value: 'days', label: t('hold.days') },
+              { value: 'call', label: t('hold.oneCall') },
+            ]}
+          />
           {scope === 'call' ? (
-            <Form.Item key="callId" name="callId" label={t('retention.callId')} rules={needed}>
-              <Input maxLength={64} />
-            </Form.Item>
+            <TextField key="callId" name="callId" label={t('retention.callId')} notBlank maxLength={64} />
           ) : (
-            <Form.Item
-              key="days"
-              name="days"
-              label={t('hold.dates')}
-              rules={[{ required: true, message: t('login.needed') }]}
-            >
+            <Field key="days" name="days" label={t('hold.dates')} required>
               <DatePicker.RangePicker format="YYYY-MM-DD" />
-            </Form.Item>
+            </Field>
           )}
         </>
       ) : null}
-      <Form.Item name="caseNumber" label={t('hold.caseNumber')} rules={needed}>
-        <Input maxLength={100} />
-      </Form.Item>
+      <TextField name="caseNumber" label={t('hold.caseNumber')} notBlank maxLength={100} />
       <ReasonField />
     </FormFrame>
   );
@@ -136,7 +114,6 @@ function ReleaseForm({ holdId, close, done }: DialogProps & Pick<HoldView, 'hold
   return (
     <FormFrame
       title={t('approvalAction.releaseHold', { subject: holdId })}
-      initial={{}}
       send={send}
       close={close}
       saveText={t('approval.send')}
@@ -154,9 +131,9 @@ export function HoldTable({
   readonly holds: readonly HoldView[];
   readonly done: () => void;
 }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
-  const at = (wallMs: number | null): string => timeText(wallMs ?? 0, settings.zone, true);
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
+  const at = (wallMs: number | null): string => dateTime(wallMs ?? 0);
   const stateOf = ({ holdId, releasedWallMs, isReleaseRequested }: HoldView): ReactNode => {
     if (releasedWallMs !== null) return <Tag>{t('hold.released', { time: at(releasedWallMs) })}</Tag>;
     return (
@@ -172,30 +149,24 @@ export function HoldTable({
     );
   };
   return (
-    <Table<HoldView>
-      size="small"
+    <DataTable<HoldView>
       scroll={{ x: true }}
       rowKey="holdId"
-      pagination={{ hideOnSinglePage: true, showSizeChanger: false }}
-      locale={{ emptyText: <span className="hint">{t('hold.none')}</span> }}
-      dataSource={[...holds]}
+      pageSize={10}
+      emptyText={<span className="hint">{t('hold.none')}</span>}
+      rows={holds}
       columns={[
-        { title: t('hold.caseNumber'), dataIndex: 'holdId' },
-        {
-          title: t('hold.scope'),
-          render: (_, { callId, fromWallMs, toWallMs }) =>
-            callId === null ? `${at(fromWallMs)} – ${at(toWallMs)}` : <code>{callId}</code>,
-        },
-        { title: t('retention.reason'), dataIndex: 'reason' },
-        {
-          title: t('hold.placedBy'),
-          render: (_, { placedByName, placedWallMs }) => (
-            <>
-              {placedByName} <div className="hint">{at(placedWallMs)}</div>
-            </>
-          ),
-        },
-        { title: t('daemon.state'), render: (_, hold) => stateOf(hold) },
+        column(t('hold.caseNumber'), 'holdId'),
+        column(t('hold.scope'), ({ callId, fromWallMs, toWallMs }) =>
+          callId === null ? `${at(fromWallMs)} – ${at(toWallMs)}` : <code>{callId}</code>,
+        ),
+        column(t('retention.reason'), 'reason'),
+        column(t('hold.placedBy'), ({ placedByName, placedWallMs }) => (
+          <>
+            {placedByName} <div className="hint">{at(placedWallMs)}</div>
+          </>
+        )),
+        column(t('daemon.state'), stateOf),
       ]}
     />
   );

@@ -1,11 +1,14 @@
 /** The retention periods, and the signing of a change that shortens one. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Form, InputNumber, Space, Statistic } from 'antd';
+import { Alert, Card, Space, Statistic } from 'antd';
 import type { ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { IntegerField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
@@ -28,14 +31,15 @@ function PeriodsForm({ years, close, done }: DialogProps & { readonly years: Yea
       <p className="hint">{t('retention.changeHelp')}</p>
       <Space wrap size="large">
         {CLASSES.map((name) => (
-          <Form.Item
+          <IntegerField
             key={name}
             name={name}
             label={t(`retentionClass.${name}`)}
-            rules={[{ required: true, message: t('login.needed') }]}
-          >
-            <InputNumber min={2} max={100} precision={0} suffix={t('retention.years')} />
-          </Form.Item>
+            required
+            min={2}
+            max={100}
+            suffix={t('retention.years')}
+          />
         ))}
       </Space>
       <ReasonField />
@@ -68,27 +72,17 @@ function PendingChange({
     <Space wrap align="start" className="gap-above">
       {isWaitingForOther ? null : (
         <ApprovalKeyGuard>
-          <Button
-            size="small"
-            type="primary"
-            loading={isBusy}
-            onClick={() => {
-              send(sign, done);
-            }}
-          >
+          <SmallButton type="primary" loading={isBusy} onClick={() => send(sign, done)}>
             {t('retention.sign')}
-          </Button>
+          </SmallButton>
         </ApprovalKeyGuard>
       )}
-      <Button
-        size="small"
+      <SmallButton
         disabled={isBusy}
-        onClick={() => {
-          send(() => callApi('DELETE /api/retention/periods/pending'), done);
-        }}
+        onClick={() => send(() => callApi('DELETE /api/retention/periods/pending'), done)}
       >
         {t('retention.discard')}
-      </Button>
+      </SmallButton>
     </Space>
   );
   return (
@@ -126,11 +120,7 @@ function PendingChange({
 export function Periods(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({
-    queryKey: ['retention', 'periods'],
-    queryFn: () => callApi('GET /api/retention/periods'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/retention/periods', { refetchInterval: POLL_INTERVAL_MS });
   const done = (): void => void query.refetch();
   const years = query.data?.years ?? null;
   return (

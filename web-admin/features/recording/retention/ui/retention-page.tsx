@@ -1,14 +1,17 @@
 /** The Retention page: periods, legal holds, what expires next, and destruction certificates. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Dropdown, Table, type TableColumnsType } from 'antd';
+import { Button, Card, Dropdown } from 'antd';
 import type { ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
-import { callApi, download } from '#web-admin/ui/api.ts';
-import { dateText, timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { download } from '#web-admin/ui/api.ts';
+import { dateText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DestructionView, ErasureView } from '../api.ts';
 import { CERTIFICATE_FILES } from '../model/retention-rules.ts';
 import { DialogButton, HoldForm, HoldTable } from './holds.tsx';
@@ -18,26 +21,21 @@ type Expiry = ApiResponse<'GET /api/retention/expiry'>;
 
 const POLL_INTERVAL_MS = 5000;
 const EXPIRY_INTERVAL_MS = 30_000;
-const PAGINATION = { hideOnSinglePage: true, pageSize: 12, showSizeChanger: false };
 
 function keyColumns<Key extends Pick<DestructionView, 'period' | 'retentionClass' | 'vaultId'>>(
   t: Texts,
-): TableColumnsType<Key> {
+): Column<Key>[] {
   return [
-    { title: t('retention.quarter'), render: (_, key) => key.period },
-    { title: t('retention.class'), render: (_, key) => codeText(t, 'retentionClass', key.retentionClass) },
-    { title: t('daemonRole.vault'), render: (_, key) => key.vaultId.toUpperCase() },
+    column(t('retention.quarter'), (key) => key.period),
+    column(t('retention.class'), (key) => codeText(t, 'retentionClass', key.retentionClass)),
+    column(t('daemonRole.vault'), (key) => key.vaultId.toUpperCase()),
   ];
 }
 
 function Holds(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const query = useQuery({
-    queryKey: ['retention', 'holds'],
-    queryFn: () => callApi('GET /api/retention/holds'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/retention/holds', { refetchInterval: POLL_INTERVAL_MS });
   const done = (): void => void query.refetch();
   return (
     <Card
@@ -63,16 +61,14 @@ function Upcoming({ upcoming }: Pick<Expiry, 'upcoming'>): ReactNode {
   return (
     <Card size="small" className="gap-below" title={t('retention.upcoming')}>
       <p className="hint">{t('retention.upcomingHelp')}</p>
-      <Table<Expiry['upcoming'][number]>
-        size="small"
+      <DataTable<Expiry['upcoming'][number]>
         scroll={{ x: true }}
         rowKey="fingerprint"
-        pagination={false}
-        dataSource={[...upcoming]}
+        rows={upcoming}
         columns={[
-          { title: t('retention.destruction'), render: (_, key) => dateText(key.destroyableWallMs, zone) },
+          column(t('retention.destruction'), (key) => dateText(key.destroyableWallMs, zone)),
           ...keyColumns<Expiry['upcoming'][number]>(t),
-          { title: t('retention.parts'), dataIndex: 'parts' },
+          column(t('retention.parts'), 'parts'),
         ]}
       />
     </Card>
@@ -80,8 +76,7 @@ function Upcoming({ upcoming }: Pick<Expiry, 'upcoming'>): ReactNode {
 }
 
 function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   const { notice, send } = useSubmission();
   const filesOf = ({ fingerprint }: DestructionView) =>
     CERTIFICATE_FILES.map((file) => ({
@@ -89,42 +84,33 @@ function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode
       label: `${t(`certificateFile.${file}`)} (${file})`,
       onClick: () => {
         const input = { params: { fingerprint, file } };
-        send(
-          () =>
-            download(
-              'GET /api/retention/certificates/:fingerprint/:file',
-              input,
-              `${fingerprint.slice(0, 16)}-${file}`,
-            ),
-          () => undefined,
+        send(() =>
+          download(
+            'GET /api/retention/certificates/:fingerprint/:file',
+            input,
+            `${fingerprint.slice(0, 16)}-${file}`,
+          ),
         );
       },
     }));
   return (
     <Card size="small" className="gap-below" title={t('retention.certificates')}>
       {notice}
-      <Table<DestructionView>
-        size="small"
+      <DataTable<DestructionView>
         scroll={{ x: true }}
         rowKey="fingerprint"
-        pagination={PAGINATION}
-        locale={{ emptyText: <span className="hint">{t('retention.noCertificates')}</span> }}
-        dataSource={[...destructions]}
+        pageSize={12}
+        emptyText={<span className="hint">{t('retention.noCertificates')}</span>}
+        rows={destructions}
         columns={[
-          {
-            title: t('retention.destruction'),
-            render: (_, key) => timeText(key.destroyedWallMs, zone, true),
-          },
+          column(t('retention.destruction'), (key) => dateTime(key.destroyedWallMs)),
           ...keyColumns<DestructionView>(t),
-          { title: t('retention.calls'), dataIndex: 'calls' },
-          {
-            title: t('vault.actions'),
-            render: (_, key) => (
-              <Dropdown menu={{ items: filesOf(key) }} trigger={['click']}>
-                <Button size="small">{t('retention.download')}</Button>
-              </Dropdown>
-            ),
-          },
+          column(t('retention.calls'), 'calls'),
+          column(t('vault.actions'), (key) => (
+            <Dropdown menu={{ items: filesOf(key) }} trigger={['click']}>
+              <Button size="small">{t('retention.download')}</Button>
+            </Dropdown>
+          )),
         ]}
       />
       {destructions.length === 0 ? null : (
@@ -141,19 +127,17 @@ function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode
 }
 
 function LateErasures({ lateErasures }: Pick<Expiry, 'lateErasures'>): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   if (lateErasures.length === 0) return null;
   return (
     <Card size="small" title={t('retention.lateErasures')}>
-      <Table<ErasureView>
-        size="small"
+      <DataTable<ErasureView>
         rowKey="callId"
-        pagination={PAGINATION}
-        dataSource={[...lateErasures]}
+        pageSize={12}
+        rows={lateErasures}
         columns={[
-          { title: t('retention.destruction'), render: (_, one) => timeText(one.erasedWallMs, zone, true) },
-          { title: t('retention.callId'), dataIndex: 'callId' },
+          column(t('retention.destruction'), (one) => dateTime(one.erasedWallMs)),
+          column(t('retention.callId'), 'callId'),
         ]}
       />
     </Card>
@@ -162,14 +146,9 @@ function LateErasures({ lateErasures }: Pick<Expiry, 'lateErasures'>): ReactNode
 
 export default function RetentionPage(): ReactNode {
   const t = useTexts();
-  const expiry = useQuery({
-    queryKey: ['retention', 'expiry'],
-    queryFn: () => callApi('GET /api/retention/expiry'),
-    refetchInterval: EXPIRY_INTERVAL_MS,
-  });
+  const expiry = useApi('GET /api/retention/expiry', { refetchInterval: EXPIRY_INTERVAL_MS });
   return (
-    <>
-      <h1>{t('nav.retention')}</h1>
+    <Page title={t('nav.retention')}>
       <Periods />
       <Holds />
       <QueryResult query={expiry}>
@@ -181,6 +160,6 @@ export default function RetentionPage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,15 +1,18 @@
 /** The list of backups, with the buttons that make, upload, download, verify and restore one. */
-import { useMutation } from '@tanstack/react-query';
-import { Button, Card, Form, Input, Space, Table, Tag, Upload } from 'antd';
+import { Card, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError, urlOf } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi, urlOf } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
 import { bytesText } from '#cluster/base/bytes-text.ts';
 import type { BackupsView } from '../api.ts';
@@ -44,7 +47,6 @@ function RestoreDialog({
   return (
     <FormFrame<{ readonly reason: string }>
       title={t('approvalAction.restore', { subject: backupId })}
-      initial={{}}
       send={({ reason }) =>
         callApi('POST /api/approvals', {
           body: { kind: 'restore', subject: backupId, reason, hours: VALID_HOURS },
@@ -55,13 +57,7 @@ function RestoreDialog({
     >
       <p className="hint">{t('backups.restoreHelp')}</p>
       <OperationPreview kind="restore" params={{ backupId }} />
-      <Form.Item
-        name="reason"
-        label={t('approval.why')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Input.TextArea rows={2} maxLength={500} />
-      </Form.Item>
+      <TextAreaField name="reason" label={t('approval.why')} required rows={2} maxLength={500} />
     </FormFrame>
   );
 }
@@ -72,96 +68,65 @@ export function BackupList(props: {
   readonly onRequested: () => void;
 }): ReactNode {
   const { backups, onStarted, onRequested } = props;
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const [restoring, setRestoring] = useState<string>();
   const [percent, setPercent] = useState<number>();
-  const start = useMutation({
-    mutationFn: (send: () => Promise<Started>) => send(),
-    onSuccess: ({ operationId }) => {
-      onStarted(operationId);
-    },
-    onSettled: () => {
-      setPercent(undefined);
-    },
-    networkMode: 'always',
-  });
-  const mayOperate = hasRole(account, ...OPERATOR_ROLES);
+  const { isBusy, notice, send } = useSubmission();
+  const start = (work: () => Promise<Started>): void =>
+    send(
+      () => work().finally(() => setPercent(undefined)),
+      ({ operationId }) => onStarted(operationId),
+    );
+  const mayOperate = useHasRole(...OPERATOR_ROLES);
   const buttons = (
     <Space>
-      <Upload
-        showUploadList={false}
-        disabled={start.isPending}
-        beforeUpload={(file) => {
-          start.mutate(() => upload(file, setPercent));
-          return false;
-        }}
-      >
-        <Button size="small" loading={percent !== undefined}>
-          {percent === undefined ? t('backups.upload') : t('backups.uploading', { percent })}
-        </Button>
-      </Upload>
-      <Button
+      <FileButton
         size="small"
-        type="primary"
-        disabled={start.isPending}
-        onClick={() => {
-          start.mutate(() => callApi('POST /api/backups'));
-        }}
-      >
+        loading={percent !== undefined}
+        label={percent === undefined ? t('backups.upload') : t('backups.uploading', { percent })}
+        disabled={isBusy}
+        onFile={(file) => start(() => upload(file, setPercent))}
+      />
+      <SmallButton type="primary" disabled={isBusy} onClick={() => start(() => callApi('POST /api/backups'))}>
         {t('backups.create')}
-      </Button>
+      </SmallButton>
     </Space>
   );
   const actionsOf = ({ backupId }: Backup): ReactNode => (
     <Space>
       <ApprovalGate kind="downloadBackup" subject={backupId} label={t('backups.askDownload')}>
-        <Button size="small" download href={urlOf('/api/backups/:backupId/file', { params: { backupId } })}>
+        <SmallButton download href={urlOf('/api/backups/:backupId/file', { params: { backupId } })}>
           {t('backups.download')}
-        </Button>
+        </SmallButton>
       </ApprovalGate>
-      <Button
-        size="small"
-        disabled={start.isPending}
-        onClick={() => {
-          start.mutate(() => callApi('POST /api/backups/:backupId/check', { params: { backupId } }));
-        }}
+      <SmallButton
+        disabled={isBusy}
+        onClick={() => start(() => callApi('POST /api/backups/:backupId/check', { params: { backupId } }))}
       >
         {t('backups.check')}
-      </Button>
-      <Button
-        size="small"
-        onClick={() => {
-          setRestoring(backupId);
-        }}
-      >
-        {t('backups.restore')}
-      </Button>
+      </SmallButton>
+      <SmallButton onClick={() => setRestoring(backupId)}>{t('backups.restore')}</SmallButton>
     </Space>
   );
   return (
     <Card size="small" className="gap-above" title={t('backups.list')} extra={mayOperate ? buttons : null}>
-      {start.error === null ? null : <ErrorNotice error={toApiError(start.error)} />}
-      <Table<Backup>
-        size="small"
+      {notice}
+      <DataTable<Backup>
         rowKey="backupId"
-        dataSource={backups}
+        rows={backups}
         scroll={{ x: true }}
-        locale={{ emptyText: t('backups.none') }}
-        pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+        emptyText={t('backups.none')}
+        pageSize={10}
         columns={[
-          { title: t('backups.time'), render: (_, one) => timeText(one.createdWallMs, settings.zone, true) },
-          { title: t('backups.id'), dataIndex: 'backupId' },
-          { title: t('backups.origin'), render: (_, one) => t(`backups.origin.${one.origin}`) },
-          { title: t('backups.calls'), dataIndex: 'calls' },
-          { title: t('backups.size'), render: (_, one) => bytesText(one.bytes) },
-          {
-            title: t('backups.nodes'),
-            render: (_, { nodeIds }) => <Tag>{nodeIds.toSorted().join(', ').toUpperCase()}</Tag>,
-          },
-          ...(mayOperate
-            ? [{ title: t('backups.actions'), render: (_: unknown, one: Backup) => actionsOf(one) }]
-            : []),
+          column(t('backups.time'), (one) => dateTime(one.createdWallMs)),
+          column(t('backups.id'), 'backupId'),
+          column(t('backups.origin'), (one) => t(`backups.origin.${one.origin}`)),
+          column(t('backups.calls'), 'calls'),
+          column(t('backups.size'), (one) => bytesText(one.bytes)),
+          column(t('backups.nodes'), ({ nodeIds }) => (
+            <Tag>{nodeIds.toSorted().join(', ').toUpperCase()}</Tag>
+          )),
+          column(t('backups.actions'), (one) => actionsOf(one), { hidden: !mayOperate }),
         ]}
       />
       {restoring === undefined ? null : (

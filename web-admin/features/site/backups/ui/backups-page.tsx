@@ -1,20 +1,24 @@
 /** Page for backups, restores and the recovery kit. */
 import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Col, Drawer, Row, Table } from 'antd';
+import { Card, Col, Drawer, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Operation } from '#ops/runner/plan.ts';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress, OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { BackupList } from './backup-list.tsx';
 import { KitCard, ScheduleCard } from './setup-cards.tsx';
-import { RECENT_APPROVALS } from '../../../platform/accounts/ui/approval-gate.tsx';
+import { useRecentApprovals } from '../../../platform/accounts/ui/approval-gate.tsx';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REFRESH_MS = 5000;
@@ -34,36 +38,24 @@ function History(props: {
   const t = useTexts();
   const texts = useOperationTexts();
   const link = (operation: Operation): ReactNode => (
-    <Button
-      type="link"
-      size="small"
-      onClick={() => {
-        props.onShow(operation.operationId);
-      }}
-    >
+    <SmallButton type="link" onClick={() => props.onShow(operation.operationId)}>
       {describeKind(operation, texts)}
-    </Button>
+    </SmallButton>
   );
   return (
-    <Table<Operation>
-      size="small"
+    <DataTable<Operation>
       rowKey="operationId"
-      dataSource={props.operations}
+      rows={props.operations}
       scroll={{ x: true }}
-      pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+      pageSize={10}
       columns={[
-        { title: t('report.started'), render: (_, one) => timeText(one.startedWallMs, texts.zone, true) },
-        { title: t('drills.operation'), render: (_, one) => link(one) },
-        { title: t('report.result'), render: (_, one) => <OperationState state={one.state} /> },
-        {
-          title: t('drills.duration'),
-          render: (_, { startedWallMs, endedWallMs }) =>
-            endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
-        },
-        {
-          title: t('report.participants'),
-          render: (_, one) => one.participants.join(', ') || t('operation.scheduled'),
-        },
+        column(t('report.started'), (one) => timeText(one.startedWallMs, texts.zone, true)),
+        column(t('drills.operation'), link),
+        column(t('report.result'), (one) => <OperationState state={one.state} />),
+        column(t('drills.duration'), ({ startedWallMs, endedWallMs }) =>
+          endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
+        ),
+        column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
       ]}
     />
   );
@@ -74,20 +66,13 @@ export default function BackupsPage(): ReactNode {
   const texts = useOperationTexts();
   const { account } = useSite();
   const [shownId, setShownId] = useState<string>();
-  const backups = useQuery({
-    queryKey: ['backups'],
-    queryFn: () => callApi('GET /api/backups'),
-    refetchInterval: REFRESH_MS,
-  });
+  const backups = useApi('GET /api/backups', { refetchInterval: REFRESH_MS });
   const history = useQuery({
     queryKey: ['backup-history'],
     queryFn: readHistory,
     refetchInterval: REFRESH_MS,
   });
-  const approvals = useQuery({
-    ...RECENT_APPROVALS,
-    enabled: hasRole(account, ...APPROVAL_READERS),
-  });
+  const approvals = useRecentApprovals(hasRole(account, ...APPROVAL_READERS));
   const refresh = (): void => {
     for (const query of [backups, history, approvals]) if (query.isEnabled) void query.refetch();
   };
@@ -99,8 +84,7 @@ export default function BackupsPage(): ReactNode {
   };
   const shown = history.data?.find(({ operationId }) => operationId === shownId);
   return (
-    <>
-      <h1>{t('nav.backups')}</h1>
+    <Page title={t('nav.backups')}>
       {approvals.data
         ?.filter(({ kind, state }) => APPROVED_KINDS.includes(kind) && state === 'pending')
         .map((one) => (
@@ -129,7 +113,7 @@ export default function BackupsPage(): ReactNode {
         )}
       </QueryResult>
       <Card size="small" className="gap-above" title={t('backups.history')}>
-        <QueryResult query={history} isEmpty={(all) => all.length === 0} emptyText={t('backups.noHistory')}>
+        <QueryResult query={history} emptyText={t('backups.noHistory')}>
           {(operations) => <History operations={operations} onShow={setShownId} />}
         </QueryResult>
       </Card>
@@ -145,6 +129,6 @@ export default function BackupsPage(): ReactNode {
           <OperationProgress operationId={shownId} onFinished={refresh} />
         </Drawer>
       )}
-    </>
+    </Page>
   );
 }

@@ -1,7 +1,8 @@
 /** Dialogs that save and import the recovery kit. */
-import { App, Button, Form, Input, Upload, type UploadFile } from 'antd';
+import { App, Button, Form, Upload, type UploadFile } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi, download } from '#web-admin/ui/api.ts';
+import { Field, PasswordField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
@@ -22,23 +23,19 @@ export function KitDialog({ onClose }: Props): ReactNode {
     <FormFrame
       form={form}
       title={t('backups.saveKit')}
-      initial={{}}
       send={({ passphrase }) =>
         download('POST /api/recovery-kit', { body: { passphrase } }, `${settings.siteId}-recovery-kit.asc`)
       }
       close={onClose}
     >
       <p className="hint">{t('backups.saveKitHelp')}</p>
-      <Form.Item
-        name="passphrase"
-        label={t('backups.passphrase')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Input.Password autoComplete="new-password" maxLength={200} autoFocus />
-      </Form.Item>
-      <Form.Item name="repeated" label={t('backups.repeatPassphrase')} rules={[{ validator: checkRepeated }]}>
-        <Input.Password autoComplete="new-password" maxLength={200} />
-      </Form.Item>
+      <PasswordField name="passphrase" label={t('backups.passphrase')} required maxLength={200} autoFocus />
+      <PasswordField
+        name="repeated"
+        label={t('backups.repeatPassphrase')}
+        rules={[{ validator: checkRepeated }]}
+        maxLength={200}
+      />
     </FormFrame>
   );
 }
@@ -46,7 +43,6 @@ export function KitDialog({ onClose }: Props): ReactNode {
 export function ImportKitDialog({ onClose }: Props): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
-  const needed = [{ required: true, message: t('login.needed') }];
   return (
     <FormFrame<{ readonly kit: readonly UploadFile[]; readonly passphrase: string }>
       title={t('backups.importKit')}
@@ -60,20 +56,24 @@ export function ImportKitDialog({ onClose }: Props): ReactNode {
       close={onClose}
     >
       <p className="hint">{t('backups.importKitHelp')}</p>
-      <Form.Item
+      <Field
         name="kit"
         label={t('backups.kitFile')}
         valuePropName="fileList"
         getValueFromEvent={({ fileList }: { fileList: UploadFile[] }) => fileList}
-        rules={needed}
+        required
       >
         <Upload maxCount={1} beforeUpload={() => false}>
           <Button>{t('backups.chooseFile')}</Button>
         </Upload>
-      </Form.Item>
-      <Form.Item name="passphrase" label={t('backups.passphrase')} rules={needed}>
-        <Input.Password autoComplete="off" maxLength={200} />
-      </Form.Item>
+      </Field>
+      <PasswordField
+        name="passphrase"
+        label={t('backups.passphrase')}
+        required
+        autoComplete="off"
+        maxLength={200}
+      />
     </FormFrame>
   );
 }

@@ -1,12 +1,15 @@
 /** The cards for the backup schedule and the recovery kit. */
-import { Alert, Button, Card, Form, Input, InputNumber, Segmented, Space } from 'antd';
+import { Alert, Card, InputNumber, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { BackupSchedule, BackupsView } from '../api.ts';
 import { KIT_ROLES } from '../model/roles.ts';
 import { ImportKitDialog, KitDialog } from './kit-dialog.tsx';
@@ -32,39 +35,28 @@ function ScheduleDialog(props: {
       send={(body) => callApi('PUT /api/backups/schedule', { body })}
       close={props.onClose}
     >
-      <Form.Item name="every">
-        <Segmented
-          aria-label={t('backups.schedule')}
-          options={PERIODS.map((value) => ({ value, label: t(`drills.every.${value}`) }))}
-        />
-      </Form.Item>
-      <Form.Item name="time" label={t('drills.time', { zone: settings.zone })}>
-        <Input type="time" />
-      </Form.Item>
-      <Form.Item name="keepDays" label={t('backups.keepDays')}>
+      <Field name="every">
+        <Segmented aria-label={t('backups.schedule')} options={codeOptions(t, 'drills.every', PERIODS)} />
+      </Field>
+      <TextField name="time" label={t('drills.time', { zone: settings.zone })} type="time" />
+      <Field name="keepDays" label={t('backups.keepDays')}>
         <InputNumber min={1} max={90} />
-      </Form.Item>
-      <Form.Item name="keepMonths" label={t('backups.keepMonths')}>
+      </Field>
+      <Field name="keepMonths" label={t('backups.keepMonths')}>
         <InputNumber min={0} max={36} />
-      </Form.Item>
+      </Field>
     </FormFrame>
   );
 }
 
 export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Props): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account } = useSite();
   const [isEditing, setEditing] = useState(false);
   const edit = (
-    <Button
-      size="small"
-      disabled={schedule === null}
-      onClick={() => {
-        setEditing(true);
-      }}
-    >
+    <SmallButton disabled={schedule === null} onClick={() => setEditing(true)}>
       {t('backups.editSchedule')}
-    </Button>
+    </SmallButton>
   );
   return (
     <Card
@@ -82,7 +74,7 @@ export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Prop
             {t(`drills.schedule.${schedule.every}`, { time: schedule.time })}
             {nextWallMs === null
               ? null
-              : ` · ${t('drills.next', { time: timeText(nextWallMs, settings.zone, true).slice(0, 16) })}`}
+              : ` · ${t('drills.next', { time: dateTime(nextWallMs).slice(0, 16) })}`}
           </div>
           {t('backups.kept', { days: schedule.keepDays, months: schedule.keepMonths })}
         </>
@@ -101,7 +93,7 @@ export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Prop
 }
 
 export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { account, settings } = useSite();
   const [dialog, setDialog] = useState<'saveKit' | 'importKit'>();
   const close = (): void => {
@@ -109,14 +101,7 @@ export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): Re
     onChanged();
   };
   const button = (name: 'saveKit' | 'importKit'): ReactNode => (
-    <Button
-      size="small"
-      onClick={() => {
-        setDialog(name);
-      }}
-    >
-      {t(`backups.${name}`)}
-    </Button>
+    <SmallButton onClick={() => setDialog(name)}>{t(`backups.${name}`)}</SmallButton>
   );
   const buttons = (
     <Space>
@@ -134,7 +119,7 @@ export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): Re
       style={{ height: '100%' }}
     >
       <p className="hint">{t('backups.kitHelp')}</p>
-      {kitWallMs === null ? null : t('backups.kitSaved', { time: timeText(kitWallMs, settings.zone, true) })}
+      {kitWallMs === null ? null : t('backups.kitSaved', { time: dateTime(kitWallMs) })}
       {kitWallMs === null && schedule !== null ? (
         <Alert type="warning" showIcon title={t('backups.kitMissing')} />
       ) : null}

@@ -1,12 +1,14 @@
 /** Page that shows how far the DR site is behind, and what the layout does and does not guarantee. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Col, Descriptions, Row, Statistic, Table } from 'antd';
+import { Alert, Button, Card, Col, Row, Statistic } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
 import type { DrStatus } from '../api.ts';
 import { LagChart } from './lag-chart.tsx';
@@ -33,7 +35,7 @@ function Rpo({ rpo: { storeMs, recordingsMs }, trend }: DrStatus): ReactNode {
         </Col>
       </Row>
       {storeMs === null || recordingsMs === null ? (
-        <Alert type="warning" showIcon className="gap-below" title={t('drStatus.unknownHelp')} />
+        <Notice type="warning" title={t('drStatus.unknownHelp')} />
       ) : (
         <p className="hint">{t('drStatus.rpoHelp')}</p>
       )}
@@ -48,11 +50,9 @@ function Guarantees({ hasDrNode }: { readonly hasDrNode: boolean }): ReactNode {
   const { layout } = useSite().settings;
   return (
     <Card size="small" title={t('drStatus.guarantees', { layout })}>
-      <Descriptions
-        size="small"
+      <FactList
         layout="vertical"
         colon={false}
-        column={1}
         items={[
           {
             label: t('drStatus.oneNode'),
@@ -83,39 +83,31 @@ function Guarantees({ hasDrNode }: { readonly hasDrNode: boolean }): ReactNode {
 }
 
 function Replicas({ replicas }: DrStatus): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   return (
     <Card size="small" title={t('drStatus.replicas')}>
-      <Table<DrStatus['replicas'][number]>
-        size="small"
+      <DataTable<DrStatus['replicas'][number]>
         rowKey="nodeId"
-        pagination={false}
-        dataSource={replicas}
+        rows={replicas}
         columns={[
-          {
-            title: t('drStatus.node'),
-            render: (_, { nodeId, location }) =>
-              `${nodeId.toUpperCase()} · ${codeText(t, 'location', location)}`,
-          },
-          {
-            title: t('drStatus.role'),
-            render: (_, { isResponding, isLeader }) =>
-              isResponding ? (
-                t(isLeader ? 'drStatus.leader' : 'drStatus.follower')
-              ) : (
-                <span className="bad-text">{t('drStatus.silent')}</span>
-              ),
-          },
-          {
-            title: t('drStatus.answered'),
-            render: (_, { answeredWallMs }) =>
-              answeredWallMs === null ? '–' : timeText(answeredWallMs, zone, true),
-          },
-          { title: t('drStatus.appliedIndex'), render: (_, { appliedIndex }) => appliedIndex ?? '–' },
-          { title: t('drStatus.behind'), render: (_, { behindEntries }) => behindEntries ?? '–' },
-          { title: t('drStatus.lag'), render: (_, { lagMs }) => lagText(t, lagMs) },
-          { title: t('drStatus.parts'), render: (_, { recordingParts }) => recordingParts ?? '–' },
+          column(
+            t('drStatus.node'),
+            ({ nodeId, location }) => `${nodeId.toUpperCase()} · ${codeText(t, 'location', location)}`,
+          ),
+          column(t('drStatus.role'), ({ isResponding, isLeader }) =>
+            isResponding ? (
+              t(isLeader ? 'drStatus.leader' : 'drStatus.follower')
+            ) : (
+              <span className="bad-text">{t('drStatus.silent')}</span>
+            ),
+          ),
+          column(t('drStatus.answered'), ({ answeredWallMs }) =>
+            answeredWallMs === null ? '–' : dateTime(answeredWallMs),
+          ),
+          column(t('drStatus.appliedIndex'), ({ appliedIndex }) => appliedIndex ?? '–'),
+          column(t('drStatus.behind'), ({ behindEntries }) => behindEntries ?? '–'),
+          column(t('drStatus.lag'), ({ lagMs }) => lagText(t, lagMs)),
+          column(t('drStatus.parts'), ({ recordingParts }) => recordingParts ?? '–'),
         ]}
       />
     </Card>
@@ -125,20 +117,15 @@ function Replicas({ replicas }: DrStatus): ReactNode {
 export default function DrStatusPage(): ReactNode {
   const t = useTexts();
   const { account, settings } = useSite();
-  const query = useQuery({
-    queryKey: ['dr-status'],
-    queryFn: () => callApi('GET /api/dr-status'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/dr-status', { refetchInterval: REFRESH_MS });
   const hasDrNode = query.data?.replicas.some(({ location }) => location === 'dr') ?? true;
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.drStatus')}</h1>
+      <PageHead title={t('nav.drStatus')}>
         {hasRole(account, ...OPERATION_READERS) && hasDrNode && settings.layout !== 'single' ? (
           <Button href="#/promotion">{t('nav.promotion')}</Button>
         ) : null}
-      </div>
+      </PageHead>
       <QueryResult query={query}>
         {(status) => (
           <Row gutter={[14, 14]}>

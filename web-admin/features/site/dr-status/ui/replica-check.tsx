@@ -1,20 +1,22 @@
 /** Shows the last comparison of the replicas, and starts a new one. */
-import { Alert, Button, Card, Collapse, Table } from 'antd';
+import { Alert, Card, Collapse } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DrStatus, ReplicaCheck } from '../api.ts';
 
 const DIGEST_LENGTH_SHOWN = 12;
 
 function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { tables, differences, skippedNodeIds, problem, endedWallMs } = check;
-  const time = timeText(endedWallMs, useSite().settings.zone, true);
+  const time = dateTime(endedWallMs);
   const findings = [
     ...differences.map(({ nodeId, table }) =>
       t('replicaCheck.difference', { node: nodeId.toUpperCase(), table }),
@@ -39,22 +41,18 @@ function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
 function Digests({ check: { tables, differences } }: { readonly check: ReplicaCheck }): ReactNode {
   const t = useTexts();
   type Row = ReplicaCheck['tables'][number];
-  const columnOf = (id: string) => ({
-    title: id.toUpperCase(),
-    render: (_: unknown, { name, digests }: Row) => {
+  const columnOf = (id: string) =>
+    column(id.toUpperCase(), ({ name, digests }: Row) => {
       const differs = differences.some(({ nodeId, table }) => nodeId === id && table === name);
       return (
         <code className={differs ? 'bad-text' : undefined}>{digests[id]?.slice(0, DIGEST_LENGTH_SHOWN)}</code>
       );
-    },
-  });
-  const columns = [
-    { title: t('replicaCheck.table'), dataIndex: 'name' },
+    });
+  const columns: Column<Row>[] = [
+    column(t('replicaCheck.table'), 'name'),
     ...Object.keys(tables[0]?.digests ?? {}).map(columnOf),
   ];
-  const table = (
-    <Table<Row> size="small" rowKey="name" pagination={false} dataSource={tables} columns={columns} />
-  );
+  const table = <DataTable rowKey="name" rows={tables} columns={columns} />;
   return <Collapse ghost size="small" items={[{ label: t('replicaCheck.digests'), children: table }]} />;
 }
 
@@ -67,13 +65,12 @@ export function ReplicaCheckCard(props: {
   const { account } = useSite();
   const { isBusy, notice, send } = useSubmission();
   const button = (
-    <Button
-      size="small"
+    <SmallButton
       loading={isBusy || checkingTable !== null}
       onClick={() => send(() => callApi('POST /api/dr-status/replica-check'), props.reload)}
     >
       {checkingTable === null ? t('replicaCheck.run') : t('replicaCheck.running', { table: checkingTable })}
-    </Button>
+    </SmallButton>
   );
   return (
     <Card

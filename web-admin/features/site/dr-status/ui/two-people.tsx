@@ -1,12 +1,11 @@
 /** The request and the approval of a promotion, a failback or a full-site drill. Needs no quorum. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Form, Input } from 'antd';
+import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { DrAction } from '#ops/dr/contract.ts';
 import { APPROVAL_READERS, mayRequest } from '#web-admin/auth/model/approval-actions.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { ApprovalRequest } from '#web-admin/ui/approval-request.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
@@ -46,25 +45,12 @@ function Request({
         {t(`promotion.ask.${action}`)}
       </Button>
       {kind === undefined ? null : (
-        <FormFrame<{ readonly reason: string }>
+        <ApprovalRequest
           title={t(`approvalAction.${kind}`, { subject: subject.toUpperCase() })}
-          initial={{}}
-          send={({ reason }) =>
-            callApi('POST /api/approvals', { body: { kind, subject, reason, hours: VALID_HOURS } }).then(done)
-          }
-          close={() => {
-            setKind(undefined);
-          }}
-          saveText={t('approval.send')}
-        >
-          <Form.Item
-            name="reason"
-            label={t('approval.why')}
-            rules={[{ required: true, message: t('login.needed') }]}
-          >
-            <Input.TextArea rows={3} maxLength={500} autoFocus />
-          </Form.Item>
-        </FormFrame>
+          request={{ kind, subject, hours: VALID_HOURS }}
+          onSent={done}
+          close={() => setKind(undefined)}
+        />
       )}
     </>
   );
@@ -73,9 +59,8 @@ function Request({
 export function TwoPeople(props: Props): ReactNode {
   const { action, subject, onDecided } = props;
   const { account } = useSite();
-  const approvals = useQuery({
-    queryKey: ['promotion-approvals'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
+  const approvals = useApi('GET /api/approvals', {
+    query: { limit: 50 },
     refetchInterval: POLL_INTERVAL_MS,
     enabled: hasRole(account, ...APPROVAL_READERS),
   });

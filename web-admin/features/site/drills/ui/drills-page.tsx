@@ -1,14 +1,18 @@
 /** Page that starts and schedules drills, and lists all operations with their reports. */
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Col, Drawer, Flex, Row, Segmented, Table } from 'antd';
+import { Button, Card, Col, Drawer, Flex, Row, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Operation } from '#ops/runner/plan.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
 import {
   OperationPreview,
@@ -40,25 +44,18 @@ function StartDrawer(props: {
   const t = useTexts();
   const [choice, setChoice] = useState(0);
   const params = choices[choice] ?? {};
-  const start = useMutation({
-    mutationFn: () => callApi('POST /api/drills/:kind', { params: { kind }, body: params }),
-    onSuccess: ({ operationId }) => {
-      onStarted({ operationId, kind, params });
-    },
-    networkMode: 'always',
-  });
+  const { isBusy, notice, send } = useSubmission();
+  const start = (): void =>
+    send(
+      () => callApi('POST /api/drills/:kind', { params: { kind }, body: params }),
+      ({ operationId }) => onStarted({ operationId, kind, params }),
+    );
   const footer = drill.needsApproval ? (
     <TwoPeople action="fullSite" subject={params.node ?? ''} onDecided={onClose} />
   ) : (
     <Flex vertical gap="small" align="start">
-      {start.error === null ? null : <ErrorNotice error={toApiError(start.error)} />}
-      <Button
-        type="primary"
-        loading={start.isPending}
-        onClick={() => {
-          start.mutate();
-        }}
-      >
+      {notice}
+      <Button type="primary" loading={isBusy} onClick={start}>
         {t('drills.start')}
       </Button>
     </Flex>
@@ -92,16 +89,12 @@ function DrillCard(props: {
   const { kind, schedule, nextWallMs, choices } = drill;
   const i18n = useI18n();
   const { t } = i18n;
-  const { account, settings } = useSite();
+  const { settings } = useSite();
   const [isEditing, setEditing] = useState(false);
-  const { data = [] } = useQuery({
-    queryKey: ['operations', kind],
-    queryFn: () => callApi('GET /api/operations', { query: { kind } }),
-    refetchInterval: REFRESH_MS,
-  });
+  const { data = [] } = useApi('GET /api/operations', { query: { kind }, refetchInterval: REFRESH_MS });
   const finished = data.filter(({ endedWallMs }) => endedWallMs !== undefined).slice(0, CHART_BARS);
   const [last] = finished;
-  const mayStart = hasRole(account, ...OPERATOR_ROLES);
+  const mayStart = useHasRole(...OPERATOR_ROLES);
   const open = (
     <Button type="primary" disabled={choices.length === 0} onClick={onOpen}>
       {t('drills.run')}
@@ -116,14 +109,7 @@ function DrillCard(props: {
           ? null
           : ` · ${t('drills.next', { time: timeText(nextWallMs, settings.zone, true).slice(0, 16) })}`}{' '}
         {mayStart && schedule !== null ? (
-          <Button
-            size="small"
-            onClick={() => {
-              setEditing(true);
-            }}
-          >
-            {t('drills.editSchedule')}
-          </Button>
+          <SmallButton onClick={() => setEditing(true)}>{t('drills.editSchedule')}</SmallButton>
         ) : null}
       </p>
       {last === undefined ? (
@@ -155,31 +141,17 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
   const t = useTexts();
   const texts = useOperationTexts();
   const [before, setBefore] = useState<string>();
-  const query = useQuery({
-    queryKey: ['operations', 'all', before],
-    queryFn: () => callApi('GET /api/operations', { query: before === undefined ? {} : { before } }),
+  const query = useApi('GET /api/operations', {
+    query: before === undefined ? {} : { before },
     refetchInterval: REFRESH_MS,
   });
   const show = (operation: Operation, label: string): ReactNode => (
-    <Button
-      type="link"
-      size="small"
-      onClick={() => {
-        onShow(operation);
-      }}
-    >
+    <SmallButton type="link" onClick={() => onShow(operation)}>
       {label}
-    </Button>
+    </SmallButton>
   );
   const turnTo = (next: string | undefined, label: string): ReactNode => (
-    <Button
-      size="small"
-      onClick={() => {
-        setBefore(next);
-      }}
-    >
-      {label}
-    </Button>
+    <SmallButton onClick={() => setBefore(next)}>{label}</SmallButton>
   );
   const running = query.data?.find(({ endedWallMs }) => endedWallMs === undefined);
   const pages = (
@@ -191,43 +163,29 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
   return (
     <Card size="small" className="gap-above" title={t('drills.history')} extra={pages}>
       {running === undefined ? null : (
-        <Alert
+        <Notice
           type="info"
-          showIcon
-          className="gap-below"
           title={t('drills.running', { title: describeKind(running, texts) })}
           action={show(running, t('drills.showProgress'))}
         />
       )}
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('drills.noHistory')}>
-        {(operations) => (
-          <Table<Operation>
-            size="small"
-            rowKey="operationId"
-            dataSource={operations}
-            scroll={{ x: true }}
-            pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
-            columns={[
-              {
-                title: t('report.started'),
-                render: (_, one) => timeText(one.startedWallMs, texts.zone, true),
-              },
-              { title: t('drills.operation'), render: (_, one) => show(one, describeKind(one, texts)) },
-              { title: t('report.result'), render: (_, one) => <OperationState state={one.state} /> },
-              {
-                title: t('drills.duration'),
-                render: (_, { startedWallMs, endedWallMs }) =>
-                  endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
-              },
-              {
-                title: t('report.participants'),
-                render: (_, one) => one.participants.join(', ') || t('operation.scheduled'),
-              },
-              { title: t('drills.report'), render: (_, one) => <ReportButtons operation={one} /> },
-            ]}
-          />
-        )}
-      </QueryResult>
+      <QueryTable<Operation>
+        query={query}
+        emptyText={t('drills.noHistory')}
+        rowKey="operationId"
+        scroll={{ x: true }}
+        pageSize={10}
+        columns={[
+          column(t('report.started'), (one) => timeText(one.startedWallMs, texts.zone, true)),
+          column(t('drills.operation'), (one) => show(one, describeKind(one, texts))),
+          column(t('report.result'), (one) => <OperationState state={one.state} />),
+          column(t('drills.duration'), ({ startedWallMs, endedWallMs }) =>
+            endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
+          ),
+          column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
+          column(t('drills.report'), (one) => <ReportButtons operation={one} />),
+        ]}
+      />
     </Card>
   );
 }
@@ -237,18 +195,13 @@ export default function DrillsPage(): ReactNode {
   const texts = useOperationTexts();
   const [starting, setStarting] = useState<DrillView>();
   const [shown, setShown] = useState<Shown>();
-  const query = useQuery({
-    queryKey: ['drills'],
-    queryFn: () => callApi('GET /api/drills'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/drills', { refetchInterval: REFRESH_MS });
   const close = (): void => {
     setStarting(undefined);
     setShown(undefined);
   };
   return (
-    <>
-      <h1>{t('nav.drills')}</h1>
+    <Page title={t('nav.drills')}>
       <QueryResult query={query}>
         {(drills) => (
           <Row gutter={[14, 14]}>
@@ -275,6 +228,6 @@ export default function DrillsPage(): ReactNode {
           <OperationProgress operationId={shown.operationId} />
         </Drawer>
       )}
-    </>
+    </Page>
   );
 }

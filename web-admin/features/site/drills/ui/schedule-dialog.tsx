@@ -1,11 +1,11 @@
 /** Edits the schedule of one kind of drill. */
-import { useMutation } from '@tanstack/react-query';
 import { Form, Input, Modal, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { localeTimeText } from '#cluster/base/calendar.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useI18n, type I18n } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { PERIODS, type DrillSchedule } from '../model/drill-schedule.ts';
 
@@ -32,20 +32,16 @@ export function ScheduleDialog(props: {
   const { settings } = useSite();
   const [schedule, setSchedule] = useState(props.schedule);
   const { every, day, time } = schedule;
-  const save = useMutation({
-    mutationFn: () => callApi('PUT /api/drills/:kind/schedule', { params: { kind }, body: schedule }),
-    onSuccess: onClose,
-    networkMode: 'always',
-  });
+  const { isBusy, notice, send } = useSubmission();
+  const save = (): void =>
+    send(() => callApi('PUT /api/drills/:kind/schedule', { params: { kind }, body: schedule }), onClose);
   return (
     <Modal
       open
       title={t('drills.scheduleOf', { drill: codeText(t, 'drill', kind) })}
       okText={t('drills.saveSchedule')}
-      confirmLoading={save.isPending}
-      onOk={() => {
-        save.mutate();
-      }}
+      confirmLoading={isBusy}
+      onOk={save}
       onCancel={onClose}
     >
       <p className="hint">{t('drills.scheduleHelp')}</p>
@@ -54,7 +50,7 @@ export function ScheduleDialog(props: {
           <Segmented
             aria-label={t('drills.editSchedule')}
             value={every}
-            options={PERIODS.map((value) => ({ value, label: t(`drills.every.${value}`) }))}
+            options={codeOptions(t, 'drills.every', PERIODS)}
             onChange={(value) => {
               setSchedule({ every: value, day: 1, time });
             }}
@@ -88,7 +84,7 @@ export function ScheduleDialog(props: {
           </Form.Item>
         )}
       </Form>
-      {save.error === null ? null : <ErrorNotice error={toApiError(save.error)} />}
+      {notice}
     </Modal>
   );
 }

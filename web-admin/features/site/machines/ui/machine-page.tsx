@@ -1,16 +1,20 @@
 /** Page for one node: its facts, usage, forecasts and logs, and its maintenance. */
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { App, Button, Card, Col, Descriptions, Input, Progress, Row, Select, Space, Table } from 'antd';
+import { Button, Card, Col, Input, Progress, Row, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import type { RestartScope } from '#cluster/contracts/host.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { dateText, timeText } from '#web-admin/ui/clock.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { MachineView } from '../api.ts';
 import { RestartDialog } from './restart-dialog.tsx';
@@ -25,16 +29,12 @@ interface MachineProps {
 const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
 
 function Facts({ node, machine, reload }: MachineProps & { readonly reload: () => void }): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { zone } = useSite().settings;
-  const { message } = App.useApp();
   const { capacity, isClockSynchronised, certificates } = machine;
-  const measure = useMutation({
-    mutationFn: () => callApi('POST /api/nodes/:node/capacity', { params: { node } }),
-    onSuccess: reload,
-    onError: (error) => void message.error(errorText(t, error)),
-    networkMode: 'always',
-  });
+  const { isBusy, send } = useAction();
+  const measure = (): void =>
+    send(() => callApi('POST /api/nodes/:node/capacity', { params: { node } }), reload);
   const clockState =
     isClockSynchronised === null ? 'unknown' : isClockSynchronised ? 'synchronised' : 'adrift';
   const items = [
@@ -47,10 +47,10 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
         gib: (machine.memoryBytes / 2 ** 30).toFixed(1),
       }),
     },
-    { label: t('machine.booted'), children: timeText(machine.bootWallMs, zone, true) },
+    { label: t('machine.booted'), children: dateTime(machine.bootWallMs) },
     {
       label: t('machine.clock'),
-      children: `${timeText(machine.wallMs, zone, true)} · ${t(`machine.clock.${clockState}`)}`,
+      children: `${dateTime(machine.wallMs)} · ${t(`machine.clock.${clockState}`)}`,
     },
     {
       label: t('machine.firewall'),
@@ -76,22 +76,16 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
                 count: capacity.callsMax,
                 date: dateText(capacity.measuredWallMs, zone),
               })}
-          <Button
-            size="small"
-            loading={measure.isPending}
-            onClick={() => {
-              measure.mutate();
-            }}
-          >
+          <SmallButton loading={isBusy} onClick={measure}>
             {t('machine.measure')}
-          </Button>
+          </SmallButton>
         </Space>
       ),
     },
   ];
   return (
     <Card size="small" title={t('machine.facts')}>
-      <Descriptions size="small" column={1} items={items} />
+      <FactList items={items} />
     </Card>
   );
 }
@@ -100,17 +94,14 @@ function Forecasts({ forecasts }: MachineView): ReactNode {
   const t = useTexts();
   return (
     <Card size="small" title={t('forecast.title')}>
-      <Table<MachineView['forecasts'][number]>
-        size="small"
+      <DataTable<MachineView['forecasts'][number]>
         rowKey="resource"
-        pagination={false}
-        dataSource={forecasts}
+        rows={forecasts}
         columns={[
-          { title: t('forecast.resource'), render: (_, { resource }) => t(`forecast.${resource}`) },
-          {
-            title: t('forecast.peak'),
-            width: '35%',
-            render: (_, { resource, peakPercent }) => (
+          column(t('forecast.resource'), ({ resource }) => t(`forecast.${resource}`)),
+          column(
+            t('forecast.peak'),
+            ({ resource, peakPercent }) => (
               <Progress
                 size="small"
                 status="normal"
@@ -118,11 +109,11 @@ function Forecasts({ forecasts }: MachineView): ReactNode {
                 aria-label={t(`forecast.${resource}`)}
               />
             ),
-          },
-          {
-            title: t('forecast.outlook'),
-            render: (_, { trend, daysLeft }) => t(`forecast.${trend}`, { count: daysLeft ?? 0 }),
-          },
+            { width: '35%' },
+          ),
+          column(t('forecast.outlook'), ({ trend, daysLeft }) =>
+            t(`forecast.${trend}`, { count: daysLeft ?? 0 }),
+          ),
         ]}
       />
     </Card>
@@ -132,9 +123,8 @@ function Forecasts({ forecasts }: MachineView): ReactNode {
 function Logs({ node, machine }: MachineProps): ReactNode {
   const t = useTexts();
   const [service, setService] = useState('');
-  const query = useQuery({
-    queryKey: ['node-log', node, service],
-    queryFn: () => callApi('GET /api/nodes/:node/services/:service/log', { params: { node, service } }),
+  const query = useApi('GET /api/nodes/:node/services/:service/log', {
+    params: { node, service },
     enabled: service !== '',
   });
   const controls = (
@@ -147,9 +137,9 @@ function Logs({ node, machine }: MachineProps): ReactNode {
         options={[...machine.services, 'packet-filter'].map((value) => ({ value }))}
         onChange={setService}
       />
-      <Button size="small" disabled={service === ''} onClick={() => void query.refetch()}>
+      <SmallButton disabled={service === ''} onClick={() => void query.refetch()}>
         {t('machine.logs.refresh')}
-      </Button>
+      </SmallButton>
     </Space>
   );
   return (
@@ -176,24 +166,17 @@ function Logs({ node, machine }: MachineProps): ReactNode {
 function BundleButton({ node }: { readonly node: string }): ReactNode {
   const t = useTexts();
   const { siteId, zone } = useSite().settings;
-  const { message } = App.useApp();
-  const save = useMutation({
-    mutationFn: () =>
+  const { isBusy, send } = useAction();
+  const save = (): void =>
+    send(() =>
       download(
         'GET /api/nodes/:node/support-bundle',
         { params: { node } },
         `wardline-${siteId}-${node}-${dateText(nodeNowMs(), zone)}.json.gz`,
       ),
-    onError: (error) => void message.error(errorText(t, error)),
-    networkMode: 'always',
-  });
+    );
   return (
-    <Button
-      loading={save.isPending}
-      onClick={() => {
-        save.mutate();
-      }}
-    >
+    <Button loading={isBusy} onClick={save}>
       {t('machine.bundle')}
     </Button>
   );
@@ -204,16 +187,11 @@ export default function MachinePage(): ReactNode {
   const node = useRoute('/nodes/:node')[1]?.node ?? '';
   const [scope, setScope] = useState<RestartScope>();
   const [operationId, setOperationId] = useState<string>();
-  const query = useQuery({
-    queryKey: ['node', node],
-    queryFn: () => callApi('GET /api/nodes/:node', { params: { node } }),
-    refetchInterval: 10_000,
-  });
+  const query = useApi('GET /api/nodes/:node', { params: { node }, refetchInterval: 10_000 });
   const reload = (): void => void query.refetch();
   return (
     <>
-      <div className="page-head">
-        <h1>{t('machine.title', { node: node.toUpperCase() })}</h1>
+      <PageHead title={t('machine.title', { node: node.toUpperCase() })}>
         <Space wrap>
           <Button href="#/nodes">{t('machine.back')}</Button>
           <BundleButton node={node} />
@@ -231,7 +209,7 @@ export default function MachinePage(): ReactNode {
             </Button>
           ))}
         </Space>
-      </div>
+      </PageHead>
       {operationId === undefined ? null : (
         <Card size="small" className="gap-below">
           <OperationProgress operationId={operationId} onFinished={reload} />

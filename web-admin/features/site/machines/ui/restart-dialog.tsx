@@ -1,10 +1,11 @@
 /** Confirms the restart or reboot of a node. */
-import { Alert, Checkbox, Form } from 'antd';
 import type { ReactNode } from 'react';
 import type { RestartScope } from '#cluster/contracts/host.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { MachineView } from '../api.ts';
 
@@ -29,22 +30,19 @@ export function RestartDialog({ node, scope, machine, onStarted, close }: Restar
   return (
     <FormFrame<{ acceptsRisks?: boolean }>
       title={t(`operationKind.${kind}`, { node: node.toUpperCase() })}
-      initial={{}}
       saveText={t('machine.start')}
       send={start}
       close={close}
     >
       <OperationPreview kind={kind} params={{ node }} />
       {scope === 'reboot' && machine.services.includes('vault') ? (
-        <Alert type="info" showIcon className="gap-below" title={t('machine.vaultSealed')} />
+        <Notice type="info" title={t('machine.vaultSealed')} />
       ) : null}
       {machine.restartRisks.map((risk) => (
-        <Alert key={risk} type="warning" showIcon className="gap-below" title={t(`restartRisk.${risk}`)} />
+        <Notice key={risk} type="warning" title={t(`restartRisk.${risk}`)} />
       ))}
       {machine.restartRisks.length === 0 ? null : (
-        <Form.Item name="acceptsRisks" valuePropName="checked">
-          <Checkbox>{t('restartRisk.accept')}</Checkbox>
-        </Form.Item>
+        <CheckboxField name="acceptsRisks" label={t('restartRisk.accept')} />
       )}
     </FormFrame>
   );

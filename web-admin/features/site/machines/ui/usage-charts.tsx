@@ -1,14 +1,15 @@
 /** Charts of a node's usage. */
-import { useQuery } from '@tanstack/react-query';
 import { Card, Col, Row, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { HistoryRange, UsageSample } from '#cluster/contracts/host.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const CHARTS = {
   load: ['cpuPercent', 'memoryPercent'],
@@ -24,10 +25,10 @@ interface ChartProps {
 }
 
 function UsageChart({ name, samples, range }: ChartProps): ReactNode {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { settings } = useSite();
   const labelOf = ({ wallMs }: UsageSample): string =>
-    range === 'hour' ? timeText(wallMs, settings.zone) : timeText(wallMs, settings.zone, true).slice(5, 16);
+    range === 'hour' ? timeText(wallMs, settings.zone) : dateTime(wallMs).slice(5, 16);
   return (
     <Chart
       type="line"
@@ -45,15 +46,12 @@ function UsageChart({ name, samples, range }: ChartProps): ReactNode {
 export function UsageCharts({ node }: { readonly node: string }): ReactNode {
   const t = useTexts();
   const [range, setRange] = useState<HistoryRange>('hour');
-  const query = useQuery({
-    queryKey: ['node-usage', node, range],
-    queryFn: () => callApi('GET /api/nodes/:node/usage', { params: { node }, query: { range } }),
+  const query = useApi('GET /api/nodes/:node/usage', {
+    params: { node },
+    query: { range },
     refetchInterval: 10_000,
   });
-  const options = (['hour', 'day', 'month'] as const).map((value) => ({
-    value,
-    label: t(`usage.range.${value}`),
-  }));
+  const options = codeOptions(t, 'usage.range', ['hour', 'day', 'month']);
   return (
     <Card
       size="small"
@@ -68,7 +66,7 @@ export function UsageCharts({ node }: { readonly node: string }): ReactNode {
         />
       }
     >
-      <QueryResult query={query} isEmpty={(samples) => samples.length === 0} emptyText={t('usage.none')}>
+      <QueryResult query={query} emptyText={t('usage.none')}>
         {(samples) => (
           <Row gutter={[14, 14]}>
             {(['load', 'disks', 'network', 'calls'] as const).map((name) => (

@@ -3,8 +3,10 @@ import { Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { Field, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import type { MembershipView } from '../api.ts';
 
 type Values = Body<'POST /api/membership/invitations'>;
@@ -39,11 +41,10 @@ export function InviteForm(props: {
   const kinds = listKinds(view);
   const [first = 'replacement'] = kinds;
   const kind = (Form.useWatch('kind', form) as Values['kind'] | undefined) ?? first;
-  const rules = [{ required: true, message: t('login.needed') }];
   const field = (name: keyof Values, label: string, extra?: string): ReactNode => (
-    <Form.Item key={name} name={name} label={label} extra={extra} rules={rules} preserve={false}>
+    <Field key={name} name={name} label={label} extra={extra} required preserve={false}>
       <Input />
-    </Form.Item>
+    </Field>
   );
   const newHostFields = (location: string): ReactNode => {
     const isFull = kind === 'node' || kind === 'dr';
@@ -72,15 +73,17 @@ export function InviteForm(props: {
       close={close}
       saveText={t('membership.invite')}
     >
-      <Form.Item name="kind" label={t('membership.kind')}>
-        <Select options={kinds.map((value) => ({ value, label: t(`membership.kind.${value}`) }))} />
-      </Form.Item>
+      <SelectField
+        name="kind"
+        label={t('membership.kind')}
+        options={codeOptions(t, 'membership.kind', kinds)}
+      />
       {kind === 'replacement' ? (
-        <Form.Item
+        <Field
           name="hostId"
           label={t('membership.replaced')}
           extra={t('membership.replacementHint')}
-          rules={rules}
+          required
           preserve={false}
         >
           <Select
@@ -89,7 +92,7 @@ export function InviteForm(props: {
               label: `${id.toUpperCase()} (${address})`,
             }))}
           />
-        </Form.Item>
+        </Field>
       ) : (
         newHostFields(LOCATIONS[kind])
       )}

@@ -1,13 +1,15 @@
 /** The part of the Nodes page that creates join tokens, admits machines and shows the progress. */
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Checkbox, Flex, Form, Tag, Typography } from 'antd';
+import { Button, Card, Flex, Tag, Typography } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
+import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { MembershipView } from '../api.ts';
@@ -27,10 +29,9 @@ function Invitation(props: {
   const { settings } = useSite();
   const [isAdmitting, setAdmitting] = useState(false);
   const params = { invitationId };
-  const withdraw = useMutation({
-    mutationFn: () => callApi('DELETE /api/membership/invitations/:invitationId', { params }),
-    onSuccess: refresh,
-  });
+  const { isBusy, notice, send } = useSubmission();
+  const withdraw = (): void =>
+    send(() => callApi('DELETE /api/membership/invitations/:invitationId', { params }), refresh);
   const shownWords = (
     <p>
       {t('membership.words')}:{' '}
@@ -55,17 +56,12 @@ function Invitation(props: {
           </Button>
         ) : null}
         {state === 'issued' || state === 'waiting' ? (
-          <Button
-            loading={withdraw.isPending}
-            onClick={() => {
-              withdraw.mutate();
-            }}
-          >
+          <Button loading={isBusy} onClick={withdraw}>
             {t('membership.withdraw')}
           </Button>
         ) : null}
       </Flex>
-      {withdraw.error === null ? null : <ErrorNotice error={toApiError(withdraw.error)} />}
+      {notice}
       {state === 'issued' && token !== undefined ? (
         <>
           <p>{t('membership.command')}</p>
@@ -90,9 +86,7 @@ function Invitation(props: {
         >
           {shownWords}
           <p>{t('membership.admitHint')}</p>
-          <Form.Item name="mayInterrupt" valuePropName="checked">
-            <Checkbox>{t('membership.mayInterrupt')}</Checkbox>
-          </Form.Item>
+          <CheckboxField name="mayInterrupt" label={t('membership.mayInterrupt')} />
         </FormFrame>
       ) : null}
     </div>
@@ -103,9 +97,7 @@ function Membership(): ReactNode {
   const t = useTexts();
   const [isInviting, setInviting] = useState(false);
   const [tokens, setTokens] = useState<Readonly<Record<string, string>>>({});
-  const query = useQuery({
-    queryKey: ['membership'],
-    queryFn: () => callApi('GET /api/membership'),
+  const query = useApi('GET /api/membership', {
     refetchInterval: ({ state }) => (state.data?.isManaged === false ? false : POLL_INTERVAL_MS),
   });
   const refresh = (): void => void query.refetch();
@@ -137,7 +129,7 @@ function Membership(): ReactNode {
             ))}
             {view.operationId === null ? null : (
               <>
-                <Alert type="info" showIcon className="gap-below" title={t('membership.reloadHint')} />
+                <Notice type="info" title={t('membership.reloadHint')} />
                 <OperationProgress operationId={view.operationId} />
               </>
             )}

@@ -1,17 +1,22 @@
 /** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
-import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
-import { memo, useState, type ReactNode } from 'react';
+import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
+import { memo, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-impact.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
@@ -56,53 +61,48 @@ function MoveButton({
 }): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
-  const [isBusy, setBusy] = useState(false);
-  const move = (): void => {
-    setBusy(true);
-    callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } })
-      .then(
-        () => {
-          void message.success(t('move.done'));
-        },
-        (error: unknown) => {
-          // If the page is served from the address that moved, the response is lost.
-          if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.reconnecting'));
-          else void message.error(errorText(t, error));
-        },
-      )
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const { isBusy, send } = useAction();
+  const move = (): void =>
+    send(async () => {
+      try {
+        await callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } });
+        void message.success(t('move.done'));
+      } catch (error) {
+        if (toApiError(error).body.code !== 'NO_ANSWER') throw error;
+        // If the page is served from the address that moved, the response is lost.
+        void message.info(t('move.reconnecting'));
+      }
+    });
   return (
-    <Popconfirm title={t('move.sure')} description={t('move.effect')} onConfirm={move}>
-      <Button size="small" loading={isBusy}>
-        {t(holder === homeNodeId ? 'move.switchOver' : 'move.failBack')}
-      </Button>
-    </Popconfirm>
+    <ConfirmButton
+      size="small"
+      loading={isBusy}
+      label={t(holder === homeNodeId ? 'move.switchOver' : 'move.failBack')}
+      question={t('move.sure')}
+      description={t('move.effect')}
+      onConfirm={move}
+    />
   );
 }
 
 function DrainButton({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
-  const [isBusy, setBusy] = useState(false);
+  const { isBusy, send } = useAction();
   const { nodeId, isDraining } = node;
   const drain = (): void => {
-    setBusy(true);
-    callApi('POST /api/nodes/:node/drain', { params: { node: nodeId }, body: { isDraining: !isDraining } })
-      .then(
-        () => void message.success(t('drain.done')),
-        (error: unknown) => void message.error(errorText(t, error)),
-      )
-      .finally(() => {
-        setBusy(false);
-      });
+    send(
+      () =>
+        callApi('POST /api/nodes/:node/drain', {
+          params: { node: nodeId },
+          body: { isDraining: !isDraining },
+        }),
+      t('drain.done'),
+    );
   };
   const button = (onClick?: () => void): ReactNode => (
-    <Button size="small" loading={isBusy} onClick={onClick}>
+    <SmallButton loading={isBusy} onClick={onClick}>
       {t(isDraining ? 'drain.stop' : 'drain.start')}
-    </Button>
+    </SmallButton>
   );
   if (isDraining) return button(drain);
   return (
@@ -164,8 +164,7 @@ function Addresses({
   readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
-  const mayMove = hasRole(account, 'operations', 'systemAdministrator');
+  const mayMove = useHasRole('operations', 'systemAdministrator');
   const pair = snapshot.nodes.filter(({ location }) => location === 'site').length > 1;
   const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   return (
@@ -188,10 +187,9 @@ const GB = 1e9;
 const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
 
 function Machine({ node }: { readonly node: SnapshotNode }): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { disk, certificates } = node;
-  const dateOf = (wallMs: number): string => timeText(wallMs, settings.zone, true).slice(0, 10);
+  const dateOf = (wallMs: number): string => dateTime(wallMs).slice(0, 10);
   const lines = [
     ...(disk === null
       ? []
@@ -224,33 +222,19 @@ const ServiceTable = memo(
   function ServiceTable({ daemons }: Pick<SnapshotNode, 'daemons'>): ReactNode {
     const t = useTexts();
     return (
-      <Table
-        size="small"
+      <DataTable<SnapshotNode['daemons'][number]>
         rowKey="name"
-        pagination={false}
-        dataSource={[...daemons]}
+        rows={daemons}
         columns={[
-          {
-            title: t('daemon.name'),
-            dataIndex: 'name',
-            render: (name: string) => (
-              <>
-                {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
-              </>
-            ),
-          },
-          {
-            title: t('daemon.state'),
-            dataIndex: 'state',
-            render: (state: string) => (
-              <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
-            ),
-          },
-          {
-            title: t('daemon.detail'),
-            dataIndex: 'detail',
-            render: (detail: string) => daemonDetail(t, detail),
-          },
+          column(t('daemon.name'), ({ name }) => (
+            <>
+              {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
+            </>
+          )),
+          column(t('daemon.state'), ({ state }) => (
+            <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
+          )),
+          column(t('daemon.detail'), ({ detail = '' }) => daemonDetail(t, detail)),
         ]}
       />
     );
@@ -265,9 +249,8 @@ function NodeCard({
   readonly node: SnapshotNode;
   readonly snapshot: SiteSnapshot;
 }): ReactNode {
-  const t = useTexts();
-  const { settings, account } = useSite();
-  const mayOperate = hasRole(account, 'operations', 'systemAdministrator');
+  const { t, dateTime } = useTranslator();
+  const mayOperate = useHasRole('operations', 'systemAdministrator');
   const severity = severityOf(node);
   const title = (
     <>
@@ -280,9 +263,7 @@ function NodeCard({
       {node.state === 'fresh' ? null : (
         <p className="bad-text">
           {codeText(t, 'nodeState', node.state)}
-          {node.seenWallMs === null
-            ? ''
-            : ` · ${t('node.seen', { time: timeText(node.seenWallMs, settings.zone, true) })}`}
+          {node.seenWallMs === null ? '' : ` · ${t('node.seen', { time: dateTime(node.seenWallMs) })}`}
         </p>
       )}
       {node.isControlReachable ? (
@@ -299,9 +280,9 @@ function NodeCard({
       <Addresses node={node} snapshot={snapshot} />
       {mayOperate && ['fresh', 'stale', 'absent'].includes(node.state) ? (
         <Space className="node-actions" wrap>
-          <Button size="small" type="primary" href={`#/nodes/${node.nodeId}`}>
+          <SmallButton type="primary" href={`#/nodes/${node.nodeId}`}>
             {t('machine.open')}
-          </Button>
+          </SmallButton>
           {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
           {node.state === 'fresh' ? <RestartButton node={node} /> : null}
         </Space>
@@ -329,13 +310,12 @@ function NodeCards(): ReactNode {
 function AllNodes(): ReactNode {
   const t = useTexts();
   return (
-    <>
-      <h1>{t('nav.nodes')}</h1>
+    <Page title={t('nav.nodes')}>
       <ServiceAddresses />
       <MembershipCard />
       <FailbackSetting />
       <NodeCards />
-    </>
+    </Page>
   );
 }
 

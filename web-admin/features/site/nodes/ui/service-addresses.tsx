@@ -1,85 +1,51 @@
 /** Shows the owner of each service address, and the outcome for calls in recent takeovers. */
-import { Card, Table, Tag } from 'antd';
+import { Card, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { SnapshotAddress, SnapshotTakeover } from '#web-admin/site-state/site-snapshot.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] }): ReactNode {
   const t = useTexts();
   return (
-    <Table
-      size="small"
+    <DataTable<SnapshotAddress>
       className="gap-below"
       rowKey="homeNodeId"
-      pagination={false}
-      dataSource={[...addresses]}
+      rows={addresses}
       columns={[
-        { title: t('address.address'), dataIndex: 'address' },
-        {
-          title: t('address.homeNodeId'),
-          dataIndex: 'homeNodeId',
-          render: (homeNodeId: string) => homeNodeId.toUpperCase(),
-        },
-        {
-          title: t('address.holder'),
-          dataIndex: 'holder',
-          render: (holder: string | null, { homeNodeId }) => (
-            <Tag color={holder === null ? 'red' : holder === homeNodeId ? 'cyan' : 'gold'}>
-              {holder?.toUpperCase() ?? t('address.none')}
-            </Tag>
-          ),
-        },
-        {
-          title: t('address.generation'),
-          dataIndex: 'generation',
-          render: (generation: number | null) => generation ?? '–',
-        },
+        column(t('address.address'), 'address'),
+        column(t('address.homeNodeId'), ({ homeNodeId }) => homeNodeId.toUpperCase()),
+        column(t('address.holder'), ({ holder, homeNodeId }) => (
+          <Tag color={holder === null ? 'red' : holder === homeNodeId ? 'cyan' : 'gold'}>
+            {holder?.toUpperCase() ?? t('address.none')}
+          </Tag>
+        )),
+        column(t('address.generation'), ({ generation }) => generation ?? '–'),
       ]}
     />
   );
 }
 
 function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeover[] }): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   return (
-    <Table
-      size="small"
+    <DataTable<SnapshotTakeover>
       scroll={{ x: 'max-content' }}
       rowKey={({ homeNodeId, to }) => `${homeNodeId} ${to}`}
-      pagination={false}
-      dataSource={[...takeovers]}
-      locale={{ emptyText: t('takeover.none') }}
+      rows={takeovers}
+      emptyText={t('takeover.none')}
       columns={[
-        {
-          title: t('takeover.title'),
-          dataIndex: 'atWallMs',
-          render: (atWallMs: number) => timeText(atWallMs, settings.zone, true),
-        },
-        { title: t('address.address'), dataIndex: 'address' },
-        {
-          title: t('takeover.way'),
-          render: (_, { from, to }) => `${from.toUpperCase()} → ${to.toUpperCase()}`,
-        },
-        {
-          title: t('takeover.why'),
-          dataIndex: 'isPlanned',
-          render: (isPlanned: boolean) => t(isPlanned ? 'takeover.planned' : 'takeover.unplanned'),
-        },
-        { title: t('takeover.kept'), dataIndex: 'kept' },
-        {
-          title: t('takeover.lost'),
-          dataIndex: 'lost',
-          render: (lost: number) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>),
-        },
-        {
-          title: t('takeover.took'),
-          dataIndex: 'tookMs',
-          render: (tookMs: number) => `${(tookMs / 1000).toFixed(1)} s`,
-        },
+        column(t('takeover.title'), ({ atWallMs }) => dateTime(atWallMs)),
+        column(t('address.address'), 'address'),
+        column(t('takeover.way'), ({ from, to }) => `${from.toUpperCase()} → ${to.toUpperCase()}`),
+        column(t('takeover.why'), ({ isPlanned }) =>
+          t(isPlanned ? 'takeover.planned' : 'takeover.unplanned'),
+        ),
+        column(t('takeover.kept'), 'kept'),
+        column(t('takeover.lost'), ({ lost }) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>)),
+        column(t('takeover.took'), ({ tookMs }) => `${(tookMs / 1000).toFixed(1)} s`),
       ]}
     />
   );

@@ -1,13 +1,15 @@
 /** What waits for an operator after a promotion: held messages and calls, and the expiry of recordings. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Popconfirm, Space, Table } from 'antd';
+import { Card, Space } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { HeldView } from '../api.ts';
 import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
 
@@ -19,26 +21,21 @@ export function HeldWork(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const { isBusy, notice, send } = useSubmission();
-  const query = useQuery({
-    queryKey: ['promotion-held'],
-    queryFn: () => callApi('GET /api/promotion/held'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/promotion/held', { refetchInterval: POLL_INTERVAL_MS });
   const reload = (): void => void query.refetch();
   const actionsOf = ({ kind, count }: Held): ReactNode => (
     <Space wrap>
       {(['release', 'dismiss'] as const).map((decision) => (
-        <Popconfirm
+        <ConfirmButton
           key={decision}
-          title={t(`heldWork.${decision}Sure`, { count })}
+          size="small"
+          disabled={isBusy}
+          label={t(`heldWork.${decision}`)}
+          question={t(`heldWork.${decision}Sure`, { count })}
           onConfirm={() =>
             send(() => callApi('POST /api/promotion/held', { body: { kind, decision } }), reload)
           }
-        >
-          <Button size="small" disabled={isBusy}>
-            {t(`heldWork.${decision}`)}
-          </Button>
-        </Popconfirm>
+        />
       ))}
     </Space>
   );
@@ -50,19 +47,13 @@ export function HeldWork(): ReactNode {
             <Card size="small" title={t('heldWork.title')} className="gap-below">
               <p>{t(unmergedNodes.length > 0 ? 'heldWork.beforeMerge' : 'heldWork.afterMerge')}</p>
               {notice}
-              <Table<Held>
-                size="small"
+              <DataTable<Held>
                 rowKey="kind"
-                pagination={false}
-                dataSource={held}
+                rows={held}
                 columns={[
-                  { title: t('heldWork.kind'), render: (_, { kind }) => t(`heldKind.${kind}`) },
-                  { title: t('heldWork.count'), dataIndex: 'count' },
-                  {
-                    title: t('heldWork.decision'),
-                    hidden: !hasRole(account, ...OPERATOR_ROLES),
-                    render: (_, one) => actionsOf(one),
-                  },
+                  column(t('heldWork.kind'), ({ kind }) => t(`heldKind.${kind}`)),
+                  column(t('heldWork.count'), 'count'),
+                  column(t('heldWork.decision'), actionsOf, { hidden: !hasRole(account, ...OPERATOR_ROLES) }),
                 ]}
               />
             </Card>

@@ -1,12 +1,11 @@
 /** Page for DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Card, Col, Descriptions, Row, Tag } from 'antd';
+import { Card, Col, Row, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../api.ts';
 import { HeldWork } from './held-work.tsx';
@@ -43,8 +42,7 @@ function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }
 }
 
 function Evidence({ view }: Props): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { nodes, hasQuorum, storeProblem, outOfSyncMs, newestCallWallMs, action } = view;
   const lossText =
     outOfSyncMs === null
@@ -54,7 +52,7 @@ function Evidence({ view }: Props): ReactNode {
     { label: t('promotion.loss'), children: hasQuorum ? t('promotion.lossInSync') : lossText },
     {
       label: t('promotion.newestCall'),
-      children: newestCallWallMs === null ? '-' : timeText(newestCallWallMs, settings.zone, true),
+      children: newestCallWallMs === null ? '-' : dateTime(newestCallWallMs),
     },
   ];
   const items = [
@@ -70,7 +68,7 @@ function Evidence({ view }: Props): ReactNode {
   ];
   return (
     <Card size="small" title={t('promotion.evidence')} className="gap-below">
-      <Descriptions column={1} size="small" items={items} />
+      <FactList items={items} />
     </Card>
   );
 }
@@ -83,7 +81,7 @@ function Trunks({ view: { trunks } }: Props): ReactNode {
   }));
   return (
     <Card size="small" title={t('promotion.trunks')} className="gap-below">
-      {items === undefined ? t('promotion.noTrunks') : <Descriptions column={1} size="small" items={items} />}
+      {items === undefined ? t('promotion.noTrunks') : <FactList items={items} />}
     </Card>
   );
 }
@@ -96,12 +94,7 @@ function Decision({ view }: Props): ReactNode {
       {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
       {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${action}`)}</p>}
       {refusal === null ? null : (
-        <Alert
-          type="warning"
-          showIcon
-          className="gap-below"
-          title={codeText(t, 'error', refusal.code, refusal)}
-        />
+        <Notice type="warning" title={codeText(t, 'error', refusal.code, refusal)} />
       )}
       <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
     </Card>
@@ -115,19 +108,12 @@ function Promotion({ view }: Props): ReactNode {
   const severity = phase === 'waiting' ? 'success' : 'warning';
   return (
     <>
-      <Alert
-        showIcon
-        className="gap-below"
+      <Notice
         type={isSiteSilent ? 'error' : severity}
         title={t(isSiteSilent ? 'promotion.siteSilent' : `promotion.phase.${phase}`)}
       />
       {clockErrorMs === 0 ? null : (
-        <Alert
-          showIcon
-          type="warning"
-          className="gap-below"
-          title={t('promotion.clock', { seconds: seconds(clockErrorMs) })}
-        />
+        <Notice type="warning" title={t('promotion.clock', { seconds: seconds(clockErrorMs) })} />
       )}
       <Row gutter={16}>
         <Col xs={24} lg={12}>
@@ -152,16 +138,10 @@ function Promotion({ view }: Props): ReactNode {
 
 export default function PromotionPage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['promotion'],
-    queryFn: () => callApi('GET /api/promotion'),
-    refetchInterval: POLL_INTERVAL_MS,
-  });
+  const query = useApi('GET /api/promotion', { refetchInterval: POLL_INTERVAL_MS });
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.promotion')}</h1>
-      </div>
+      <PageHead title={t('nav.promotion')} />
       <TwoPeopleHelp />
       <QueryResult query={query}>{(view) => <Promotion view={view} />}</QueryResult>
     </>

@@ -1,11 +1,16 @@
 /** The Upgrade page: the release of each machine, the upload of a package, and the progress of an upgrade. */
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Checkbox, Flex, Form, Input, Table, Tag, Upload } from 'antd';
+import { Alert, Button, Card, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { ApiError, callApi, toApiError } from '#web-admin/ui/api.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { ApiError, callApi } from '#web-admin/ui/api.ts';
+import { CheckboxField, TextAreaField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { ErrorNotice, Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { UpgradeView } from '../api.ts';
@@ -28,16 +33,14 @@ function Machines({ machines }: Pick<UpgradeView, 'machines'>): ReactNode {
     );
   };
   return (
-    <Table<Machine>
-      size="small"
+    <DataTable<Machine>
       rowKey="id"
-      pagination={false}
-      dataSource={machines}
+      rows={machines}
       columns={[
-        { title: t('upgrade.machine'), render: (_, { id }) => id.toUpperCase() },
-        { title: t('upgrade.role'), render: (_, machine) => t(`upgrade.role.${kindOf(machine)}`) },
-        { title: t('upgrade.release'), dataIndex: 'release' },
-        { title: t('upgrade.health'), render: (_, machine) => healthOf(machine) },
+        column(t('upgrade.machine'), ({ id }) => id.toUpperCase()),
+        column(t('upgrade.role'), (machine) => t(`upgrade.role.${kindOf(machine)}`)),
+        column(t('upgrade.release'), 'release'),
+        column(t('upgrade.health'), healthOf),
       ]}
     />
   );
@@ -68,7 +71,6 @@ function StartDialog(props: {
   return (
     <FormFrame<StartValues>
       title={t('operationKind.upgrade', { release: version })}
-      initial={{}}
       send={send}
       close={close}
       saveText={t(isOverride ? 'approval.send' : 'upgrade.start')}
@@ -77,20 +79,16 @@ function StartDialog(props: {
       <p>{t('upgrade.vaultHelp')}</p>
       {view.interruptsCalls ? (
         <>
-          <Alert type="warning" showIcon className="gap-below" title={t('upgrade.interruptsCalls')} />
-          <Form.Item name="acceptsInterruption" valuePropName="checked" rules={[mustAccept]}>
-            <Checkbox>{t('upgrade.acceptInterruption')}</Checkbox>
-          </Form.Item>
+          <Notice type="warning" title={t('upgrade.interruptsCalls')} />
+          <CheckboxField
+            name="acceptsInterruption"
+            rules={[mustAccept]}
+            label={t('upgrade.acceptInterruption')}
+          />
         </>
       ) : null}
       {isOverride ? (
-        <Form.Item
-          name="reason"
-          label={t('approval.why')}
-          rules={[{ required: true, message: t('login.needed') }]}
-        >
-          <Input.TextArea rows={2} maxLength={500} />
-        </Form.Item>
+        <TextAreaField name="reason" label={t('approval.why')} required rows={2} maxLength={500} />
       ) : null}
     </FormFrame>
   );
@@ -107,32 +105,25 @@ function PackageCard({
   const t = useTexts();
   const [percent, setPercent] = useState(0);
   const [isStarting, setStarting] = useState(false);
-  const upload = useMutation({
-    mutationFn: async (file: File) => {
+  const { isBusy, notice, send } = useSubmission({ reload: refresh });
+  const upload = (file: File): void =>
+    send(async () => {
       await uploadInChunks(file, (body) => callApi('PUT /api/upgrade/package', { body }), setPercent);
       await callApi('POST /api/upgrade/package/finish');
-    },
-    onSettled: refresh,
-  });
+    });
   const chooser = (
-    <Upload
+    <FileButton
+      loading={isBusy}
+      label={isBusy ? t('upgrade.uploading', { percent }) : t('upgrade.upload')}
       accept=".deb"
-      showUploadList={false}
-      disabled={!isManaged || upload.isPending}
-      beforeUpload={(file) => {
-        upload.mutate(file);
-        return false;
-      }}
-    >
-      <Button disabled={!isManaged} loading={upload.isPending}>
-        {upload.isPending ? t('upgrade.uploading', { percent }) : t('upgrade.upload')}
-      </Button>
-    </Upload>
+      disabled={!isManaged || isBusy}
+      onFile={upload}
+    />
   );
   return (
     <Card size="small" className="gap-below" title={t('upgrade.package')} extra={chooser}>
       <Flex vertical gap="small">
-        {upload.error === null ? null : <ErrorNotice error={toApiError(upload.error)} />}
+        {notice}
         {version === null ? (
           <div className="hint">{t(isManaged ? 'upgrade.noPackage' : 'upgrade.unmanaged')}</div>
         ) : (
@@ -145,7 +136,7 @@ function PackageCard({
             <div>
               <Button
                 type={refusals.length === 0 ? 'primary' : 'default'}
-                disabled={upload.isPending || refusals.some(({ isOverridable }) => !isOverridable)}
+                disabled={isBusy || refusals.some(({ isOverridable }) => !isOverridable)}
                 onClick={() => {
                   setStarting(true);
                 }}
@@ -172,14 +163,11 @@ function PackageCard({
 
 export default function UpgradePage(): ReactNode {
   const t = useTexts();
-  const query = useQuery({
-    queryKey: ['upgrade'],
-    queryFn: () => callApi('GET /api/upgrade'),
+  const query = useApi('GET /api/upgrade', {
     refetchInterval: ({ state }) => (state.data?.isManaged === false ? false : REFRESH_MS),
   });
-  const approvals = useQuery({
-    queryKey: ['upgrade-approvals'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
+  const approvals = useApi('GET /api/approvals', {
+    query: { limit: 50 },
     refetchInterval: REFRESH_MS,
     enabled: query.data?.isManaged === true && !query.data.isRunning,
   });
@@ -187,8 +175,7 @@ export default function UpgradePage(): ReactNode {
     for (const one of [query, approvals]) void one.refetch();
   };
   return (
-    <>
-      <h1>{t('nav.upgrade')}</h1>
+    <Page title={t('nav.upgrade')}>
       {approvals.data
         ?.filter(({ kind, state }) => kind === 'upgradeOverride' && state === 'pending')
         .map((one) => (
@@ -209,6 +196,6 @@ export default function UpgradePage(): ReactNode {
           </>
         )}
       </QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,12 +1,15 @@
 /** Forms for editing agents and seats. */
-import { App, Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
+import { App } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { Directory } from '#web-admin/site-state/directory.ts';
 import type { SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { PasswordField, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { mayManageAgent } from '#web-admin/auth/model/supervised.ts';
 
@@ -32,17 +35,22 @@ function Duties(): ReactNode {
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
     <>
-      <Form.Item name="departments" label={t('staff.departments')}>
-        <Select
-          mode="multiple"
-          options={directory.departments
-            .filter(({ id }) => mayManageAgent(account, [id]))
-            .map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
-      <Form.Item name="skills" label={t('staff.skills')} extra={t('staff.skillsHelp')}>
-        <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
-      </Form.Item>
+      <SelectField
+        name="departments"
+        label={t('staff.departments')}
+        mode="multiple"
+        options={namedOptions(
+          directory.departments.filter(({ id }) => mayManageAgent(account, [id])),
+          language,
+        )}
+      />
+      <SelectField
+        name="skills"
+        label={t('staff.skills')}
+        extra={t('staff.skillsHelp')}
+        mode="tags"
+        options={[...skills].map((value) => ({ value, label: value }))}
+      />
     </>
   );
 }
@@ -60,23 +68,25 @@ interface AgentValues {
 function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close: () => void }): ReactNode {
   const t = useTexts();
   const { refresh } = useSite();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const { id, name } = agent;
   const remove = (): void => {
-    callApi('DELETE /api/staff/agents/:agentId', { params: { agentId: id } }).then(
+    send(
+      () => callApi('DELETE /api/staff/agents/:agentId', { params: { agentId: id } }),
       () => {
         refresh();
         close();
       },
-      (error: unknown) => void message.error(errorText(t, error)),
     );
   };
   return (
-    <Popconfirm title={t('staff.removeSure', { name })} onConfirm={remove}>
-      <Button danger className="left-act">
-        {t('staff.remove')}
-      </Button>
-    </Popconfirm>
+    <ConfirmButton
+      danger
+      className="left-act"
+      label={t('staff.remove')}
+      question={t('staff.removeSure', { name })}
+      onConfirm={remove}
+    />
   );
 }
 
@@ -120,36 +130,40 @@ export function AgentForm(props: {
       close={close}
       extra={isNew ? null : <RemoveButton agent={agent} close={close} />}
     >
-      <Form.Item
+      <TextField
         name="id"
         label={t('staff.id')}
         extra={isNew ? t('staff.idHelp') : undefined}
         rules={[{ ...needed, pattern: /^\d{1,16}$/, message: t('staff.idHelp') }]}
-      >
-        <Input disabled={!isNew} maxLength={16} inputMode="numeric" autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="name" label={t('staff.name')} rules={[needed]}>
-        <Input maxLength={64} autoComplete="off" />
-      </Form.Item>
-      <Form.Item
+        disabled={!isNew}
+        maxLength={16}
+        inputMode="numeric"
+        autoComplete="off"
+      />
+      <TextField name="name" label={t('staff.name')} required maxLength={64} autoComplete="off" />
+      <PasswordField
         name="pin"
         label={t(isNew ? 'staff.pin' : 'staff.newPin')}
         rules={[{ required: isNew, pattern: /^\d{4,16}$/, message: t('staff.pin') }]}
-      >
-        <Input.Password maxLength={16} inputMode="numeric" autoComplete="new-password" />
-      </Form.Item>
+        maxLength={16}
+        inputMode="numeric"
+      />
       <Duties />
-      <Form.Item name="language" label={t('staff.language')}>
-        <Select
-          options={[
-            { value: 'zh', label: t('promptLanguage.zh-CN') },
-            { value: 'en', label: t('promptLanguage.en') },
-          ]}
-        />
-      </Form.Item>
-      <Form.Item name="account" label={t('staff.account')} extra={t('staff.accountHelp')}>
-        <Input maxLength={128} autoComplete="off" />
-      </Form.Item>
+      <SelectField
+        name="language"
+        label={t('staff.language')}
+        options={[
+          { value: 'zh', label: t('promptLanguage.zh-CN') },
+          { value: 'en', label: t('promptLanguage.en') },
+        ]}
+      />
+      <TextField
+        name="account"
+        label={t('staff.account')}
+        extra={t('staff.accountHelp')}
+        maxLength={128}
+        autoComplete="off"
+      />
     </FormFrame>
   );
 }
@@ -193,9 +207,7 @@ export function SeatForm({
       close={close}
     >
       <Duties />
-      <Form.Item name="takesEmergencies" label={t('staff.takesEmergencies')} valuePropName="checked">
-        <Switch />
-      </Form.Item>
+      <SwitchField name="takesEmergencies" label={t('staff.takesEmergencies')} />
     </FormFrame>
   );
 }

@@ -1,14 +1,18 @@
 /** Page for seats and agents: who is logged in where, and whether the phone is reachable. */
 import { EditOutlined } from '@ant-design/icons';
-import { Alert, Button, Card, Empty, Skeleton, Tag } from 'antd';
+import { Card, Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
-import { useI18n, codeText } from '#web-admin/ui/i18n.tsx';
+import { codeText } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
-import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { Notice } from '#web-admin/ui/notice.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { AGENT_MANAGERS, mayManageAgent } from '#web-admin/auth/model/supervised.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
 
 interface SeatProps {
@@ -20,7 +24,7 @@ interface SeatProps {
 }
 
 function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, agent, department } = useTranslator();
   const { directory } = useSite();
   const { extension, agentId, state, isReachable, takesEmergencies, reason, departmentIds, node } = seat;
   const shown = isReachable ? state : 'unreachable';
@@ -32,40 +36,35 @@ function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
         {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
         <span className="seat-node">{node === null ? '' : node.toUpperCase()}</span>
         {edit === undefined ? null : (
-          <Button
+          <SmallButton
             type="text"
-            size="small"
             icon={<EditOutlined />}
             aria-label={`${t('staff.editSeat')} ${extension}`}
             onClick={edit}
           />
         )}
       </div>
-      <div className="seat-who">{agentId === null ? t('seat.noAgent') : agentName(directory, agentId)}</div>
+      <div className="seat-who">{agentId === null ? t('seat.noAgent') : agent(agentId)}</div>
       <div className="seat-state">
         {codeText(t, 'seatState', shown)}
         {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
         {call === undefined ? '' : ` · ${durationText(nowMs - call.openedWallMs)}`}
       </div>
-      <div className="hint">
-        {departmentIds.map((id) => departmentName(directory, id, language)).join(' · ')}
-      </div>
+      <div className="hint">{departmentIds.map(department).join(' · ')}</div>
     </li>
   );
 }
 
 /** Warns about departments served by only one node, so that the effect of a seat change is visible at once. */
 function OneSided(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { directory } = useSite();
   return (directory.oneSided ?? []).map(({ departmentId, node, isOfEmergencies }) => (
-    <Alert
+    <Notice
       key={departmentId}
-      showIcon
       type="warning"
-      className="gap-below"
       title={t(isOfEmergencies ? 'staff.oneSidedEmergencies' : 'staff.oneSided', {
-        department: departmentName(directory, departmentId, language),
+        department: department(departmentId),
         node: node.toUpperCase(),
       })}
     />
@@ -73,7 +72,7 @@ function OneSided(): ReactNode {
 }
 
 export default function AgentsPage(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { directory, account } = useSite();
   const { snapshot } = useLive();
   const nowMs = useNow();
@@ -86,8 +85,7 @@ export default function AgentsPage(): ReactNode {
   const chosen = snapshot.seats.find((seat) => seat.seatId === seatId);
   const isIn = new Set(snapshot.seats.map(({ agentId }) => agentId));
   return (
-    <>
-      <h1>{t('nav.staff')}</h1>
+    <Page title={t('nav.staff')}>
       <OneSided />
       {snapshot.seats.length === 0 ? <Empty description={t('seat.none')} /> : null}
       <ul className="seats">
@@ -130,14 +128,7 @@ export default function AgentsPage(): ReactNode {
         className="gap-above"
         extra={
           hasRole(account, ...AGENT_MANAGERS) ? (
-            <Button
-              size="small"
-              onClick={() => {
-                setShown({ agent: undefined });
-              }}
-            >
-              {t('staff.add')}
-            </Button>
+            <SmallButton onClick={() => setShown({ agent: undefined })}>{t('staff.add')}</SmallButton>
           ) : null
         }
       >
@@ -148,21 +139,14 @@ export default function AgentsPage(): ReactNode {
               <li key={id}>
                 <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
                 <b>{name}</b> <span className="hint">{id}</span>
-                <span className="hint">
-                  {[...departments.map((one) => departmentName(directory, one, language)), ...skills].join(
-                    ' · ',
-                  )}
-                </span>
+                <span className="hint">{[...departments.map(department), ...skills].join(' · ')}</span>
                 <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
                 {mayManageAgent(account, departments) ? (
-                  <Button
+                  <SmallButton
                     type="text"
-                    size="small"
                     icon={<EditOutlined />}
                     aria-label={`${t('staff.edit')} ${name}`}
-                    onClick={() => {
-                      setShown({ agent });
-                    }}
+                    onClick={() => setShown({ agent })}
                   />
                 ) : null}
               </li>
@@ -170,6 +154,6 @@ export default function AgentsPage(): ReactNode {
           })}
         </ul>
       </Card>
-    </>
+    </Page>
   );
 }

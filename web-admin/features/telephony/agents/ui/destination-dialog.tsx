@@ -1,8 +1,9 @@
 /** The dialog in which the agent chooses where to transfer a call, or whom to call. */
-import { Button, Modal } from 'antd';
+import { Button } from 'antd';
 import type { ReactNode } from 'react';
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
 import { DirectoryPicker } from './directory-picker.tsx';
 import { usePhoneCommand } from './use-seat-command.ts';
 
@@ -35,13 +36,7 @@ export function DestinationDialog({ callId, close }: DestinationDialogProps): Re
     </Button>
   );
   return (
-    <Modal
-      open
-      title={t(callId === undefined ? 'phone.dial' : 'phone.transfer')}
-      width={600}
-      footer={null}
-      onCancel={close}
-    >
+    <Dialog title={t(callId === undefined ? 'phone.dial' : 'phone.transfer')} width={600} close={close}>
       <DirectoryPicker
         onPick={pick}
         actions={(to) => (
@@ -51,6 +46,6 @@ export function DestinationDialog({ callId, close }: DestinationDialogProps): Re
           </>
         )}
       />
-    </Modal>
+    </Dialog>
   );
 }

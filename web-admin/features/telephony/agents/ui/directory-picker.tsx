@@ -3,8 +3,9 @@ import { Input } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useSeatPart } from './use-seat.ts';
 
 interface Entry {
@@ -27,7 +28,7 @@ const SEAT_TONES: Readonly<Record<string, Entry['tone']>> = {
 const SHOWN_MAX = 60;
 
 function useEntries(hasDepartments: boolean): readonly Entry[] {
-  const { t, language } = useI18n();
+  const { t, language, department, agent } = useTranslator();
   const { directory } = useSite();
   const live = useSeatPart((own, { seats, queues }) => ({
     seats: seats.filter(({ seatId }) => seatId !== own.seatId),
@@ -36,7 +37,7 @@ function useEntries(hasDepartments: boolean): readonly Entry[] {
   const departments = (live?.queues ?? []).map(({ departmentId, seatsIn, seatsReady, waiting }): Entry => ({
     key: `department ${departmentId}`,
     to: { departmentId },
-    name: departmentName(directory, departmentId, language),
+    name: department(departmentId),
     detail: t('directory.queue'),
     presence: seatsIn === 0 ? t('directory.unstaffed') : t('directory.load', { ready: seatsReady, waiting }),
     tone: seatsReady > 0 ? 'good' : seatsIn > 0 ? 'warn' : 'unknown',
@@ -48,8 +49,8 @@ function useEntries(hasDepartments: boolean): readonly Entry[] {
     return {
       key: `seat ${seat.seatId}`,
       to: { number: extension },
-      name: `${extension} ${agentName(directory, agentId)}`,
-      detail: departmentIds.map((id) => departmentName(directory, id, language)).join(' · '),
+      name: `${extension} ${agent(agentId)}`,
+      detail: departmentIds.map(department).join(' · '),
       presence: reason?.names[language] ?? codeText(t, 'seatState', state),
       tone: SEAT_TONES[state] ?? 'unknown',
     };

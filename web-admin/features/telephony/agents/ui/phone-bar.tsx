@@ -3,9 +3,9 @@ import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
 import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
 import { decidePhoneState, type Line, type PhoneState } from '../model/phone-lines.ts';
@@ -21,28 +21,26 @@ export function usePhoneState(): PhoneState | undefined {
 
 /** Names the other party of a call: its number, and for a colleague also the name. */
 function useCounterpartText(call: SnapshotCall | undefined): string {
-  const { language } = useI18n();
-  const { directory } = useSite();
+  const { agent, department } = useTranslator();
   const partyText = usePartyText();
   const found = useSeatPart(({ seatId }, { seats }) => {
     const party = call?.caller.seatId === seatId ? call.other : call?.caller;
     return { party, agentId: seats.find((one) => one.seatId === party?.seatId)?.agentId };
   });
   if (call === undefined) return '';
-  if (found?.party) return `${partyText(found.party)} ${agentName(directory, found.agentId ?? null)}`.trim();
-  return call.dialled === '' ? departmentName(directory, call.departmentId, language) : call.dialled;
+  if (found?.party) return `${partyText(found.party)} ${agent(found.agentId ?? null)}`.trim();
+  return call.dialled === '' ? department(call.departmentId) : call.dialled;
 }
 
 function ActiveCall({ call, phase, isConsulting }: Line & { readonly isConsulting: boolean }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const reason = useReasonText();
   const nowMs = useNow();
   const { emergency, callback, waitingSinceWallMs, openedWallMs } = call;
   const isEscalated =
     emergency !== null && phase !== 'ringing' && phase !== 'dialling' && waitingSinceWallMs !== null;
   const details = [
-    departmentName(directory, call.departmentId, language),
+    department(call.departmentId),
     call.direction === 'inbound' && call.dialled !== '' ? `${t('seatPage.dialled')} ${call.dialled}` : '',
     emergency === null ? '' : reason(call),
     callback === undefined ? '' : t('seatPage.ringsBack'),
@@ -91,8 +89,7 @@ function SecondCall({
 
 /** Without a call, shows the queues of the agent's departments. */
 function NoCall({ isPending }: { readonly isPending: boolean }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const queues = useSeatPart(({ departmentIds }, snapshot) =>
     snapshot.queues
       .filter(({ departmentId }) => departmentIds.includes(departmentId))
@@ -104,7 +101,7 @@ function NoCall({ isPending }: { readonly isPending: boolean }): ReactNode {
       <div className="my-details hint">
         {queues
           ?.map(({ departmentId, waiting }) =>
-            t('seatPage.queue', { department: departmentName(directory, departmentId, language), waiting }),
+            t('seatPage.queue', { department: department(departmentId), waiting }),
           )
           .join(' · ')}
       </div>

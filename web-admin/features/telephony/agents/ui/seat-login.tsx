@@ -1,23 +1,24 @@
 /** Logs the agent in at a phone. The panel's login is enough, so no PIN is asked. */
-import { Button, Card, Form, Select } from 'antd';
+import { Card, Form } from 'antd';
 import { useEffect, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { SelectField } from '#web-admin/ui/fields.tsx';
+import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
-import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { findDeskSeatId, rememberDeskSeat, takeNewLogin } from '#web-admin/ui/own-phone.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 interface LoginValues {
   readonly seatId: string;
 }
 
 export function SeatLogin(): ReactNode {
-  const t = useTexts();
+  const { t, agent } = useTranslator();
   const seats = useLive().snapshot?.seats ?? [];
-  const { directory } = useSite();
   const [form] = Form.useForm<LoginValues>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const desk = seats.find(({ seatId }) => seatId === findDeskSeatId());
   const isDeskFree = desk?.isReachable === true && desk.agentId === null;
   useEffect(() => {
@@ -41,7 +42,7 @@ export function SeatLogin(): ReactNode {
         ? []
         : [
             t(state === 'notReady' ? 'seatPage.stillIn' : 'seatPage.worksThere', {
-              name: agentName(directory, agentId),
+              name: agent(agentId),
             }),
           ]),
       ...(isReachable ? [] : [t('seatState.unreachable')]),
@@ -56,18 +57,19 @@ export function SeatLogin(): ReactNode {
         initialValues={{ seatId: desk?.seatId }}
         onFinish={logIn}
       >
-        <Form.Item
+        <SelectField
           name="seatId"
           label={t('staff.phone')}
           extra={t('seatPage.whereHelp')}
-          rules={[{ required: true, message: t('login.needed') }]}
-        >
-          <Select autoFocus showSearch={{ optionFilterProp: 'label' }} options={phones} />
-        </Form.Item>
+          required
+          autoFocus
+          showSearch={{ optionFilterProp: 'label' }}
+          options={phones}
+        />
         {notice}
-        <Button type="primary" htmlType="submit" size="large" block loading={isBusy}>
+        <SubmitButton size="large" block loading={isBusy}>
           {t('seatPage.login')}
-        </Button>
+        </SubmitButton>
       </Form>
     </Card>
   );

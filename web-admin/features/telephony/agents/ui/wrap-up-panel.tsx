@@ -1,6 +1,6 @@
 /** The disposition codes. One can be chosen during wrap-up, and later until the next queue call has ended. */
-import { Button } from 'antd';
 import type { ReactNode } from 'react';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
@@ -22,10 +22,10 @@ function Disposition({ label, keys, isEnabled, choose }: DispositionProps): Reac
   const t = useTexts();
   useShortcut(keys, t('seatPage.disposition', { name: label }), choose, isEnabled);
   return (
-    <Button size="small" disabled={!isEnabled} aria-keyshortcuts={keys} onClick={choose}>
+    <SmallButton disabled={!isEnabled} aria-keyshortcuts={keys} onClick={choose}>
       <span>{label}</span>
       {keys === undefined ? null : <kbd aria-hidden="true">{keys}</kbd>}
-    </Button>
+    </SmallButton>
   );
 }
 

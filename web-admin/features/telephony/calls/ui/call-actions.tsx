@@ -1,11 +1,12 @@
 /** Actions on a live call. Symptoms that the agent types may reroute the caller, according to the keyword rules. */
-import { App, Button, Input, Popconfirm } from 'antd';
+import { App, Button, Input } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SnapshotCall, SnapshotParty } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { describeCause, describeComplaint } from '../model/describe-call.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
@@ -44,20 +45,10 @@ interface Outcome {
 
 /** Runs a command on a call and shows its outcome. */
 function useCallAction(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>) => void] {
-  const { t } = useTranslator();
   const { message } = App.useApp();
-  const [isBusy, setBusy] = useState(false);
+  const { isBusy, send } = useAction();
   const act = (work: () => Promise<Outcome>): void => {
-    setBusy(true);
-    work()
-      .then(
-        // Do not await the message: its promise resolves only when it disappears.
-        ({ text, isDone }) => void message[isDone ? 'success' : 'warning'](text, READ_SECONDS),
-        (error: unknown) => void message.error(errorText(t, error)),
-      )
-      .finally(() => {
-        setBusy(false);
-      });
+    send(work, ({ text, isDone }) => void message[isDone ? 'success' : 'warning'](text, READ_SECONDS));
   };
   return [isBusy, act];
 }
@@ -67,20 +58,20 @@ export function CallbackActions({ call: { callId } }: { readonly call: SnapshotC
   const { t } = useTranslator();
   const [isBusy, act] = useCallAction();
   return (
-    <Popconfirm
-      title={t('calls.endCallbackSure')}
-      onConfirm={() => {
+    <ConfirmButton
+      loading={isBusy}
+      label={t('calls.endCallback')}
+      question={t('calls.endCallbackSure')}
+      onConfirm={() =>
         act(async () => {
           const { isEnded } = await callApi('POST /api/calls/:callId/callback/end', { params: { callId } });
           return {
             text: t(isEnded ? 'calls.endCallbackDone' : 'calls.endCallbackTooLate'),
             isDone: isEnded,
           };
-        });
-      }}
-    >
-      <Button loading={isBusy}>{t('calls.endCallback')}</Button>
-    </Popconfirm>
+        })
+      }
+    />
   );
 }
 
@@ -130,17 +121,17 @@ export function CallActions({ call }: { readonly call: SnapshotCall }): ReactNod
         {t('calls.complaintSend')}
       </Button>{' '}
       {isEmergency || call.isMoved ? (
-        <Popconfirm
-          title={t(isEmergency ? 'calls.undoSure' : 'calls.undoMoveSure')}
-          onConfirm={() => {
+        <ConfirmButton
+          danger={isEmergency}
+          label={t(isEmergency ? 'calls.undo' : 'calls.undoMove')}
+          question={t(isEmergency ? 'calls.undoSure' : 'calls.undoMoveSure')}
+          onConfirm={() =>
             act(async () => {
               const { isUndone } = await callApi('POST /api/calls/:callId/emergency/undo', { params });
               return { text: t(isUndone ? 'calls.undoDone' : 'calls.undoTooLate'), isDone: isUndone };
-            });
-          }}
-        >
-          <Button danger={isEmergency}>{t(isEmergency ? 'calls.undo' : 'calls.undoMove')}</Button>
-        </Popconfirm>
+            })
+          }
+        />
       ) : null}
     </>
   );

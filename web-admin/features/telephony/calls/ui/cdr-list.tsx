@@ -1,22 +1,26 @@
 /** CDR search, call step details and CSV export. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, DatePicker, Drawer, Form, Input, Select, Switch, Table, Tag, Timeline } from 'antd';
-import dayjs, { type Dayjs } from 'dayjs';
+import { Button, Drawer, Form, Tag, Timeline } from 'antd';
 import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { findRecordedNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { IvrDetail } from '../../flows/ui/flow-names.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { useI18n, codeText } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { LoadOlder, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
+import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { DialledNumber } from './dialled-number.tsx';
@@ -48,10 +52,7 @@ export function CallSteps({
   const translator = useTranslator();
   const { t, department, seat } = translator;
   const { account, settings } = useSite();
-  const query = useQuery({
-    queryKey: ['call', callId],
-    queryFn: () => callApi('GET /api/calls/:callId', { params: { callId } }),
-  });
+  const query = useApi('GET /api/calls/:callId', { params: { callId } });
   return (
     <Drawer open onClose={close} title={t('calls.ladder')} size={460}>
       <QueryResult query={query}>
@@ -108,60 +109,38 @@ interface SearchProps {
   readonly search: (wanted: SearchValues) => void;
 }
 
-/** Converts the days for the date picker, which works in the browser's time zone. */
-function shownDays([first, last]: Days): [Dayjs, Dayjs] {
-  return [dayjs(first), dayjs(last)];
-}
-
 function Search({ first, search }: SearchProps): ReactNode {
   const { t, language } = useI18n();
   const { directory, settings } = useSite();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const [form] = Form.useForm<SearchValues>();
   const saveAll = (wanted: SearchValues): void => {
-    download('POST /api/calls/csv', { body: queryOf(wanted, settings.zone) }, 'calls.csv').catch(
-      (error: unknown) => void message.error(errorText(t, error)),
-    );
+    send(() => download('POST /api/calls/csv', { body: queryOf(wanted, settings.zone) }, 'calls.csv'));
   };
   return (
     <Form form={form} layout="inline" initialValues={first} onFinish={search} className="gap-below">
-      <Form.Item
-        name="days"
-        label={t('records.days')}
-        getValueProps={(days: Days) => ({ value: shownDays(days) })}
-        getValueFromEvent={(_: unknown, days: Days) => days}
-      >
-        <DatePicker.RangePicker
-          allowClear={false}
-          className="input-days"
-          format="YYYY-MM-DD"
-          presets={[1, 7, 30, 90].map((days) => ({
-            label: days === 1 ? t('records.today') : t('records.lastDays', { days }),
-            value: () => shownDays(lastDays(days, nodeNowMs(), settings.zone)),
-          }))}
-        />
-      </Form.Item>
-      <Form.Item
+      <Field name="days" label={t('records.days')}>
+        <DaysPicker />
+      </Field>
+      <TextField
         name="number"
         label={t('records.number')}
         rules={[{ pattern: /^\+?[\d ()./-]*$/, message: t('records.numberWrong') }]}
-      >
-        <Input allowClear maxLength={32} placeholder={t('records.numberHint')} className="input-short" />
-      </Form.Item>
-      <Form.Item name="department" label={t('calls.department')}>
-        <Select
-          allowClear
-          className="select-short"
-          options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
-      <Form.Item name="isEmergency" label={t('records.emergencies')} valuePropName="checked">
-        <Switch />
-      </Form.Item>
+        allowClear
+        maxLength={32}
+        placeholder={t('records.numberHint')}
+        className="input-short"
+      />
+      <SelectField
+        name="department"
+        label={t('calls.department')}
+        allowClear
+        className="select-short"
+        options={namedOptions(directory.departments, language)}
+      />
+      <SwitchField name="isEmergency" label={t('records.emergencies')} />
       <span className="row-acts">
-        <Button type="primary" htmlType="submit">
-          {t('records.search')}
-        </Button>
+        <SubmitButton>{t('records.search')}</SubmitButton>
         <Button
           onClick={() => {
             // Export with the current form values, even without a prior search. The form shows its own validation
@@ -181,7 +160,7 @@ function callIdOf({ callId }: Cdr): string {
 }
 
 export function CdrWriter(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, agent } = useTranslator();
   const { settings, directory } = useSite();
   const { seat } = useTranslator();
   const [wanted, setWanted] = useState<SearchValues>(() => ({
@@ -193,69 +172,40 @@ export function CdrWriter(): ReactNode {
     const body = { ...queryOf(wanted, settings.zone), ...before, limit: PAGE_SIZE };
     return callApi('POST /api/calls/search', { body });
   };
-  const { query, found, isWhole, readOlder } = useLongList(['cdrs', wanted, settings.zone], read, callIdOf);
+  const list = useLongList(['cdrs', wanted, settings.zone], read, callIdOf);
   const duration = (ms: number | null, isEstimated: boolean): string =>
     ms === null ? '' : `${isEstimated ? '≈ ' : ''}${durationText(ms)}`;
-  const columns = [
-    {
-      title: t('records.opened'),
-      key: 'opened',
-      render: (_: unknown, { openedWallMs, callId }: Cdr) => (
-        <button
-          type="button"
-          className="plain-link"
-          onClick={() => {
-            setChosen(callId);
-          }}
-        >
-          {timeText(openedWallMs, settings.zone, wanted.days[0] !== wanted.days[1])}
-        </button>
-      ),
-    },
-    {
-      title: t('calls.caller'),
-      key: 'caller',
-      render: (_: unknown, { caller }: Cdr) => (caller === '' ? t('calls.withheld') : seat(caller)),
-    },
-    {
-      title: t('calls.dialled'),
-      key: 'dialled',
-      render: (_: unknown, call: Cdr) => <DialledNumber call={call} />,
-    },
-    {
-      title: t('calls.department'),
-      key: 'department',
-      render: (_: unknown, { department, isEmergency }: Cdr) => (
-        <>
-          {isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}
-          {departmentName(directory, department, language)}
-        </>
-      ),
-    },
-    {
-      title: t('records.agent'),
-      key: 'taker',
-      render: (_: unknown, { agent }: Cdr) => agentName(directory, agent),
-    },
-    {
-      title: t('calls.waited'),
-      key: 'waited',
-      render: (_: unknown, { waitedMs, isEndEstimated, answeredWallMs }: Cdr) =>
-        duration(waitedMs, isEndEstimated && answeredWallMs === null),
-    },
-    {
-      title: t('records.talked'),
-      key: 'talked',
-      render: (_: unknown, { talkedMs, isEndEstimated, answeredWallMs }: Cdr) =>
-        duration(talkedMs, isEndEstimated && answeredWallMs !== null),
-    },
-    {
-      title: t('records.end'),
-      key: 'end',
-      render: (_: unknown, { endReason, endedWallMs }: Cdr) =>
-        endedWallMs === null ? t('records.open') : codeText(t, 'end', endReason ?? ''),
-    },
-    { title: t('calls.node'), key: 'node', render: (_: unknown, { node }: Cdr) => node.toUpperCase() },
+  const columns: Column<Cdr>[] = [
+    column(t('records.opened'), ({ openedWallMs, callId }) => (
+      <button
+        type="button"
+        className="plain-link"
+        onClick={() => {
+          setChosen(callId);
+        }}
+      >
+        {timeText(openedWallMs, settings.zone, wanted.days[0] !== wanted.days[1])}
+      </button>
+    )),
+    column(t('calls.caller'), ({ caller }) => (caller === '' ? t('calls.withheld') : seat(caller))),
+    column(t('calls.dialled'), (call) => <DialledNumber call={call} />),
+    column(t('calls.department'), ({ department, isEmergency }) => (
+      <>
+        {isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}
+        {departmentName(directory, department, language)}
+      </>
+    )),
+    column(t('records.agent'), (row) => agent(row.agent)),
+    column(t('calls.waited'), ({ waitedMs, isEndEstimated, answeredWallMs }) =>
+      duration(waitedMs, isEndEstimated && answeredWallMs === null),
+    ),
+    column(t('records.talked'), ({ talkedMs, isEndEstimated, answeredWallMs }) =>
+      duration(talkedMs, isEndEstimated && answeredWallMs !== null),
+    ),
+    column(t('records.end'), ({ endReason, endedWallMs }) =>
+      endedWallMs === null ? t('records.open') : codeText(t, 'end', endReason ?? ''),
+    ),
+    column(t('calls.node'), ({ node }) => node.toUpperCase()),
   ];
   return (
     <>
@@ -263,25 +213,19 @@ export function CdrWriter(): ReactNode {
         first={wanted}
         search={(next) => {
           // For an unchanged query, keep the current results until the response arrives.
-          if (JSON.stringify(next) === JSON.stringify(wanted)) void query.refetch();
+          if (JSON.stringify(next) === JSON.stringify(wanted)) void list.query.refetch();
           else setWanted(next);
         }}
       />
-      <QueryResult query={query} isEmpty={(calls) => calls.length === 0} emptyText={t('records.none')}>
-        {() => (
-          <>
-            <Table<Cdr>
-              size="small"
-              rowKey="callId"
-              columns={columns}
-              dataSource={found}
-              pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
-              scroll={{ x: 'max-content' }}
-            />
-            <LoadOlder isWhole={isWhole} readOlder={readOlder} />
-          </>
-        )}
-      </QueryResult>
+      <LongListResult list={list} emptyText={t('records.none')}>
+        <DataTable
+          rowKey="callId"
+          columns={columns}
+          rows={list.found}
+          pageSize={50}
+          scroll={{ x: 'max-content' }}
+        />
+      </LongListResult>
       {chosen === undefined ? null : (
         <CallSteps
           callId={chosen}

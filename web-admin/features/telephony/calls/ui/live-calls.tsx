@@ -1,12 +1,14 @@
 /** Lists all active calls with their state, duration and emergency reason. */
-import { Drawer, Empty, Skeleton, Table, Tag } from 'antd';
+import { Drawer, Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
 import { DialledNumber } from './dialled-number.tsx';
 import { RecordingTag } from './recording-tag.tsx';
@@ -26,20 +28,19 @@ function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
 }
 
 function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly close: () => void }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory, account } = useSite();
+  const { t, department } = useTranslator();
   const party = usePartyText();
   const reason = useReasonText();
   const nowMs = useNow();
   const serviceAddress = useLive().snapshot?.addresses.find(
     ({ homeNodeId }) => homeNodeId === call.homeNodeId,
   );
-  const mayAct = hasRole(account, 'dutyManager', 'supervisor', 'agent');
+  const mayAct = useHasRole('dutyManager', 'supervisor', 'agent');
   const Actions = call.callback === undefined ? CallActions : CallbackActions;
   const details = [
     [t('calls.caller'), party(call.caller)],
     [t('calls.dialled'), call.dialled],
-    [t('calls.department'), departmentName(directory, call.departmentId, language)],
+    [t('calls.department'), department(call.departmentId)],
     [t('calls.with'), party(call.other)],
     [t('calls.since'), durationText(nowMs - call.openedWallMs)],
     [t('calls.node'), call.node.toUpperCase()],
@@ -66,93 +67,61 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
 }
 
 export function LiveCalls(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { snapshot } = useLive();
-  const { directory } = useSite();
   const party = usePartyText();
   const nowMs = useNow();
   const [chosen, setChosen] = useState<string>();
   if (snapshot === undefined) return <Skeleton active />;
   const call = snapshot.calls.find(({ callId }) => callId === chosen);
-  const columns = [
-    {
-      title: t('calls.state'),
-      key: 'state',
-      render: (_: unknown, one: SnapshotCall) => (
-        <>
-          {one.emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
-          <StateTag call={one} />
-          {one.recording === undefined || ['off', 'never'].includes(one.recording) ? null : (
-            <RecordingTag status={one.recording} />
-          )}
-        </>
-      ),
-    },
-    {
-      title: t('calls.caller'),
-      key: 'caller',
-      render: (_: unknown, one: SnapshotCall) => (
-        <button
-          type="button"
-          className="plain-link"
-          onClick={() => {
-            setChosen(one.callId);
-          }}
-        >
-          {party(one.caller)}
-        </button>
-      ),
-    },
-    {
-      title: t('calls.dialled'),
-      key: 'dialled',
-      render: (_: unknown, call: SnapshotCall) => <DialledNumber call={call} />,
-    },
-    {
-      title: t('calls.department'),
-      key: 'department',
-      render: (_: unknown, one: SnapshotCall) => departmentName(directory, one.departmentId, language),
-    },
-    {
-      title: t('calls.queuePosition'),
-      key: 'queuePosition',
-      render: (_: unknown, one: SnapshotCall) =>
-        one.ringingSeatIds.length > 0
-          ? t('calls.rings', {
-              seats: one.ringingSeatIds
-                .map((seatId) => party({ kind: 'seat', seatId, number: '', trunkId: '' }))
-                .join(', '),
-            })
-          : one.position === null
-            ? party(one.other)
-            : t('calls.position', { position: one.position }),
-    },
-    {
-      title: t('calls.waited'),
-      key: 'waited',
-      render: (_: unknown, one: SnapshotCall) =>
-        one.waitingSinceWallMs === null ? '' : durationText(nowMs - one.waitingSinceWallMs),
-    },
-    {
-      title: t('calls.since'),
-      key: 'since',
-      render: (_: unknown, one: SnapshotCall) => durationText(nowMs - one.openedWallMs),
-    },
-    {
-      title: t('calls.node'),
-      key: 'node',
-      render: (_: unknown, one: SnapshotCall) => one.node.toUpperCase(),
-    },
+  const columns: Column<SnapshotCall>[] = [
+    column(t('calls.state'), (one) => (
+      <>
+        {one.emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
+        <StateTag call={one} />
+        {one.recording === undefined || ['off', 'never'].includes(one.recording) ? null : (
+          <RecordingTag status={one.recording} />
+        )}
+      </>
+    )),
+    column(t('calls.caller'), (one) => (
+      <button
+        type="button"
+        className="plain-link"
+        onClick={() => {
+          setChosen(one.callId);
+        }}
+      >
+        {party(one.caller)}
+      </button>
+    )),
+    column(t('calls.dialled'), (call) => <DialledNumber call={call} />),
+    column(t('calls.department'), (one) => department(one.departmentId)),
+    column(t('calls.queuePosition'), (one) =>
+      one.ringingSeatIds.length > 0
+        ? t('calls.rings', {
+            seats: one.ringingSeatIds
+              .map((seatId) => party({ kind: 'seat', seatId, number: '', trunkId: '' }))
+              .join(', '),
+          })
+        : one.position === null
+          ? party(one.other)
+          : t('calls.position', { position: one.position }),
+    ),
+    column(t('calls.waited'), (one) =>
+      one.waitingSinceWallMs === null ? '' : durationText(nowMs - one.waitingSinceWallMs),
+    ),
+    column(t('calls.since'), (one) => durationText(nowMs - one.openedWallMs)),
+    column(t('calls.node'), (one) => one.node.toUpperCase()),
   ];
   return (
     <>
-      <Table<SnapshotCall>
-        size="small"
+      <DataTable
         rowKey="callId"
         columns={columns}
-        dataSource={[...snapshot.calls]}
-        pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
-        locale={{ emptyText: <Empty description={t('calls.none')} /> }}
+        rows={snapshot.calls}
+        pageSize={50}
+        emptyText={<Empty description={t('calls.none')} />}
         scroll={{ x: 'max-content' }}
       />
       {call === undefined ? null : (

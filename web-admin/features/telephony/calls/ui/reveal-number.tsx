@@ -1,7 +1,7 @@
-import { App, Button } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { isMasked, mayRevealPastCalls, REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.ts';
@@ -17,25 +17,22 @@ interface RevealNumberProps {
 export function RevealNumber({ callId, number = '', isLive }: RevealNumberProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const [full, setFull] = useState<string>();
   const mayReveal = isLive ? hasRole(account, ...REVEALER_ROLES) : mayRevealPastCalls(account.roles);
   if (!mayReveal || !isMasked(number)) return null;
   if (full !== undefined) return <b className="revealed-number">{full}</b>;
   return (
-    <Button
-      size="small"
+    <SmallButton
       title={t('calls.revealHelp')}
-      onClick={() => {
-        callApi('POST /api/calls/:callId/number', { params: { callId } }).then(
-          (answer) => {
-            setFull(answer.number);
-          },
-          (error: unknown) => void message.error(errorText(t, error)),
-        );
-      }}
+      onClick={() =>
+        send(
+          () => callApi('POST /api/calls/:callId/number', { params: { callId } }),
+          (answer) => setFull(answer.number),
+        )
+      }
     >
       {t('calls.reveal')}
-    </Button>
+    </SmallButton>
   );
 }

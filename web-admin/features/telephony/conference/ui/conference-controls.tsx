@@ -1,18 +1,21 @@
 /** The agent's conference controls: add a party or the on-call doctor, and see who else is in the call. */
 import { CloseOutlined } from '@ant-design/icons';
-import { Alert, Button, Modal, Tag } from 'antd';
+import { Button, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Dialog } from '#web-admin/ui/layout.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DirectoryPicker } from '../../agents/ui/directory-picker.tsx';
 import { ShortcutButton } from '../../agents/ui/shortcut-button.tsx';
 import { describeStep } from '../../calls/model/describe-call.ts';
 import { findOnCallDepartment, isConnectedAt, type SnapshotGuest } from '../model/conference-rules.ts';
-import { useCommand } from './use-command.ts';
 import { useSeatPart } from '../../agents/ui/use-seat.ts';
 import './conference.css';
 
@@ -21,7 +24,7 @@ type OwnCall = Pick<SnapshotCall, 'callId' | 'conference'>;
 function Guests({ callId, conference }: OwnCall): ReactNode {
   const translator = useTranslator();
   const { t, seat } = translator;
-  const [, send] = useCommand();
+  const { send } = useAction();
   if (conference === undefined) return null;
   const { guests, failure, isMixerDown } = conference;
   const nameOf = ({ isOnCall, party }: SnapshotGuest): string => {
@@ -41,15 +44,14 @@ function Guests({ callId, conference }: OwnCall): ReactNode {
     return (
       <Tag key={guestId} className={isAnswered ? 'guest-joined' : 'guest-ringing'}>
         {t(isAnswered ? 'conference.joined' : 'conference.ringing', { name })}
-        <Button
+        <SmallButton
           type="text"
-          size="small"
           icon={<CloseOutlined aria-hidden />}
           aria-label={t('conference.remove', { name })}
           title={t('conference.remove', { name })}
-          onClick={() => {
-            send(() => callApi('DELETE /api/calls/:callId/guests/:guestId', { params: { callId, guestId } }));
-          }}
+          onClick={() =>
+            send(() => callApi('DELETE /api/calls/:callId/guests/:guestId', { params: { callId, guestId } }))
+          }
         />
       </Tag>
     );
@@ -78,7 +80,7 @@ interface AddDialogProps {
 
 function AddDialog({ callId, isRecorded, onClose }: AddDialogProps): ReactNode {
   const t = useTexts();
-  const [isBusy, send] = useCommand();
+  const { isBusy, send } = useAction();
   const add = (to: PhoneDestination | undefined): void => {
     if (to === undefined || !('number' in to)) return;
     send(async () => {
@@ -87,11 +89,9 @@ function AddDialog({ callId, isRecorded, onClose }: AddDialogProps): ReactNode {
     });
   };
   return (
-    <Modal open width={600} title={t('conference.title')} footer={null} onCancel={onClose}>
+    <Dialog width={600} title={t('conference.title')} close={onClose}>
       <p className="hint">{t('conference.help')}</p>
-      {isRecorded ? (
-        <Alert showIcon type="info" className="gap-below" title={t('conference.recorded')} />
-      ) : null}
+      {isRecorded ? <Notice type="info" title={t('conference.recorded')} /> : null}
       <DirectoryPicker
         hasDepartments={false}
         onPick={add}
@@ -109,14 +109,14 @@ function AddDialog({ callId, isRecorded, onClose }: AddDialogProps): ReactNode {
           </Button>
         )}
       />
-    </Modal>
+    </Dialog>
   );
 }
 
 export function ConferenceControls(): ReactNode {
   const t = useTexts();
   const { directory } = useSite();
-  const [isBusy, send] = useCommand();
+  const { isBusy, send } = useAction();
   const [addingTo, setAddingTo] = useState<string>();
   const call = useSeatPart((seat, { calls }) => {
     const consultations = calls.map(({ consultationCallId }) => consultationCallId);

@@ -4,13 +4,13 @@ import { useState, type ReactNode } from 'react';
 import type { MonitorMode } from '#cluster/contracts/call-control-conference.ts';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.ts';
 import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { findMonitor, isConnectedAt, isOwnDepartment, MONITOR_MODES } from '../model/conference-rules.ts';
-import { useCommand } from './use-command.ts';
 import './conference.css';
 
 const PHONE_KEY = 'wardline.monitorPhone';
@@ -90,7 +90,7 @@ interface MonitorButtonsProps {
 export function MonitorButtons({ call, seatId }: MonitorButtonsProps): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
-  const [isBusy, send] = useCommand();
+  const { isBusy, send } = useAction();
   const [asked, setAsked] = useState<MonitorMode>();
   const ownSeatId = useLivePart(
     ({ snapshot }) => snapshot && findOwnSeat(directory, snapshot, account.name)?.seatId,

@@ -1,8 +1,11 @@
 /** Exports and imports the site's configuration. */
-import { Button, Card, Form, Input, Popconfirm, Upload } from 'antd';
+import { Card, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { PasswordField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSaving, withoutEmpty } from '../../phones/ui/use-devices.ts';
 import type { ConfigFile } from '../api.ts';
@@ -14,7 +17,7 @@ interface Values {
 function Export(): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<Values>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const save = (file: ConfigFile): void => {
     const name = `wardline-${file.site}-${file.exportedAt.slice(0, 10)}.json`;
     saveFile(new Blob([JSON.stringify(file, undefined, 2)], { type: 'application/json' }), name);
@@ -26,16 +29,14 @@ function Export(): ReactNode {
     <Card size="small" title={t('configFile.export')}>
       <p>{t('configFile.exportHelp')}</p>
       <Form name="export" form={form} layout="vertical" onFinish={submit}>
-        <Form.Item
+        <PasswordField
           name="passphrase"
           label={t('configFile.passphrase')}
           extra={t('configFile.passphraseHelp')}
-        >
-          <Input.Password autoComplete="new-password" />
-        </Form.Item>
-        <Button type="primary" htmlType="submit" loading={isBusy} className="gap-below">
+        />
+        <SubmitButton loading={isBusy} className="gap-below">
           {t('configFile.export')}
-        </Button>
+        </SubmitButton>
         {notice}
       </Form>
     </Card>
@@ -46,7 +47,7 @@ function Import(): ReactNode {
   const t = useTexts();
   const saving = useSaving();
   const [form] = Form.useForm<Values>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const [chosen, setChosen] = useState<File>();
   const upload = async (): Promise<unknown> => {
     let file: ConfigFile;
@@ -67,29 +68,22 @@ function Import(): ReactNode {
     <Card size="small" title={t('configFile.import')}>
       <p>{t('configFile.importHelp')}</p>
       <Form name="import" form={form} layout="vertical">
-        <Form.Item
+        <PasswordField
           name="passphrase"
           label={t('configFile.passphrase')}
           extra={t('configFile.importPassphraseHelp')}
-        >
-          <Input.Password autoComplete="off" />
-        </Form.Item>
+          autoComplete="off"
+        />
         <div className="row-acts gap-below">
-          <Upload
-            accept=".json"
-            showUploadList={false}
-            beforeUpload={(file) => {
-              setChosen(file);
-              return false;
-            }}
-          >
-            <Button>{chosen?.name ?? t('csv.choose')}</Button>
-          </Upload>
-          <Popconfirm title={t('configFile.importSure')} disabled={chosen === undefined} onConfirm={submit}>
-            <Button danger loading={isBusy} disabled={chosen === undefined}>
-              {t('configFile.import')}
-            </Button>
-          </Popconfirm>
+          <FileButton label={chosen?.name ?? t('csv.choose')} accept=".json" onFile={setChosen} />
+          <ConfirmButton
+            danger
+            loading={isBusy}
+            disabled={chosen === undefined}
+            label={t('configFile.import')}
+            question={t('configFile.importSure')}
+            onConfirm={submit}
+          />
         </div>
         {notice}
       </Form>

@@ -1,12 +1,11 @@
 /** The editor of one flow: the canvas, and a side panel with the palette, properties, problems, simulator and counts. */
 import { PartitionOutlined, RedoOutlined, UndoOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
 import { useReactFlow } from '@xyflow/react';
 import { Badge, Button, Select, Tabs } from 'antd';
 import { useEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import type { Flow } from '#firmware-config/flows/model/flow-types.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { PromptView } from '../../prompts/api.ts';
 import { connect, findStep, newStep, putStep, type Point } from '../model/edit-flow.ts';
 import type { SimulatedCall } from '../model/simulate-call.ts';
@@ -167,10 +166,7 @@ export function FlowEditor(props: FlowEditorProps): ReactNode {
   const [selectedId, setSelectedId] = useState<string>();
   const [call, setCall] = useState<SimulatedCall>();
   const [days, setDays] = useState(7);
-  const counts = useQuery({
-    queryKey: ['flowCounts', flow.id, days],
-    queryFn: () => callApi('GET /api/flows/:flowId/counts', { params: { flowId: flow.id }, query: { days } }),
-  });
+  const counts = useApi('GET /api/flows/:flowId/counts', { params: { flowId: flow.id }, query: { days } });
   const frame = useRef<HTMLDivElement>(null);
   const { reveal, showStart, middle } = useView(flow, frame);
   useUndoKeys(props);

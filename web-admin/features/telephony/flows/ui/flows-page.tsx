@@ -3,16 +3,18 @@ import { HistoryOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { ReactFlowProvider } from '@xyflow/react';
 import '@xyflow/react/style.css';
-import { Alert, Button, Empty, Popconfirm, Select } from 'antd';
+import { Alert, Button, Empty, Select } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.ts';
 import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.ts';
 import type { FlowReferences } from '#firmware-config/flows/model/validate-flow.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { VersionView } from '../../../platform/config-versions/api.ts';
 import type { PromptView } from '../../prompts/api.ts';
 import type { FlowsDraft } from '../api.ts';
@@ -38,7 +40,7 @@ function useProblems(config: Flows, prompts: readonly PromptView[]): readonly Pr
 
 /** Returns the numbers that lead to a flow, or undefined while they are unknown. */
 function useNumbers(flowId: string | undefined): readonly string[] | undefined {
-  const { data } = useQuery({ queryKey: ['routing'], queryFn: () => callApi('GET /api/routing') });
+  const { data } = useApi('GET /api/routing');
   return data?.status?.config.numbers.filter((rule) => rule.flowId === flowId).map(({ number }) => number);
 }
 
@@ -48,14 +50,11 @@ function DraftButtons(props: { readonly control: DraftControl; readonly publish:
   return (
     <>
       {control.draft === null ? null : (
-        <Popconfirm
-          title={t('flows.discardSure')}
-          onConfirm={() => {
-            control.change(null);
-          }}
-        >
-          <Button>{t('flows.discard')}</Button>
-        </Popconfirm>
+        <ConfirmButton
+          label={t('flows.discard')}
+          question={t('flows.discardSure')}
+          onConfirm={() => control.change(null)}
+        />
       )}
       <Button type="primary" disabled={control.draft === null} onClick={publish}>
         {t('flows.publish')}
@@ -148,7 +147,7 @@ function Workspace(props: {
           <Select
             aria-label={t('flows.flow')}
             value={flow.id}
-            options={config.flows.map(({ id, names }) => ({ value: id, label: names[language] }))}
+            options={namedOptions(config.flows, language)}
             onChange={setFlowId}
           />
         )}
@@ -237,9 +236,9 @@ function Workspace(props: {
 
 export default function FlowsPage(): ReactNode {
   const t = useTexts();
-  const mayChange = hasRole(useSite().account, ...OPERATOR_ROLES);
-  const flows = useQuery({ queryKey: ['flows'], queryFn: () => callApi('GET /api/flows') });
-  const prompts = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+  const mayChange = useHasRole(...OPERATOR_ROLES);
+  const flows = useApi('GET /api/flows');
+  const prompts = useApi('GET /api/prompts');
   const stored = useQuery({
     queryKey: ['flowsDraft'],
     queryFn: () => (mayChange ? loadDraft() : { draft: null }),

@@ -1,10 +1,12 @@
 /** The properties of the selected step or, if there is none, of the flow. */
 import { CopyOutlined, DeleteOutlined, FlagOutlined } from '@ant-design/icons';
-import { Alert, Button, Form, Input, Select } from 'antd';
+import { Alert, Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep } from '#firmware-config/flows/model/flow-types.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { connect, copyStep, findStep, putStep, removeStep } from '../model/edit-flow.ts';
 import { findFreePlace } from './auto-layout.ts';
 import { useEditor } from './editor-context.ts';
@@ -55,28 +57,19 @@ function StepActions({ step }: { readonly step: FlowStep }): ReactNode {
   };
   return (
     <div className="flow-buttons gap-above">
-      <Button
-        size="small"
+      <SmallButton
         icon={<FlagOutlined />}
         disabled={flow.start === step.id}
-        onClick={() => {
-          change({ ...flow, start: step.id });
-        }}
+        onClick={() => change({ ...flow, start: step.id })}
       >
         {t('flows.makeStart')}
-      </Button>
-      <Button size="small" icon={<CopyOutlined />} onClick={duplicate}>
+      </SmallButton>
+      <SmallButton icon={<CopyOutlined />} onClick={duplicate}>
         {t('flows.duplicateStep')}
-      </Button>
-      <Button
-        size="small"
-        icon={<DeleteOutlined />}
-        onClick={() => {
-          change(removeStep(flow, step.id));
-        }}
-      >
+      </SmallButton>
+      <SmallButton icon={<DeleteOutlined />} onClick={() => change(removeStep(flow, step.id))}>
         {t('flows.removeStep')}
-      </Button>
+      </SmallButton>
     </div>
   );
 }
@@ -141,7 +134,7 @@ function FlowProperties(): ReactNode {
         <Select
           id="flow-language"
           value={flow.language}
-          options={languages.map((value) => ({ value, label: t(`flows.language.${value}`) }))}
+          options={codeOptions(t, 'flows.language', languages)}
           onChange={(language) => {
             change({ ...flow, language });
           }}

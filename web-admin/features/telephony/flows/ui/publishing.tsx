@@ -2,11 +2,12 @@
 import { Alert, App, Button, Drawer, Modal, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Flows } from '#firmware-config/flows/model/flow-types.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import type { VersionView } from '../../../platform/config-versions/api.ts';
-import { RollBackButton, useActions, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
+import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import type { FlowsDraft } from '../api.ts';
 import { compareFlows } from '../model/edit-flow.ts';
 import type { Problem } from './find-problems.ts';
@@ -115,16 +116,16 @@ export function VersionsDrawer(props: {
 }): ReactNode {
   const { versions, mayChange, reload, load, close } = props;
   const t = useTexts();
-  const { act, isBusy, notice } = useActions(reload);
+  const { isBusy, notice, send } = useSubmission({ reload });
   const rollBack = (insteadOf: number): void => {
-    act(() => callApi('POST /api/flows/roll-back', { query: { insteadOf } }), t('routing.rolledBack'));
+    send(() => callApi('POST /api/flows/roll-back', { query: { insteadOf } }), t('routing.rolledBack'));
   };
   const activate = (version: number, insteadOf: number): void => {
     const input = { params: { version }, query: { insteadOf } };
-    act(() => callApi('POST /api/flows/versions/:version/activate', input), t('routing.activated'));
+    send(() => callApi('POST /api/flows/versions/:version/activate', input), t('routing.activated'));
   };
   const open = (version: number): void => {
-    act(
+    send(
       async () => {
         load((await callApi('GET /api/flows/versions/:version', { params: { version } })).config);
         close();
@@ -146,16 +147,7 @@ export function VersionsDrawer(props: {
         versions={versions}
         mayChange={mayChange}
         activate={activate}
-        more={(version) => (
-          <Button
-            size="small"
-            onClick={() => {
-              open(version);
-            }}
-          >
-            {t('flows.load')}
-          </Button>
-        )}
+        more={(version) => <SmallButton onClick={() => open(version)}>{t('flows.load')}</SmallButton>}
       />
     </Drawer>
   );

@@ -1,10 +1,12 @@
 /** Edits what a step says: a sequence of prompts and values. */
 import { ArrowUpOutlined, CaretRightOutlined, DeleteOutlined, PlusOutlined } from '@ant-design/icons';
-import { Button, Select } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { Select } from 'antd';
+import type { ReactNode } from 'react';
 import { CALL_VARIABLES, variablesSet } from '#firmware-config/flows/model/flow-steps.ts';
 import type { SayPart } from '#firmware-config/flows/model/flow-types.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { CUSTOM_PREFIX } from '../../prompts/model/custom-prompt.ts';
 import { PromptDialog } from '../../prompts/ui/prompt-dialog.tsx';
 import { useEditor } from './editor-context.ts';
@@ -85,7 +87,7 @@ function PartFields({
         aria-label={t('flowField.reading')}
         popupMatchSelectWidth={false}
         value={part.kind}
-        options={READINGS.map((value) => ({ value, label: t(`flowReading.${value}`) }))}
+        options={codeOptions(t, 'flowReading', READINGS)}
         onChange={(kind) => {
           put({ ...part, kind });
         }}
@@ -101,7 +103,6 @@ export function SayField(props: {
   const { say, change } = props;
   const t = useTexts();
   const { mayChange } = useEditor();
-  const [isCreating, setCreating] = useState(false);
   const speak = useSpeaker();
   const prompts = say.flatMap((part) => (part.kind === 'prompt' ? { kind: part.kind, id: part.prompt } : []));
   const add = (part: SayPart): void => {
@@ -117,69 +118,45 @@ export function SayField(props: {
               change(say.with(at, changed));
             }}
           />
-          <Button
+          <SmallButton
             type="text"
-            size="small"
             icon={<ArrowUpOutlined />}
             aria-label={t('flowField.moveUp')}
             disabled={at === 0 || !mayChange}
-            onClick={() => {
-              change(say.toSpliced(at, 1).toSpliced(at - 1, 0, part));
-            }}
+            onClick={() => change(say.toSpliced(at, 1).toSpliced(at - 1, 0, part))}
           />
-          <Button
+          <SmallButton
             type="text"
-            size="small"
             icon={<DeleteOutlined />}
             aria-label={t('flowField.removePart')}
-            onClick={() => {
-              change(say.toSpliced(at, 1));
-            }}
+            onClick={() => change(say.toSpliced(at, 1))}
           />
         </div>
       ))}
       {mayChange ? <PromptSelect value={null} choose={add} /> : null}
       <div className="flow-buttons">
-        <Button
-          size="small"
+        <SmallButton
           icon={<CaretRightOutlined />}
           disabled={prompts.length === 0}
-          onClick={() => {
-            speak(prompts);
-          }}
+          onClick={() => speak(prompts)}
         >
           {t('flowField.listen')}
-        </Button>
-        <Button
-          size="small"
-          icon={<PlusOutlined />}
-          onClick={() => {
-            add(readingOf('caller'));
-          }}
-        >
+        </SmallButton>
+        <SmallButton icon={<PlusOutlined />} onClick={() => add(readingOf('caller'))}>
           {t('flowField.addValue')}
-        </Button>
-        <Button
-          size="small"
-          icon={<PlusOutlined />}
-          onClick={() => {
-            setCreating(true);
-          }}
-        >
-          {t('flowField.newPrompt')}
-        </Button>
+        </SmallButton>
+        <DialogButton size="small" icon={<PlusOutlined />} label={t('flowField.newPrompt')}>
+          {(close) => (
+            <PromptDialog
+              onClose={close}
+              onSaved={(prompt) => {
+                add({ kind: 'prompt', prompt });
+                close();
+              }}
+            />
+          )}
+        </DialogButton>
       </div>
-      {isCreating ? (
-        <PromptDialog
-          onClose={() => {
-            setCreating(false);
-          }}
-          onSaved={(prompt) => {
-            add({ kind: 'prompt', prompt });
-            setCreating(false);
-          }}
-        />
-      ) : null}
     </div>
   );
 }

@@ -5,9 +5,9 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FlowDestination, Variables } from '#firmware-config/flows/model/run-types.ts';
 import { classify } from '#firmware-config/intent/model/classify.ts';
 import { valueWords } from '#firmware-config/speech/model/value-words.ts';
-import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { KeywordRule } from '../../routing/model/edit-phrases.ts';
 import { useActiveRules, useReadings } from '../../routing/ui/use-classifier.ts';
 import { findStep } from '../model/edit-flow.ts';
@@ -28,14 +28,13 @@ import { KEYPAD } from './step-fields.tsx';
 import { useSpeaker } from './use-speaker.ts';
 
 function Line({ line }: { readonly line: TranscriptLine }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, language, department } = useTranslator();
   const { flow, promptText } = useEditor();
   const nameOf = (id: string): string => stepName(t, findStep(flow, id) ?? { id });
   const targetOf = (to: FlowDestination): string => {
     if (to.kind === 'transfer') return to.number;
     const id = 'departmentId' in to ? to.departmentId : undefined;
-    return id === undefined ? t('flows.ownDepartment') : departmentName(directory, id, language);
+    return id === undefined ? t('flows.ownDepartment') : department(id);
   };
   switch (line.kind) {
     case 'heard': {

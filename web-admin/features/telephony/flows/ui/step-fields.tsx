@@ -1,13 +1,13 @@
 /** The fields that depend on the kind of a step. Every change goes into the draft at once. */
 import { LockOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
 import { Button, Form, Input, InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { HIS_OPERATIONS, RESERVED_KEYS } from '#firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep, StepOf } from '#firmware-config/flows/model/flow-types.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { codeText, hasCodeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useActiveRules } from '../../routing/ui/use-classifier.ts';
 import { putStep } from '../model/edit-flow.ts';
@@ -172,10 +172,7 @@ function Say({ step }: { readonly step: Extract<FlowStep, { readonly say: unknow
 
 function Department({ step }: { readonly step: FlowStep }): ReactNode {
   const { t, language } = useI18n();
-  const options = useSite().directory.departments.map(({ id, names }) => ({
-    value: id,
-    label: names[language],
-  }));
+  const options = namedOptions(useSite().directory.departments, language);
   return (
     <ChoiceField step={step} name="departmentId" options={options} placeholder={t('flows.ownDepartment')} />
   );
@@ -193,10 +190,7 @@ function Intents({ step }: { readonly step: FlowStep }): ReactNode {
 function HttpFields({ step }: { readonly step: StepOf<'http'> }): ReactNode {
   const t = useTexts();
   const { flow, change } = useEditor();
-  const query = useQuery({
-    queryKey: ['flowRequests'],
-    queryFn: () => callApi('GET /api/flows/http-requests'),
-  });
+  const query = useApi('GET /api/flows/http-requests');
   const options = (query.data ?? []).map(({ interfaceName, ...fields }) => ({
     value: `${fields.interfaceId} ${fields.requestId}`,
     label: `${interfaceName} · ${fields.requestId}`,

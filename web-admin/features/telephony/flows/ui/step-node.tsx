@@ -4,8 +4,8 @@ import { Handle, Position, useUpdateNodeInternals, type Node, type NodeProps } f
 import { useEffect, useRef, type ReactNode } from 'react';
 import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep } from '#firmware-config/flows/model/flow-types.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { findStep } from '../model/edit-flow.ts';
 import type { Link } from '../model/plan-links.ts';
 import { useEditor } from './editor-context.ts';
@@ -15,8 +15,7 @@ import { StepIcon } from './step-kinds.tsx';
 export type StepNodeType = Node<{ step: FlowStep; links: readonly Link[] }, 'step'>;
 
 function useSummary(step: FlowStep): string {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const { promptText } = useEditor();
   switch (step.kind) {
     case 'menu':
@@ -39,9 +38,7 @@ function useSummary(step: FlowStep): string {
     case 'queue':
     case 'callback':
     case 'voicemail':
-      return step.departmentId === undefined
-        ? t('flows.ownDepartment')
-        : departmentName(directory, step.departmentId, language);
+      return step.departmentId === undefined ? t('flows.ownDepartment') : department(step.departmentId);
   }
 }
 

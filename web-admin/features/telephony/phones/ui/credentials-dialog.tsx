@@ -1,9 +1,11 @@
 /** Shows what a phone needs to register, and replaces its password. */
-import { Alert, Button, Descriptions, Modal, Popconfirm, Typography } from 'antd';
+import { Alert, Button, Modal, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
 import type { Credentials } from '../api.ts';
 import { useSaving } from './use-devices.ts';
 
@@ -52,25 +54,28 @@ export function CredentialsDialog(props: {
       footer={
         <span className="row-acts">
           {provisioningPath === null ? null : (
-            <Popconfirm title={t('phone.revokeSure')} onConfirm={reset(true)}>
-              <Button danger disabled={isBusy}>
-                {t('phone.revoke')}
-              </Button>
-            </Popconfirm>
+            <ConfirmButton
+              danger
+              disabled={isBusy}
+              label={t('phone.revoke')}
+              question={t('phone.revokeSure')}
+              onConfirm={reset(true)}
+            />
           )}
-          <Popconfirm title={t('phone.resetSure')} onConfirm={reset(false)}>
-            <Button loading={isBusy}>{t('phone.reset')}</Button>
-          </Popconfirm>
+          <ConfirmButton
+            loading={isBusy}
+            label={t('phone.reset')}
+            question={t('phone.resetSure')}
+            onConfirm={reset(false)}
+          />
           <Button type="primary" onClick={props.onClose}>
             {t('devices.close')}
           </Button>
         </span>
       }
     >
-      <Descriptions
+      <FactList
         bordered
-        size="small"
-        column={1}
         className="gap-below"
         items={rows.flatMap(([label, children]) => (children === '' ? [] : { key: label, label, children }))}
       />

@@ -1,10 +1,12 @@
 /** Imports phones or trunks from a CSV file, and lists every bad line. */
-import { Alert, Button, Modal, Table, Upload } from 'antd';
+import { Alert, Button, Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { decodeText } from '#cluster/base/decode-text.ts';
 import { callApi, saveFile, toApiError, type ApiError } from '#web-admin/ui/api.ts';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
+import { ErrorNotice, Notice } from '#web-admin/ui/notice.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { Credentials } from '../api.ts';
 import { useSaving } from './use-devices.ts';
 
@@ -27,20 +29,19 @@ export function CsvProblems({ error }: { readonly error: ApiError }): ReactNode 
   const { t, language } = useI18n();
   if (!error.body.code.endsWith('_BAD_CSV')) return <ErrorNotice error={error} />;
   const rows = (error.body.fields ?? []).map(({ path, problem, fix }, key) => {
-    const [line, column] = path.split(':');
-    return { key, line, column, text: language === 'en' ? `${problem}. ${fix}` : fixText(language, fix) };
+    const [line, heading] = path.split(':');
+    return { key, line, heading, text: language === 'en' ? `${problem}. ${fix}` : fixText(language, fix) };
   });
   return (
     <>
-      <Alert showIcon type="error" role="alert" className="gap-below" title={t('error.DEVICES_BAD_CSV')} />
-      <Table
-        size="small"
-        dataSource={rows}
+      <Notice type="error" role="alert" title={t('error.DEVICES_BAD_CSV')} />
+      <DataTable<(typeof rows)[number]>
+        rows={rows}
         pagination={{ hideOnSinglePage: true }}
         columns={[
-          { title: t('csv.line'), dataIndex: 'line' },
-          { title: t('csv.column'), dataIndex: 'column' },
-          { title: t('csv.problem'), dataIndex: 'text' },
+          column(t('csv.line'), 'line'),
+          column(t('csv.column'), 'heading'),
+          column(t('csv.problem'), 'text'),
         ]}
       />
     </>
@@ -108,18 +109,13 @@ export function CsvImport({ kind }: { readonly kind: keyof typeof SAMPLES }): Re
         <p>{t('csv.help')}</p>
         <pre className="config sample">{SAMPLES[kind].join('\n')}</pre>
         <div className="row-acts gap-below">
-          <Upload
+          <FileButton
+            type="primary"
+            loading={state === 'busy'}
+            label={t('csv.choose')}
             accept=".csv,text/csv"
-            showUploadList={false}
-            beforeUpload={(file) => {
-              void upload(file);
-              return false;
-            }}
-          >
-            <Button type="primary" loading={state === 'busy'}>
-              {t('csv.choose')}
-            </Button>
-          </Upload>
+            onFile={upload}
+          />
           <Button
             onClick={() => {
               saveCsv(SAMPLES[kind], `${kind}.csv`);

@@ -1,13 +1,14 @@
 /** The versions of the phones, trunks and networks, and what restoring one would change. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Modal, Table, Tag } from 'antd';
+import { Button, Modal, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { VersionView } from '../../../platform/config-versions/api.ts';
 import type { DevicesView } from '../api.ts';
 import { compareDevices } from '../model/compare-devices.ts';
@@ -25,10 +26,7 @@ function Comparison(
   const t = useTexts();
   const saving = useSaving();
   const { isBusy, notice, send } = useSubmission();
-  const query = useQuery({
-    queryKey: ['deviceVersion', version],
-    queryFn: () => callApi('GET /api/devices', { query: { version } }),
-  });
+  const query = useApi('GET /api/devices', { query: { version }, queryKey: ['deviceVersion', version] });
   const restore = (): void => {
     send(
       () => saving(callApi('POST /api/devices/versions/:version/restore', { params: { version } })),
@@ -69,47 +67,27 @@ function Comparison(
 }
 
 export function History(props: HistoryProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const [shown, setShown] = useState<number>();
-  const query = useQuery({
-    queryKey: ['devices', 'versions'],
-    queryFn: () => callApi('GET /api/devices/versions'),
-  });
+  const query = useApi('GET /api/devices/versions');
   const actionOf = ({ version, isActive }: VersionView): ReactNode =>
     isActive ? (
       <Tag color="green">{t('routing.active')}</Tag>
     ) : (
-      <Button
-        size="small"
-        onClick={() => {
-          setShown(version);
-        }}
-      >
-        {t('deviceHistory.compare')}
-      </Button>
+      <SmallButton onClick={() => setShown(version)}>{t('deviceHistory.compare')}</SmallButton>
     );
   return (
     <>
-      <QueryResult query={query}>
-        {(versions) => (
-          <Table<VersionView>
-            size="small"
-            rowKey="version"
-            dataSource={versions}
-            pagination={{ hideOnSinglePage: true }}
-            columns={[
-              { title: t('routing.version'), dataIndex: 'version' },
-              {
-                title: t('routing.createdBy'),
-                key: 'created',
-                render: (_, one) => `${timeText(one.createdWallMs, settings.zone, true)} · ${one.createdBy}`,
-              },
-              { title: '', key: 'action', render: (_, one) => actionOf(one) },
-            ]}
-          />
-        )}
-      </QueryResult>
+      <QueryTable<VersionView>
+        query={query}
+        rowKey="version"
+        pagination={{ hideOnSinglePage: true }}
+        columns={[
+          column(t('routing.version'), 'version'),
+          column(t('routing.createdBy'), (one) => `${dateTime(one.createdWallMs)} · ${one.createdBy}`),
+          column('', actionOf),
+        ]}
+      />
       {shown === undefined ? null : (
         <Comparison
           {...props}

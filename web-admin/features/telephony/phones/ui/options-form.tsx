@@ -1,8 +1,9 @@
 /** The form for the media networks, the external emergency route and the encryption policy. */
-import { Button, Form, Input, Select, Switch } from 'antd';
+import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { DeviceOptions } from '#firmware-config/schema/devices.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import type { DevicesView } from '../api.ts';
@@ -28,48 +29,47 @@ function OptionsForm({
       }
       close={onClose}
     >
-      <Form.Item
+      <Field
         name="phoneNetworks"
         label={t('deviceOptions.phoneNetworks')}
         extra={t('deviceOptions.phoneNetworksHelp')}
       >
         <NetworkSelect />
-      </Form.Item>
-      <Form.Item
+      </Field>
+      <Field
         name="unpinnedNetworks"
         label={t('deviceOptions.unpinned')}
         extra={t('deviceOptions.unpinnedHelp')}
       >
         <NetworkSelect />
-      </Form.Item>
+      </Field>
       <div className="form-row">
-        <Form.Item
+        <TextField
           name={['emergencyExternal', 'number']}
           label={t('deviceOptions.emergencyNumber')}
           extra={t('deviceOptions.emergencyHelp')}
-        >
-          <Input inputMode="tel" autoComplete="off" />
-        </Form.Item>
-        <Form.Item name={['emergencyExternal', 'trunkIds']} label={t('deviceOptions.emergencyTrunks')}>
-          <Select mode="multiple" options={devices.trunks.map(({ id }) => ({ value: id, label: id }))} />
-        </Form.Item>
+          inputMode="tel"
+          autoComplete="off"
+        />
+        <SelectField
+          name={['emergencyExternal', 'trunkIds']}
+          label={t('deviceOptions.emergencyTrunks')}
+          mode="multiple"
+          options={devices.trunks.map(({ id }) => ({ value: id, label: id }))}
+        />
       </div>
       <div className="form-row">
         {(['phones', 'trunks'] as const).map((kind) => (
-          <Form.Item
-            key={kind}
-            name={['requireEncryption', kind]}
-            label={t(`requireEncryption.${kind}`)}
-            valuePropName="checked"
-          >
-            <Switch />
-          </Form.Item>
+          <SwitchField key={kind} name={['requireEncryption', kind]} label={t(`requireEncryption.${kind}`)} />
         ))}
       </div>
       <p className="hint">{t('deviceOptions.policyHelp')}</p>
-      <Form.Item name="phoneCaUrl" label={t('deviceOptions.caUrl')} extra={t('deviceOptions.caUrlHelp')}>
-        <Input autoComplete="off" />
-      </Form.Item>
+      <TextField
+        name="phoneCaUrl"
+        label={t('deviceOptions.caUrl')}
+        extra={t('deviceOptions.caUrlHelp')}
+        autoComplete="off"
+      />
     </FormFrame>
   );
 }

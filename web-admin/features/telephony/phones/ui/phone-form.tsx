@@ -1,11 +1,15 @@
 /** The form for adding or editing a phone. */
-import { Button, Form, Input, Popconfirm, Select, Switch } from 'antd';
+import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { PhoneInput } from '#firmware-config/schema/devices.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { PasswordField, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { Credentials } from '../api.ts';
 import { guessVendor, VENDORS } from '../model/vendors.ts';
@@ -31,50 +35,49 @@ function DeviceFields({ isNew }: { readonly isNew: boolean }): ReactNode {
   return (
     <>
       <div className="form-row">
-        <Form.Item
+        <TextField
           name="mac"
           label={t('phone.mac')}
           extra={t(isNew ? 'phone.macHelp' : 'phone.macChangeHelp')}
-        >
-          <Input
-            autoComplete="off"
-            onChange={({ target }) => {
-              const vendor = guessVendor(target.value);
-              if (vendor !== undefined) form.setFieldsValue({ vendor });
-            }}
-          />
-        </Form.Item>
-        <Form.Item name="vendor" label={t('phone.vendor')}>
-          <Select
-            allowClear
-            options={Object.entries(VENDORS).map(([value, { name }]) => ({ value, label: name }))}
-          />
-        </Form.Item>
+          autoComplete="off"
+          onChange={({ target }) => {
+            const vendor = guessVendor(target.value);
+            if (vendor !== undefined) form.setFieldsValue({ vendor });
+          }}
+        />
+        <SelectField
+          name="vendor"
+          label={t('phone.vendor')}
+          allowClear
+          options={Object.entries(VENDORS).map(([value, { name }]) => ({ value, label: name }))}
+        />
       </div>
       <div className="form-row">
-        <Form.Item name="user" label={t('phone.user')}>
-          <Input autoComplete="off" placeholder={isNew ? t('phone.userHelp') : undefined} />
-        </Form.Item>
-        <Form.Item name="password" label={t('phone.password')}>
-          <Input.Password
-            autoComplete="new-password"
-            placeholder={t(isNew ? 'phone.generated' : 'devices.kept')}
-          />
-        </Form.Item>
+        <TextField
+          name="user"
+          label={t('phone.user')}
+          autoComplete="off"
+          placeholder={isNew ? t('phone.userHelp') : undefined}
+        />
+        <PasswordField
+          name="password"
+          label={t('phone.password')}
+          placeholder={t(isNew ? 'phone.generated' : 'devices.kept')}
+        />
       </div>
       <div className="form-row">
-        <Form.Item name="media" label={t('phone.encryption')}>
-          <Select
-            options={(['srtp', 'rtp'] as const).map((value) => ({ value, label: t(`phoneMedia.${value}`) }))}
-          />
-        </Form.Item>
-        <Form.Item name="dispatchNode" label={t('phone.dispatchNode')}>
-          <Select
-            allowClear
-            placeholder={t('phone.automatic')}
-            options={pair.split(' ').map((value) => ({ value, label: value.toUpperCase() }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="media"
+          label={t('phone.encryption')}
+          options={codeOptions(t, 'phoneMedia', ['srtp', 'rtp'])}
+        />
+        <SelectField
+          name="dispatchNode"
+          label={t('phone.dispatchNode')}
+          allowClear
+          placeholder={t('phone.automatic')}
+          options={pair.split(' ').map((value) => ({ value, label: value.toUpperCase() }))}
+        />
       </div>
     </>
   );
@@ -96,11 +99,14 @@ function RemoveButton({
   return (
     <>
       <div className="footer-notice">{notice}</div>
-      <Popconfirm title={t('staff.removeSure', { name: phone.extension })} onConfirm={remove}>
-        <Button danger loading={isBusy} className="left-act">
-          {t('staff.remove')}
-        </Button>
-      </Popconfirm>
+      <ConfirmButton
+        danger
+        loading={isBusy}
+        className="left-act"
+        label={t('staff.remove')}
+        question={t('staff.removeSure', { name: phone.extension })}
+        onConfirm={remove}
+      />
     </>
   );
 }
@@ -141,35 +147,28 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
       extra={isNew ? null : <RemoveButton phone={phone} onClose={onClose} />}
     >
       <div className="form-row">
-        <Form.Item
+        <TextField
           name="extension"
           label={t('staff.phone')}
-          rules={[{ required: true, message: t('login.needed') }]}
-        >
-          <Input maxLength={7} inputMode="numeric" autoComplete="off" />
-        </Form.Item>
-        <Form.Item name="label" label={t('phone.label')}>
-          <Input maxLength={64} autoComplete="off" />
-        </Form.Item>
+          required
+          maxLength={7}
+          inputMode="numeric"
+          autoComplete="off"
+        />
+        <TextField name="label" label={t('phone.label')} maxLength={64} autoComplete="off" />
       </div>
       <DeviceFields isNew={isNew} />
       {isNew ? (
-        <Form.Item name="departments" label={t('staff.departments')}>
-          <Select
-            mode="multiple"
-            options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-          />
-        </Form.Item>
+        <SelectField
+          name="departments"
+          label={t('staff.departments')}
+          mode="multiple"
+          options={namedOptions(directory.departments, language)}
+        />
       ) : null}
       <div className="form-row">
-        <Form.Item name="allowExternalCalls" label={t('phone.allowExternalCalls')} valuePropName="checked">
-          <Switch />
-        </Form.Item>
-        {isNew ? (
-          <Form.Item name="takesEmergencies" label={t('staff.takesEmergencies')} valuePropName="checked">
-            <Switch />
-          </Form.Item>
-        ) : null}
+        <SwitchField name="allowExternalCalls" label={t('phone.allowExternalCalls')} />
+        {isNew ? <SwitchField name="takesEmergencies" label={t('staff.takesEmergencies')} /> : null}
       </div>
       {isNew ? null : <p className="hint">{t('phone.dutiesHelp')}</p>}
     </FormFrame>

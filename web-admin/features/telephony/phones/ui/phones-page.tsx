@@ -1,11 +1,16 @@
 /** The phones page: each phone's registration and device, provisioning, and the version history. */
-import { Badge, Button, Input, Table, Tabs, Tag, Tooltip } from 'antd';
+import { Badge, Button, Input, Tabs, Tag, Tooltip } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Credentials, DeviceRequest, DevicesView } from '../api.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { CredentialsDialog } from './credentials-dialog.tsx';
@@ -14,12 +19,12 @@ import { History } from './history.tsx';
 import { OptionsButton } from './options-form.tsx';
 import { PhoneForm } from './phone-form.tsx';
 import { Provisioning, useDeviceRequests } from './provisioning.tsx';
-import { useDevices, useDeviceStatus, useShowAnswers, useShowError, type Phone } from './use-devices.ts';
+import { useDevices, useDeviceStatus, useShowAnswers, type Phone } from './use-devices.ts';
 
 function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => void }): ReactNode {
   const t = useTexts();
   const showAnswers = useShowAnswers();
-  const showError = useShowError();
+  const { send } = useAction();
   const [running, setRunning] = useState<string>();
   const [credentials, setCredentials] = useState<Credentials>();
   const input = { params: { id: phone.id } };
@@ -30,29 +35,22 @@ function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => 
   };
   const run = (name: keyof typeof actions): void => {
     setRunning(name);
-    void actions[name]()
-      .catch(showError)
-      .finally(() => {
-        setRunning(undefined);
-      });
+    send(() => actions[name]().finally(() => setRunning(undefined)));
   };
   return (
     <span className="row-acts">
-      <Button size="small" aria-label={`${t('staff.edit')} ${phone.extension}`} onClick={edit}>
+      <SmallButton aria-label={`${t('staff.edit')} ${phone.extension}`} onClick={edit}>
         {t('staff.edit')}
-      </Button>
+      </SmallButton>
       {(Object.keys(actions) as (keyof typeof actions)[]).map((name) => (
-        <Button
+        <SmallButton
           key={name}
-          size="small"
           loading={running === name}
           disabled={name === 'phone.resync' && phone.mac === undefined}
-          onClick={() => {
-            run(name);
-          }}
+          onClick={() => run(name)}
         >
           {t(name)}
-        </Button>
+        </SmallButton>
       ))}
       {credentials === undefined ? null : (
         <CredentialsDialog
@@ -96,8 +94,7 @@ interface PhoneTableProps {
 }
 
 function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const { data: nodes } = useDeviceStatus();
   const [search, setSearch] = useState('');
   const found = phones
@@ -125,51 +122,33 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
           setSearch(target.value.trim());
         }}
       />
-      <Table<Phone>
-        size="small"
+      <DataTable<Phone>
         rowKey="id"
-        dataSource={found}
+        rows={found}
         pagination={{ defaultPageSize: 50, hideOnSinglePage: true }}
         locale={phones.length === 0 ? { emptyText: t('phone.none') } : {}}
         scroll={{ x: 'max-content' }}
         columns={[
-          {
-            title: t('staff.phone'),
-            key: 'extension',
-            render: (_, { extension, label, takesEmergencies, departments }) => (
-              <>
-                <b>{extension}</b> {label}{' '}
-                {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
-                <div className="hint">
-                  {departments.map((id) => departmentName(directory, id, language)).join(' · ')}
-                </div>
-              </>
+          column(t('staff.phone'), ({ extension, label, takesEmergencies, departments }) => (
+            <>
+              <b>{extension}</b> {label}{' '}
+              {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+              <div className="hint">{departments.map(department).join(' · ')}</div>
+            </>
+          )),
+          column(t('phone.registeredAt'), registrationOf),
+          column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
+          column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
+          column('', (phone) =>
+            edit === undefined ? null : (
+              <Actions
+                phone={phone}
+                edit={() => {
+                  edit(phone);
+                }}
+              />
             ),
-          },
-          {
-            title: t('phone.registeredAt'),
-            key: 'registration',
-            render: (_, phone) => registrationOf(phone),
-          },
-          { title: t('phone.encryption'), key: 'media', render: (_, { media }) => t(`phoneMedia.${media}`) },
-          {
-            title: t('phone.device'),
-            key: 'device',
-            render: (_, phone) => <Device phone={phone} requests={requests} />,
-          },
-          {
-            title: '',
-            key: 'actions',
-            render: (_, phone) =>
-              edit === undefined ? null : (
-                <Actions
-                  phone={phone}
-                  edit={() => {
-                    edit(phone);
-                  }}
-                />
-              ),
-          },
+          ),
         ]}
       />
     </>
@@ -178,7 +157,7 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
 
 function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   const t = useTexts();
-  const mayChange = hasRole(useSite().account, ...OPERATOR_ROLES);
+  const mayChange = useHasRole(...OPERATOR_ROLES);
   const requests = useDeviceRequests();
   const [form, setForm] = useState<{ readonly phone?: Phone; readonly mac?: string }>();
   const { phones } = devices;
@@ -252,9 +231,8 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
 export default function PhonesPage(): ReactNode {
   const t = useTexts();
   return (
-    <>
-      <h1>{t('nav.phones')}</h1>
+    <Page title={t('nav.phones')}>
       <QueryResult query={useDevices()}>{(devices) => <Phones devices={devices} />}</QueryResult>
-    </>
+    </Page>
   );
 }

@@ -1,20 +1,21 @@
 /** The devices that are waiting for approval, and how phones find the provisioning server. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Card, Popconfirm, Table, Tag } from 'antd';
+import { App, Card, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DeviceRequest } from '../api.ts';
 import { Copyable } from './credentials-dialog.tsx';
-import { REFRESH_MS, useShowError, type Phone } from './use-devices.ts';
+import { REFRESH_MS, type Phone } from './use-devices.ts';
 
 export function useDeviceRequests() {
-  return useQuery({
+  return useApi('GET /api/provisioning/requests', {
     queryKey: ['devices', 'requests'],
-    queryFn: () => callApi('GET /api/provisioning/requests'),
     refetchInterval: REFRESH_MS,
   });
 }
@@ -27,67 +28,51 @@ interface ProvisioningProps {
 }
 
 function Waiting({ phones, query, addPhone }: ProvisioningProps): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { message } = App.useApp();
-  const showError = useShowError();
+  const { send } = useAction();
   const phoneOf = ({ mac }: DeviceRequest): Phone | undefined => phones.find((phone) => phone.mac === mac);
   const approve = (id: string, address: string): void => {
-    callApi('POST /api/phones/:id/approve', { params: { id }, body: { address } }).then(() => {
-      void message.success(t('provisioning.approved'), 6);
-      void query.refetch();
-    }, showError);
+    send(
+      () => callApi('POST /api/phones/:id/approve', { params: { id }, body: { address } }),
+      () => {
+        void message.success(t('provisioning.approved'), 6);
+        void query.refetch();
+      },
+    );
   };
   const actionOf = (request: DeviceRequest): ReactNode => {
     const { mac, address, state } = request;
     const phone = phoneOf(request);
     if (state === 'approved') return <Tag color="blue">{t('provisioningState.approved')}</Tag>;
     if (addPhone === undefined) return null;
-    if (phone === undefined)
-      return (
-        <Button
-          size="small"
-          onClick={() => {
-            addPhone(mac);
-          }}
-        >
-          {t('phone.add')}
-        </Button>
-      );
+    if (phone === undefined) return <SmallButton onClick={() => addPhone(mac)}>{t('phone.add')}</SmallButton>;
     return (
-      <Popconfirm
-        title={t('provisioning.approveSure', { address, extension: phone.extension })}
-        onConfirm={() => {
-          approve(phone.id, address);
-        }}
-      >
-        <Button size="small" type="primary">
-          {t('provisioning.approve')}
-        </Button>
-      </Popconfirm>
+      <ConfirmButton
+        size="small"
+        type="primary"
+        label={t('provisioning.approve')}
+        question={t('provisioning.approveSure', { address, extension: phone.extension })}
+        onConfirm={() => approve(phone.id, address)}
+      />
     );
   };
   return (
     <QueryResult query={query}>
       {(requests) => (
-        <Table<DeviceRequest>
-          size="small"
+        <DataTable<DeviceRequest>
           rowKey={({ mac, address }) => `${mac} ${address}`}
-          dataSource={requests.filter(({ state }) => state !== 'provisioned')}
+          rows={requests.filter(({ state }) => state !== 'provisioned')}
           pagination={{ hideOnSinglePage: true }}
-          locale={{ emptyText: t('provisioning.none') }}
+          emptyText={t('provisioning.none')}
           scroll={{ x: 'max-content' }}
           columns={[
-            { title: t('phone.mac'), dataIndex: 'mac', className: 'config' },
-            { title: t('provisioning.address'), dataIndex: 'address' },
-            { title: t('provisioning.userAgent'), dataIndex: 'userAgent' },
-            { title: t('staff.phone'), key: 'phone', render: (_, one) => phoneOf(one)?.extension },
-            {
-              title: t('provisioning.seen'),
-              key: 'seen',
-              render: (_, one) => timeText(one.seenWallMs, settings.zone, true),
-            },
-            { title: '', key: 'action', render: (_, one) => actionOf(one) },
+            column(t('phone.mac'), 'mac', { className: 'config' }),
+            column(t('provisioning.address'), 'address'),
+            column(t('provisioning.userAgent'), 'userAgent'),
+            column(t('staff.phone'), (one) => phoneOf(one)?.extension),
+            column(t('provisioning.seen'), (one) => dateTime(one.seenWallMs)),
+            column('', actionOf),
           ]}
         />
       )}

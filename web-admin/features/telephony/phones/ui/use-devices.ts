@@ -1,9 +1,8 @@
 /** Queries and helpers that the pages for phones and trunks share. */
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { App } from 'antd';
-import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { Answers, Applied, DevicesView } from '../api.ts';
 import { DEVICE_READERS } from '../model/roles.ts';
@@ -15,17 +14,11 @@ export const REFRESH_MS = 3000;
 
 export function useDevices() {
   const enabled = hasRole(useSite().account, ...DEVICE_READERS);
-  return useQuery({
-    queryKey: ['devices'],
-    queryFn: () => callApi('GET /api/devices', { query: {} }),
-    enabled,
-  });
+  return useApi('GET /api/devices', { query: {}, enabled });
 }
 
 export function useDeviceStatus() {
-  return useQuery({
-    queryKey: ['devices', 'status'],
-    queryFn: () => callApi('GET /api/devices/status'),
+  return useApi('GET /api/devices/status', {
     refetchInterval: REFRESH_MS,
     enabled: hasRole(useSite().account, ...DEVICE_READERS),
   });
@@ -48,13 +41,6 @@ export function useSaving(): <T extends Applied>(work: Promise<T>) => Promise<T>
       : message.warning(t('devices.pending', { nodes }), 8));
     return saved;
   };
-}
-
-/** Returns a function that shows an error in a message, for actions outside a form. */
-export function useShowError(): (error: unknown) => void {
-  const t = useTexts();
-  const { message } = App.useApp();
-  return (error) => void message.error(errorText(t, error), 8);
 }
 
 /** Returns a function that shows how a phone or carrier answered each node. */

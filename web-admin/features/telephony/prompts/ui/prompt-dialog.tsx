@@ -1,10 +1,14 @@
 /** Dialog for typing or uploading a prompt, with a preview in which readings can be corrected. */
 import { useQueryClient } from '@tanstack/react-query';
-import { Button, Dropdown, Form, Input, Radio, Upload } from 'antd';
+import { Button, Dropdown, Form, Radio } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { Field, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import type { PromptView, ReadingView } from '../api.ts';
 import {
   CUSTOM_NAME,
@@ -107,7 +111,7 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
   const isChinese = Form.useWatch('language', form) !== 'en';
   const [preview, setPreview] = useState<Preview>();
   const [fileProblem, setFileProblem] = useState<string>();
-  const listening = useSubmission(form);
+  const listening = useSubmission({ form });
   const nameOf = ({ name }: Values): string => prompt?.name ?? `${CUSTOM_PREFIX}${name}`;
 
   const listen = (): void => {
@@ -174,22 +178,20 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
       }
     >
       {prompt === undefined ? (
-        <Form.Item
+        <TextField
           name="name"
           label={t('prompt.name')}
           extra={t('prompt.nameHelp')}
           rules={[{ validator: checkName }]}
-        >
-          <Input prefix={CUSTOM_PREFIX} placeholder="visiting-hours" autoFocus />
-        </Form.Item>
-      ) : null}
-      <Form.Item name="language" label={t('prompt.language')} hidden={prompt !== undefined}>
-        <Radio.Group
-          onChange={forgetPreview}
-          options={SPOKEN_LANGUAGES.map((value) => ({ value, label: t(`promptLanguage.${value}`) }))}
+          prefix={CUSTOM_PREFIX}
+          placeholder="visiting-hours"
+          autoFocus
         />
-      </Form.Item>
-      <Form.Item name="source" label={t('prompt.heard')} hidden={prompt !== undefined}>
+      ) : null}
+      <Field name="language" label={t('prompt.language')} hidden={prompt !== undefined}>
+        <Radio.Group onChange={forgetPreview} options={codeOptions(t, 'promptLanguage', SPOKEN_LANGUAGES)} />
+      </Field>
+      <Field name="source" label={t('prompt.heard')} hidden={prompt !== undefined}>
         <Radio.Group
           onChange={forgetPreview}
           options={[
@@ -197,22 +199,21 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
             { value: 'file', label: t('prompt.recording') },
           ]}
         />
-      </Form.Item>
+      </Field>
       {isFile ? (
         <Form.Item help={fileProblem} validateStatus={fileProblem === undefined ? '' : 'error'}>
-          <Upload accept="audio/*" showUploadList={false} beforeUpload={choose}>
-            <Button>{t('prompt.chooseFile')}</Button>
-          </Upload>
+          <FileButton label={t('prompt.chooseFile')} accept="audio/*" onFile={choose} />
         </Form.Item>
       ) : (
-        <Form.Item
+        <TextAreaField
           name="text"
           label={t('prompt.text')}
           extra={isChinese ? t('prompt.textHelp') : undefined}
-          rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
-        >
-          <Input.TextArea rows={3} maxLength={TEXT_LENGTH_MAX} onChange={forgetPreview} />
-        </Form.Item>
+          notBlank
+          rows={3}
+          maxLength={TEXT_LENGTH_MAX}
+          onChange={forgetPreview}
+        />
       )}
       {preview === undefined ? null : (
         <>

@@ -1,16 +1,21 @@
 /** Page for listening to prompts and for adding, editing and replacing them. */
 import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Popconfirm, Segmented, Table, Tag, Upload } from 'antd';
+import { App, Button, Segmented, Tag } from 'antd';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { PromptView } from '../api.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi, toApiError, urlOf, type ApiError } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findSpokenLanguage, isCustomPrompt } from '../model/custom-prompt.ts';
 import { PromptDialog } from './prompt-dialog.tsx';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
@@ -77,44 +82,38 @@ function Change({ prompt, edit, again, fail }: ChangeProps): ReactNode {
   return (
     <span className="row-acts">
       {findSpokenLanguage(language) === undefined ? null : (
-        <Button size="small" disabled={isBusy} aria-label={`${t('prompt.edit')} ${name}`} onClick={edit}>
+        <SmallButton disabled={isBusy} aria-label={`${t('prompt.edit')} ${name}`} onClick={edit}>
           {t('prompt.edit')}
-        </Button>
+        </SmallButton>
       )}
-      <Upload
+      <FileButton
+        size="small"
+        loading={isBusy}
+        aria-label={`${t('prompt.replace')} ${name}`}
+        label={t('prompt.replace')}
         accept="audio/*"
-        showUploadList={false}
-        beforeUpload={(file) => {
-          run(() => replace(file), t('prompt.replaced'));
-          return false;
-        }}
-      >
-        <Button size="small" loading={isBusy} aria-label={`${t('prompt.replace')} ${name}`}>
-          {t('prompt.replace')}
-        </Button>
-      </Upload>
+        onFile={(file) => run(() => replace(file), t('prompt.replaced'))}
+      />
       {prompt.recording === null ? null : (
-        <Popconfirm
-          title={t(isCustom ? 'prompt.deleteSure' : 'prompt.resetSure')}
-          onConfirm={() => {
+        <ConfirmButton
+          size="small"
+          disabled={isBusy}
+          label={t(isCustom ? 'prompt.delete' : 'prompt.reset')}
+          question={t(isCustom ? 'prompt.deleteSure' : 'prompt.resetSure')}
+          onConfirm={() =>
             run(
               () => callApi('DELETE /api/prompts/:language/:name', { params }),
               t(isCustom ? 'prompt.deleted' : 'prompt.resetDone'),
-            );
-          }}
-        >
-          <Button size="small" disabled={isBusy}>
-            {t(isCustom ? 'prompt.delete' : 'prompt.reset')}
-          </Button>
-        </Popconfirm>
+            )
+          }
+        />
       )}
     </span>
   );
 }
 
 function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const { recording } = prompt;
   const missing = useLivePart(({ snapshot }) =>
     (snapshot?.nodes ?? [])
@@ -126,7 +125,7 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
     <>
       <Tag color="cyan">{t(recording.isTyped ? 'prompt.typed' : 'prompt.recording')}</Tag>
       <span className="hint">
-        {recording.by} · {timeText(recording.wallMs, settings.zone, true)}
+        {recording.by} · {dateTime(recording.wallMs)}
       </span>
       {missing
         .split(' ')
@@ -142,13 +141,12 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
 
 export default function PromptsPage(): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
-  const query = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+  const query = useApi('GET /api/prompts');
   const again = (): void => void query.refetch();
   const [language, setLanguage] = useState('zh-CN');
   const [error, setError] = useState<ApiError>();
   const [playing, play] = usePlayer();
-  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const mayChange = useHasRole(...OPERATOR_ROLES);
   const { message } = App.useApp();
   const [dialog, setDialog] = useState<{ readonly prompt?: PromptView }>();
   const closeDialog = (): void => {
@@ -158,8 +156,7 @@ export default function PromptsPage(): ReactNode {
     folder === 'music' ? t(name === 'beep' ? 'prompt.beep' : 'prompt.music') : text;
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.prompts')}</h1>
+      <PageHead title={t('nav.prompts')}>
         {mayChange ? (
           <Button
             type="primary"
@@ -170,7 +167,7 @@ export default function PromptsPage(): ReactNode {
             {t('prompt.add')}
           </Button>
         ) : null}
-      </div>
+      </PageHead>
       {dialog === undefined ? null : (
         <PromptDialog
           {...dialog}
@@ -183,7 +180,7 @@ export default function PromptsPage(): ReactNode {
       )}
       <p className="hint">{t('prompt.help')}</p>
       {error === undefined ? null : <ErrorNotice error={error} />}
-      <QueryResult query={query} isEmpty={(prompts) => prompts.length === 0} emptyText={t('prompt.none')}>
+      <QueryResult query={query} emptyText={t('prompt.none')}>
         {(prompts) => (
           <>
             <Segmented
@@ -195,17 +192,14 @@ export default function PromptsPage(): ReactNode {
                 .sort((a, b) => b.localeCompare(a))
                 .map((value) => ({ value, label: codeText(t, 'promptLanguage', value) }))}
             />
-            <Table<PromptView>
-              size="small"
+            <DataTable<PromptView>
               rowKey={keyOf}
-              dataSource={prompts.filter((one) => one.language === language)}
-              pagination={{ pageSize: 25, hideOnSinglePage: true, showSizeChanger: false }}
+              rows={prompts.filter((one) => one.language === language)}
+              pageSize={25}
               columns={[
-                {
-                  title: t('prompt.listen'),
-                  key: 'listen',
-                  width: 60,
-                  render: (_, prompt) => (
+                column(
+                  t('prompt.listen'),
+                  (prompt) => (
                     <Button
                       type="text"
                       aria-label={`${t('prompt.listen')} ${prompt.name}`}
@@ -215,40 +209,29 @@ export default function PromptsPage(): ReactNode {
                       }}
                     />
                   ),
-                },
-                {
-                  title: t('prompt.text'),
-                  key: 'text',
-                  render: (_, prompt) => (
-                    <>
-                      {textOf(prompt)} <span className="hint">{prompt.name}</span>
-                    </>
+                  { width: 60 },
+                ),
+                column(t('prompt.text'), (prompt) => (
+                  <>
+                    {textOf(prompt)} <span className="hint">{prompt.name}</span>
+                  </>
+                )),
+                column(t('prompt.length'), ({ ms }) => durationText(ms)),
+                column(t('prompt.heard'), (prompt) => <PromptSource prompt={prompt} />),
+                column(
+                  '',
+                  (prompt) => (
+                    <Change
+                      prompt={prompt}
+                      edit={() => {
+                        setDialog({ prompt });
+                      }}
+                      again={again}
+                      fail={setError}
+                    />
                   ),
-                },
-                { title: t('prompt.length'), dataIndex: 'ms', render: (ms: number) => durationText(ms) },
-                {
-                  title: t('prompt.heard'),
-                  key: 'heard',
-                  render: (_, prompt) => <PromptSource prompt={prompt} />,
-                },
-                ...(mayChange
-                  ? [
-                      {
-                        title: '',
-                        key: 'change',
-                        render: (_: unknown, prompt: PromptView) => (
-                          <Change
-                            prompt={prompt}
-                            edit={() => {
-                              setDialog({ prompt });
-                            }}
-                            again={again}
-                            fail={setError}
-                          />
-                        ),
-                      },
-                    ]
-                  : []),
+                  { hidden: !mayChange },
+                ),
               ]}
             />
           </>

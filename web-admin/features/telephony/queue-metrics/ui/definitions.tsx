@@ -1,8 +1,9 @@
 /** Explains how the queue metrics are calculated. */
 import { QuestionCircleOutlined } from '@ant-design/icons';
-import { Button, Descriptions, Modal } from 'antd';
+import { Button, Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { FactList } from '#web-admin/ui/layout.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { SHORT_ABANDON_SECONDS } from '../model/queue-metrics.ts';
 
@@ -37,7 +38,7 @@ export function DefinitionsButton(): ReactNode {
         onCancel={() => setOpen(false)}
       >
         <p>{t('today.definitionsIntro', { zone })}</p>
-        <Descriptions bordered size="small" column={1} items={items} />
+        <FactList bordered items={items} />
       </Modal>
     </>
   );

@@ -1,7 +1,7 @@
 /** Loads today's queue metrics and formats them. */
-import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import { callApi } from '#web-admin/ui/api.ts';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { durationText } from '#web-admin/ui/clock.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { TodayView } from '../api.ts';
 
 const REFRESH_MS = 10_000;
@@ -11,9 +11,8 @@ export type TodayQuery = UseQueryResult<TodayView>;
 
 /** Call this once per page, because each caller polls. */
 export function useToday(departments: 'own' | 'all'): TodayQuery {
-  return useQuery({
-    queryKey: ['today', departments],
-    queryFn: () => callApi('GET /api/queue-metrics/today', { query: { departments } }),
+  return useApi('GET /api/queue-metrics/today', {
+    query: { departments },
     refetchInterval: REFRESH_MS,
     // A wall board's browser cannot tell whether it is being watched.
     refetchIntervalInBackground: departments === 'all',

@@ -1,7 +1,9 @@
 /** Form fields for a department, its opening hours and its recording policy. */
-import { Form, Input, Select, Switch } from 'antd';
+import { Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
 import type { Routing } from '#firmware-config/schema/routing.ts';
+import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { readTimes, timesText, type Row, type Times } from '../model/edit-routing.ts';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -66,7 +68,7 @@ export function readDepartment(values: Values): Values {
 function TimesField({ name, isNeeded }: { readonly name: [number, string]; readonly isNeeded: boolean }) {
   const t = useTexts();
   return (
-    <Form.Item
+    <TextField
       name={name}
       rules={[
         {
@@ -77,31 +79,27 @@ function TimesField({ name, isNeeded }: { readonly name: [number, string]; reado
           },
         },
       ]}
-    >
-      <Input
-        aria-label={t('rule.hours')}
-        placeholder={isNeeded ? '08:00-12:00, 14:00-17:00' : t('rule.closedAllDay')}
-      />
-    </Form.Item>
+      aria-label={t('rule.hours')}
+      placeholder={isNeeded ? '08:00-12:00, 14:00-17:00' : t('rule.closedAllDay')}
+    />
   );
 }
 
 function Hours(): ReactNode {
   const t = useTexts();
-  const needed = [{ required: true, message: t('login.needed') }];
   return (
     <>
       <p className="hint">{t('rule.timesHelp')}</p>
       <FormRows name="weekly" add="rule.addHours" fresh={{ days: WORKDAYS, times: '08:00-17:00' }}>
         {(name) => (
           <>
-            <Form.Item name={[name, 'days']} rules={needed} className="form-days">
+            <Field name={[name, 'days']} required className="form-days">
               <Select
                 mode="multiple"
                 aria-label={t('rule.days')}
                 options={DAYS.map((day) => ({ value: day, label: t(`day.${String(day)}` as TextKey) }))}
               />
-            </Form.Item>
+            </Field>
             <TimesField name={[name, 'times']} isNeeded />
           </>
         )}
@@ -109,12 +107,13 @@ function Hours(): ReactNode {
       <FormRows name="exceptions" add="rule.addException" fresh={{ times: '' }}>
         {(name) => (
           <>
-            <Form.Item
+            <TextField
               name={[name, 'date']}
               rules={[{ required: true, pattern: DATE, message: t('rule.dateHelp') }]}
-            >
-              <Input aria-label={t('rule.date')} placeholder="2027-02-06" maxLength={10} />
-            </Form.Item>
+              aria-label={t('rule.date')}
+              placeholder="2027-02-06"
+              maxLength={10}
+            />
             <TimesField name={[name, 'times']} isNeeded={false} />
           </>
         )}
@@ -125,63 +124,52 @@ function Hours(): ReactNode {
 
 export function DepartmentFields({ routing }: { readonly routing: Routing }): ReactNode {
   const { t, language } = useI18n();
-  const needed = [{ required: true, message: t('login.needed') }];
   return (
     <>
-      <Form.Item name={['names', 'zh']} label={t('rule.nameZh')} rules={needed}>
-        <Input maxLength={64} />
-      </Form.Item>
-      <Form.Item name={['names', 'en']} label={t('rule.nameEn')} rules={needed}>
-        <Input maxLength={64} />
-      </Form.Item>
-      <Form.Item name="isAlways" label={t('rule.always')} valuePropName="checked">
-        <Switch />
-      </Form.Item>
+      <TextField name={['names', 'zh']} label={t('rule.nameZh')} required maxLength={64} />
+      <TextField name={['names', 'en']} label={t('rule.nameEn')} required maxLength={64} />
+      <SwitchField name="isAlways" label={t('rule.always')} />
       <Form.Item noStyle dependencies={['isAlways']}>
         {({ getFieldValue }) => (getFieldValue('isAlways') === true ? null : <Hours />)}
       </Form.Item>
-      <Form.Item name="closedTo" label={t('rule.closedTo')} extra={t('rule.closedToHelp')}>
-        <Select
-          allowClear
-          placeholder={t('rule.closedPrompt')}
-          options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-        />
-      </Form.Item>
-      <Form.Item name="voicemail" label={t('nav.voicemail')} extra={t('voicemail.ruleHelp')}>
-        <Select
-          allowClear
-          placeholder={t('voicemail.off')}
-          options={VOICEMAIL_MODES.map((value) => ({ value, label: t(`voicemailMode.${value}`) }))}
-        />
-      </Form.Item>
-      <Form.Item
+      <SelectField
+        name="closedTo"
+        label={t('rule.closedTo')}
+        extra={t('rule.closedToHelp')}
+        allowClear
+        placeholder={t('rule.closedPrompt')}
+        options={namedOptions(routing.departments, language)}
+      />
+      <SelectField
+        name="voicemail"
+        label={t('nav.voicemail')}
+        extra={t('voicemail.ruleHelp')}
+        allowClear
+        placeholder={t('voicemail.off')}
+        options={codeOptions(t, 'voicemailMode', VOICEMAIL_MODES)}
+      />
+      <Field
         name="onCallNumber"
         label={t('rule.onCallNumber')}
         extra={t('rule.onCallNumberHelp')}
         normalize={(text: string) => (text.trim() === '' ? undefined : text.replaceAll(/[\s-]/g, ''))}
       >
         <Input maxLength={21} inputMode="tel" />
-      </Form.Item>
-      <Form.Item
+      </Field>
+      <SelectField
         name={['recording', 'mode']}
         label={t('rule.recording')}
         extra={t('rule.recordingHelp')}
-        rules={needed}
-      >
-        <Select
-          options={RECORDING_MODES.map((value) => ({ value, label: codeText(t, 'recordingMode', value) }))}
-        />
-      </Form.Item>
-      <Form.Item
+        required
+        options={RECORDING_MODES.map((value) => ({ value, label: codeText(t, 'recordingMode', value) }))}
+      />
+      <SelectField
         name={['recording', 'retentionClass']}
         label={t('rule.retentionClass')}
         extra={t('rule.retentionClassHelp')}
-        rules={needed}
-      >
-        <Select
-          options={RETENTION_CLASSES.map((value) => ({ value, label: codeText(t, 'retentionClass', value) }))}
-        />
-      </Form.Item>
+        required
+        options={RETENTION_CLASSES.map((value) => ({ value, label: codeText(t, 'retentionClass', value) }))}
+      />
     </>
   );
 }

@@ -5,8 +5,8 @@
 import { Card, Progress } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useI18n, codeText } from '#web-admin/ui/i18n.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { codeText } from '#web-admin/ui/i18n.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { readDryRun, type DryRun } from './read-routing.ts';
 
 const POLL_INTERVAL_MS = 1000;
@@ -44,14 +44,11 @@ export function useDryRun(): readonly [DryRun | undefined, (answer: unknown) => 
 }
 
 function TriggersReport({ report }: { readonly report: NonNullable<DryRun['triggers']> }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const { triggers, same, moves, emergenciesLost } = report;
   /** Translates an outcome from call control: `emergency`, `callback`, `none` or `to reception`. */
   const outcomeText = (outcome: string): string =>
-    outcome.startsWith('to ')
-      ? departmentName(directory, outcome.slice(3), language)
-      : codeText(t, 'rule', outcome);
+    outcome.startsWith('to ') ? department(outcome.slice(3)) : codeText(t, 'rule', outcome);
   return (
     <>
       <p>{t('routing.sameTriggers', { same, triggers })}</p>
@@ -76,13 +73,12 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
 }
 
 export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const { state, version, by, share, problem, calls, same, moves, emergenciesLost, triggers } = run;
   /** Translates an outcome from call control: `reception`, `!emergency`, `closed reception` or `unknown`. */
   const outcomeText = (outcome: string): string => {
     if (outcome === 'unknown') return t('routing.toUnstaffed');
-    const name = departmentName(directory, outcome.replace(/^(!|closed )/, ''), language);
+    const name = department(outcome.replace(/^(!|closed )/, ''));
     if (outcome.startsWith('!')) return `${name} (${t('rule.emergency')})`;
     return outcome.startsWith('closed ') ? t('routing.toClosed', { name }) : name;
   };

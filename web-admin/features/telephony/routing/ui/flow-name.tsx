@@ -1,13 +1,12 @@
 /** The names of the IVR flows to which calls can be routed. */
-import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 
 /** Returns the active flows; none until they are loaded. */
 export function useFlowNames(): ApiResponse<'GET /api/flows/names'> {
-  return useQuery({ queryKey: ['flowNames'], queryFn: () => callApi('GET /api/flows/names') }).data ?? [];
+  return useApi('GET /api/flows/names').data ?? [];
 }
 
 export function FlowName({ flowId }: { readonly flowId: string }): ReactNode {

@@ -1,11 +1,13 @@
 /** The phrases page: the keyword rules of the routing config. It shares its draft and versions with the routing page. */
 import { ArrowUpOutlined, DownOutlined, EditOutlined, PlusOutlined } from '@ant-design/icons';
-import { Alert, Button, Card, Dropdown, Table } from 'antd';
+import { Button, Card, Dropdown } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.ts';
 import type { Routing } from '#firmware-config/schema/routing.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { moveRuleUp, withRecommended, type KeywordRule, type RecommendedId } from '../model/edit-phrases.ts';
 import { findRowProblems, type FieldProblem } from '../model/edit-routing.ts';
 import { ActionTag, PhraseTrial, useRuleName } from './phrase-trial.tsx';
@@ -29,36 +31,28 @@ function PhraseTable(props: {
   const nameOf = useRuleName();
   const wrong = new Set(findRowProblems(problems, 'keywords').map(({ at }) => at));
   const listOf = (items: readonly string[] = []): string => items.join(t('rule.keywordJoin'));
-  const buttons = (_: unknown, rule: KeywordRule, at: number): ReactNode => (
+  const buttons = (rule: KeywordRule, at: number): ReactNode => (
     <>
-      <Button
+      <SmallButton
         type="text"
-        size="small"
         icon={<ArrowUpOutlined />}
         disabled={at === 0}
         aria-label={`${t('phrases.moveUp')} ${nameOf(rule)}`}
-        onClick={() => {
-          moveUp(at);
-        }}
+        onClick={() => moveUp(at)}
       />
-      <Button
+      <SmallButton
         type="text"
-        size="small"
         icon={<EditOutlined />}
         aria-label={`${t('staff.edit')} ${nameOf(rule)}`}
-        onClick={() => {
-          edit(at);
-        }}
+        onClick={() => edit(at)}
       />
     </>
   );
   return (
-    <Table<KeywordRule>
-      size="small"
+    <DataTable<KeywordRule>
       rowKey="id"
-      dataSource={routing.keywords}
-      pagination={false}
-      locale={{ emptyText: t('phrases.empty') }}
+      rows={routing.keywords}
+      emptyText={t('phrases.empty')}
       rowClassName={(_, at) => (wrong.has(at) ? 'row-wrong' : '')}
       expandable={{
         columnTitle: <span className="only-heard">{t('phrases.showAll')}</span>,
@@ -70,43 +64,29 @@ function PhraseTable(props: {
           )),
       }}
       columns={[
-        {
-          title: t('phrases.intent'),
-          key: 'intent',
-          render: (_, rule) => (
-            <>
-              <b>{nameOf(rule)}</b>{' '}
-              <span className="hint">{t('phrases.count', { count: rule.keywords.length })}</span>
-              <div className="hint phrase-list">{listOf(rule.keywords.slice(0, PHRASES_SHOWN))}</div>
-            </>
-          ),
-        },
-        {
-          title: t('rule.action'),
-          key: 'action',
-          render: (_, rule) => (
-            <>
-              <ActionTag rule={rule} routing={routing} />
-              <div className="hint phrase-list">
-                {t(
-                  rule.isOnlyWhenAsked === true && rule.action.kind !== 'emergency'
-                    ? 'phrases.whenAsked'
-                    : `phrases.${rule.action.kind === 'emergency' ? 'always' : 'alsoInQueue'}`,
-                )}
-              </div>
-            </>
-          ),
-        },
-        ...(mayChange
-          ? [
-              {
-                title: <span className="only-heard">{t('staff.edit')}</span>,
-                key: 'edit',
-                width: 72,
-                render: buttons,
-              },
-            ]
-          : []),
+        column(t('phrases.intent'), (rule) => (
+          <>
+            <b>{nameOf(rule)}</b>{' '}
+            <span className="hint">{t('phrases.count', { count: rule.keywords.length })}</span>
+            <div className="hint phrase-list">{listOf(rule.keywords.slice(0, PHRASES_SHOWN))}</div>
+          </>
+        )),
+        column(t('rule.action'), (rule) => (
+          <>
+            <ActionTag rule={rule} routing={routing} />
+            <div className="hint phrase-list">
+              {t(
+                rule.isOnlyWhenAsked === true && rule.action.kind !== 'emergency'
+                  ? 'phrases.whenAsked'
+                  : `phrases.${rule.action.kind === 'emergency' ? 'always' : 'alsoInQueue'}`,
+              )}
+            </div>
+          </>
+        )),
+        column(<span className="only-heard">{t('staff.edit')}</span>, buttons, {
+          width: 72,
+          hidden: !mayChange,
+        }),
       ]}
     />
   );
@@ -137,7 +117,7 @@ function Phrases({ active, mayChange, again }: RulesProps): ReactNode {
     <>
       <DraftBar rules={rules} active={active} />
       {routing.keywords.some(({ action }) => action.kind === 'emergency') ? null : (
-        <Alert showIcon type="warning" title={t('phrases.noEmergency')} className="gap-below" />
+        <Notice type="warning" title={t('phrases.noEmergency')} />
       )}
       <div className="phrases">
         <Card size="small">

@@ -1,15 +1,18 @@
 /** The routing page: the rules, their versions and dry runs. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card } from 'antd';
+import { Alert, Card } from 'antd';
 import type { ComponentType, ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { describeDryRun } from '../model/describe-dry-run.ts';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { RollBackButton, useActions, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
 import { readActive, readRefusal } from './read-routing.ts';
 import { Rules, type RulesProps } from './rules.tsx';
@@ -18,9 +21,7 @@ import { Rules, type RulesProps } from './rules.tsx';
 function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
   const { t } = useI18n();
   const refusal = readRefusal(answer);
-  return refusal === undefined ? null : (
-    <Alert showIcon type="error" title={t('routing.refused', refusal)} className="gap-below" />
-  );
+  return refusal === undefined ? null : <Notice type="error" title={t('routing.refused', refusal)} />;
 }
 
 /** A page that edits a part of the routing config, with the config's versions and dry runs. */
@@ -30,34 +31,32 @@ export function RoutingFrame(props: {
 }): ReactNode {
   const { title, editor: Editor } = props;
   const { t } = useI18n();
-  const { account } = useSite();
-  const query = useQuery({ queryKey: ['routing'], queryFn: () => callApi('GET /api/routing') });
+  const query = useApi('GET /api/routing');
   const again = (): void => void query.refetch();
-  const { act, isBusy, notice } = useActions(again);
+  const { isBusy, notice, send } = useSubmission({ reload: again });
   const [run, showRun] = useDryRun();
-  const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const mayChange = useHasRole(...OPERATOR_ROLES);
   const dryRun = (version: number): void => {
-    act(async () => {
+    send(async () => {
       showRun(await callApi('POST /api/routing/versions/:version/dry-run', { params: { version } }));
     }, t('routing.dryRunBegun'));
   };
   return (
     <>
-      <div className="page-head">
-        <h1>{t(title)}</h1>
+      <PageHead title={t(title)}>
         {mayChange ? (
           <RollBackButton
             versions={query.data?.versions ?? []}
             isBusy={isBusy}
             rollBack={(insteadOf) => {
-              act(
+              send(
                 () => callApi('POST /api/routing/roll-back', { query: { insteadOf } }),
                 t('routing.rolledBack'),
               );
             }}
           />
         ) : null}
-      </div>
+      </PageHead>
       {notice}
       <QueryResult query={query}>
         {(answer) =>
@@ -72,7 +71,7 @@ export function RoutingFrame(props: {
                   versions={answer.versions ?? []}
                   mayChange={mayChange}
                   activate={(version, insteadOf) => {
-                    act(
+                    send(
                       () =>
                         callApi('POST /api/routing/versions/:version/activate', {
                           params: { version },
@@ -83,14 +82,7 @@ export function RoutingFrame(props: {
                   }}
                   hint={(version) => describeDryRun(run, version, { t })}
                   more={(version) => (
-                    <Button
-                      size="small"
-                      onClick={() => {
-                        dryRun(version);
-                      }}
-                    >
-                      {t('routing.dryRun')}
-                    </Button>
+                    <SmallButton onClick={() => dryRun(version)}>{t('routing.dryRun')}</SmallButton>
                   )}
                 />
               </Card>

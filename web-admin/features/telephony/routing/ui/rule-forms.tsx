@@ -1,7 +1,17 @@
 /** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
-import { Button, Checkbox, Form, Input, InputNumber, Select, Switch } from 'antd';
+import { Button, Form, Input, InputNumber, Select } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '#firmware-config/schema/routing.ts';
+import {
+  CheckboxField,
+  Field,
+  IntegerField,
+  SelectField,
+  SwitchField,
+  TextAreaField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
 import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
 import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
@@ -28,24 +38,21 @@ function DepartmentSelect(props: {
   const { name, label, routing, isNeeded = false, none = 'rule.everywhere' } = props;
   const { t, language } = useI18n();
   return (
-    <Form.Item
+    <SelectField
       name={typeof name === 'string' ? name : [...name]}
       label={t(label)}
-      rules={[{ required: isNeeded, message: t('login.needed') }]}
-    >
-      <Select
-        allowClear={!isNeeded}
-        {...(isNeeded ? {} : { placeholder: t(none) })}
-        options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
-      />
-    </Form.Item>
+      required={isNeeded}
+      allowClear={!isNeeded}
+      {...(isNeeded ? {} : { placeholder: t(none) })}
+      options={namedOptions(routing.departments, language)}
+    />
   );
 }
 
 function NumberField({ label, taken }: { readonly label: TextKey; readonly taken: ReadonlySet<string> }) {
   const t = useTexts();
   return (
-    <Form.Item
+    <TextField
       name="number"
       label={t(label)}
       extra={t('rule.numberHelp')}
@@ -56,20 +63,16 @@ function NumberField({ label, taken }: { readonly label: TextKey; readonly taken
             taken.has(value) ? Promise.reject(new Error(t('rule.numberTaken'))) : Promise.resolve(),
         },
       ]}
-    >
-      <Input maxLength={17} autoComplete="off" />
-    </Form.Item>
+      maxLength={17}
+      autoComplete="off"
+    />
   );
 }
 
 function PriorityField(props: { readonly name?: readonly string[]; readonly help?: TextKey }): ReactNode {
   const { name = ['priority'], help = 'rule.priorityHelp' } = props;
   const t = useTexts();
-  return (
-    <Form.Item name={[...name]} label={t('rule.priority')} extra={t(help)}>
-      <InputNumber min={0} max={9} precision={0} />
-    </Form.Item>
-  );
+  return <IntegerField name={[...name]} label={t('rule.priority')} extra={t(help)} min={0} max={9} />;
 }
 
 function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] }): ReactNode {
@@ -77,9 +80,13 @@ function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] 
   const { directory } = useSite();
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
-    <Form.Item name={[...name]} label={t('staff.skills')} extra={t('staff.skillsHelp')}>
-      <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
-    </Form.Item>
+    <SelectField
+      name={[...name]}
+      label={t('staff.skills')}
+      extra={t('staff.skillsHelp')}
+      mode="tags"
+      options={[...skills].map((value) => ({ value, label: value }))}
+    />
   );
 }
 
@@ -88,19 +95,15 @@ function FlowField(): ReactNode {
   const flows = useFlowNames();
   const isEmergency = Form.useWatch<boolean | undefined>('isEmergency') === true;
   return (
-    <Form.Item
+    <Field
       name="flowId"
       label={t('rule.flow')}
       extra={t('rule.flowHelp')}
       dependencies={['isEmergency']}
       rules={isEmergency ? [{ max: 0, message: t('rule.flowOfEmergency') }] : []}
     >
-      <Select
-        allowClear
-        placeholder={t('rule.noFlow')}
-        options={flows.map(({ id, names }) => ({ value: id, label: names[language] }))}
-      />
-    </Form.Item>
+      <Select allowClear placeholder={t('rule.noFlow')} options={namedOptions(flows, language)} />
+    </Field>
   );
 }
 
@@ -113,13 +116,12 @@ function ActionFields({ routing }: { readonly routing: Routing }): ReactNode {
   ] as const;
   return (
     <>
-      <Form.Item
+      <SelectField
         name={['action', 'kind']}
         label={t('rule.action')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Select options={kinds.map(([value, text]) => ({ value, label: t(text) }))} />
-      </Form.Item>
+        required
+        options={kinds.map(([value, text]) => ({ value, label: t(text) }))}
+      />
       <Form.Item noStyle dependencies={[['action', 'kind']]}>
         {({ getFieldValue }) =>
           getFieldValue(['action', 'kind']) === 'department' ? (
@@ -148,7 +150,7 @@ function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
     <div className="phrases">
       <div>
         {(['keywords', 'exceptions', 'examples'] as const).map((name) => (
-          <Form.Item
+          <TextAreaField
             key={name}
             name={name}
             label={t(`rule.${name}`)}
@@ -156,33 +158,31 @@ function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
             rules={[
               { required: name === 'keywords', whitespace: name === 'keywords', message: t('login.needed') },
             ]}
-          >
-            <Input.TextArea rows={name === 'keywords' ? 6 : 3} spellCheck={false} />
-          </Form.Item>
+            rows={name === 'keywords' ? 6 : 3}
+            spellCheck={false}
+          />
         ))}
       </div>
       <div>
-        <Form.Item name={['names', 'zh']} label={t('rule.nameZh')}>
-          <Input maxLength={64} autoComplete="off" />
-        </Form.Item>
-        <Form.Item name={['names', 'en']} label={t('rule.nameEn')}>
-          <Input maxLength={64} autoComplete="off" />
-        </Form.Item>
+        <TextField name={['names', 'zh']} label={t('rule.nameZh')} maxLength={64} autoComplete="off" />
+        <TextField name={['names', 'en']} label={t('rule.nameEn')} maxLength={64} autoComplete="off" />
         <ActionFields routing={routing} />
         {isEmergency ? null : (
-          <Form.Item name="isOnlyWhenAsked" valuePropName="checked" extra={t('rule.onlyWhenAskedHelp')}>
-            <Checkbox>{t('phrases.whenAsked')}</Checkbox>
-          </Form.Item>
-        )}
-        <Form.Item name="disposition" label={t('rule.disposition')}>
-          <Select
-            allowClear
-            options={dispositions.map(({ code, names }) => ({ value: code, label: names[language] }))}
+          <CheckboxField
+            name="isOnlyWhenAsked"
+            extra={t('rule.onlyWhenAskedHelp')}
+            label={t('phrases.whenAsked')}
           />
-        </Form.Item>
-        <Form.Item name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
+        )}
+        <SelectField
+          name="disposition"
+          label={t('rule.disposition')}
+          allowClear
+          options={dispositions.map(({ code, names }) => ({ value: code, label: names[language] }))}
+        />
+        <Field name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
           <InputNumber min={0} max={1} step={0.1} />
-        </Form.Item>
+        </Field>
       </div>
     </div>
   );
@@ -205,9 +205,7 @@ function Fields(props: {
           <NumberField label="rule.dialled" taken={taken} />
           <DepartmentSelect name="departmentId" label="rule.department" routing={routing} isNeeded />
           <FlowField />
-          <Form.Item name="isEmergency" label={t('rule.emergency')} valuePropName="checked">
-            <Switch />
-          </Form.Item>
+          <SwitchField name="isEmergency" label={t('rule.emergency')} />
           <PriorityField />
           <SkillsField />
         </>
@@ -228,13 +226,14 @@ function Fields(props: {
     case 'dtmf':
       return (
         <>
-          <Form.Item
+          <TextField
             name="key"
             label={t('rule.key')}
             rules={[{ required: true, pattern: /^[0-9*#]$/, message: t('rule.keyHelp') }]}
-          >
-            <Input maxLength={1} className="input-short" autoComplete="off" />
-          </Form.Item>
+            maxLength={1}
+            className="input-short"
+            autoComplete="off"
+          />
           <DepartmentSelect name="departmentId" label="rule.waitsFor" routing={routing} />
           <ActionFields routing={routing} />
         </>
@@ -245,13 +244,14 @@ function Fields(props: {
       return (
         <>
           <NumberField label="rule.external" taken={taken} />
-          <Form.Item name="trunkIds" label={t('rule.trunks')} extra={t('rule.trunksHelp')}>
-            <Select
-              mode="multiple"
-              placeholder={t('rule.forbidden')}
-              options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
-            />
-          </Form.Item>
+          <SelectField
+            name="trunkIds"
+            label={t('rule.trunks')}
+            extra={t('rule.trunksHelp')}
+            mode="multiple"
+            placeholder={t('rule.forbidden')}
+            options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
+          />
         </>
       );
   }
@@ -327,7 +327,7 @@ export function RuleForm(props: {
       }
     >
       <Fields section={section} routing={routing} taken={others(numbersOf(routing, section))} />
-      <Form.Item
+      <Field
         name="id"
         label={t('rule.id')}
         extra={t('rule.idHelp')}
@@ -341,7 +341,7 @@ export function RuleForm(props: {
       >
         {/* A department's ID cannot change, because other rules refer to it. */}
         <Input disabled={section === 'departments' && row !== undefined} maxLength={32} autoComplete="off" />
-      </Form.Item>
+      </Field>
     </FormFrame>
   );
 }

@@ -1,8 +1,10 @@
 /** Tables of routing rules, one per section. */
 import { EditOutlined } from '@ant-design/icons';
-import { Button, Table, Tag } from 'antd';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Routing } from '#firmware-config/schema/routing.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import {
   findRowProblems,
   timesText,
@@ -112,39 +114,30 @@ export function RuleTable(props: {
   const rows: readonly Row[] = routing[section];
   const wrong = new Set(findRowProblems(problems, section).map(({ at }) => at));
   return (
-    <Table<ShownRow>
-      size="small"
+    <DataTable<ShownRow>
       rowKey="at"
-      dataSource={rows.map((row, at) => ({
+      rows={rows.map((row, at) => ({
         at,
         id: row.id,
         cells: cellsOf(row, { t, language, department }),
       }))}
       rowClassName={({ at }) => (wrong.has(at) ? 'row-wrong' : '')}
-      pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+      pageSize={50}
       columns={[
-        ...HEADS[section].map((head, index) => ({
-          title: t(head),
-          key: head,
-          render: (_: unknown, { cells }: ShownRow) => cells[index],
-        })),
-        {
-          title: '',
-          key: 'edit',
-          width: 48,
-          render: (_: unknown, { at, id }: ShownRow) =>
+        ...HEADS[section].map((head, index) => column(t(head), ({ cells }: ShownRow) => cells[index])),
+        column(
+          '',
+          ({ at, id }) =>
             edit === undefined ? null : (
-              <Button
+              <SmallButton
                 type="text"
-                size="small"
                 icon={<EditOutlined />}
                 aria-label={`${t('staff.edit')} ${id}`}
-                onClick={() => {
-                  edit(at);
-                }}
+                onClick={() => edit(at)}
               />
             ),
-        },
+          { width: 48 },
+        ),
       ]}
     />
   );

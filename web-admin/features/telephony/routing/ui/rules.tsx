@@ -3,9 +3,11 @@
  * new version, which affects no calls until it is activated.
  */
 import { PlusOutlined } from '@ant-design/icons';
-import { Alert, Button, Card, Input, Tabs } from 'antd';
+import { Button, Card, Input, Tabs } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Routing } from '#firmware-config/schema/routing.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import {
   findRowProblems,
   problemsAfter,
@@ -17,7 +19,6 @@ import {
   type Section,
 } from '../model/edit-routing.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { RuleForm } from './rule-forms.tsx';
 import { RuleTable, type TableSection } from './rule-tables.tsx';
@@ -84,9 +85,7 @@ export function DraftBar(props: { readonly rules: DraftRules; readonly active: A
   const text = isKept ? 'routing.draftKept' : isOutdated ? 'routing.draftOutrun' : 'routing.draft';
   return (
     <>
-      <Alert
-        showIcon
-        className="gap-below"
+      <Notice
         type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
         title={t(text, { version: draft.keptAs ?? draft.basedOn })}
         action={
@@ -130,20 +129,15 @@ export function useRules(active: Active, again: () => void) {
     const note = (found: Partial<Draft>): void => {
       setDraft((now) => (now?.routing === draft.routing ? { ...now, ...found } : now));
     };
-    sending.send(
-      async () => {
-        try {
-          const kept = await callApi('POST /api/routing/versions', { body: { config: draft.routing } });
-          note({ problems: [], keptAs: kept.version });
-        } catch (error) {
-          note({ problems: toApiError(error).body.fields ?? [] });
-          throw error;
-        }
-      },
-      () => {
-        again();
-      },
-    );
+    sending.send(async () => {
+      try {
+        const kept = await callApi('POST /api/routing/versions', { body: { config: draft.routing } });
+        note({ problems: [], keptAs: kept.version });
+      } catch (error) {
+        note({ problems: toApiError(error).body.fields ?? [] });
+        throw error;
+      }
+    }, again);
   };
   const { routing, problems } = draft ?? { routing: active.routing, problems: [] };
   return { draft, routing, problems, sending, change, propose, drop };

@@ -2,6 +2,7 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { KeywordRule } from '../model/edit-phrases.ts';
 import { readActive } from './read-routing.ts';
 
@@ -17,9 +18,5 @@ export function useReadings(): UseQueryResult<Readings> {
 }
 
 export function useActiveRules(): UseQueryResult<readonly KeywordRule[]> {
-  return useQuery({
-    queryKey: ['routing'],
-    queryFn: () => callApi('GET /api/routing'),
-    select: (answer) => readActive(answer).routing.keywords,
-  });
+  return useApi('GET /api/routing', { select: (answer) => readActive(answer).routing.keywords });
 }

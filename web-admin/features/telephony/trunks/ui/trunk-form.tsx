@@ -1,10 +1,21 @@
 /** The form for adding or editing a trunk. */
-import { Button, Collapse, Form, Input, InputNumber, Popconfirm, Select, Switch } from 'antd';
+import { Collapse } from 'antd';
 import type { ReactNode } from 'react';
 import type { TrunkInput } from '#firmware-config/schema/devices.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import {
+  Field,
+  IntegerField,
+  PasswordField,
+  SelectField,
+  SwitchField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { NetworkSelect } from '../../phones/ui/network-select.tsx';
 import { useSaving, withoutEmpty, type Trunk } from '../../phones/ui/use-devices.ts';
@@ -24,43 +35,39 @@ const NEW_TRUNK: Partial<TrunkInput> = {
 const upperCase = (...values: readonly string[]) =>
   values.map((value) => ({ value, label: value.toUpperCase() }));
 
-function useOptions(): (family: string, ...values: readonly string[]) => { value: string; label: string }[] {
-  const t = useTexts();
-  return (family, ...values) => values.map((value) => ({ value, label: codeText(t, family, value) }));
-}
-
 function MoreFields({ id }: { readonly id: string | undefined }): ReactNode {
   const t = useTexts();
-  const optionsOf = useOptions();
   const others = useSite().directory.trunks.filter((one) => one.id !== id);
   return (
     <>
-      <Form.Item name="mediaNetworks" label={t('trunk.mediaNetworks')} extra={t('trunk.mediaNetworksHelp')}>
+      <Field name="mediaNetworks" label={t('trunk.mediaNetworks')} extra={t('trunk.mediaNetworksHelp')}>
         <NetworkSelect />
-      </Form.Item>
+      </Field>
       <div className="form-row">
-        <Form.Item name="media" label={t('trunk.media')}>
-          <Select options={upperCase('rtp', 'srtp')} />
-        </Form.Item>
-        <Form.Item name="numberFormat" label={t('trunk.numberFormat')}>
-          <Select options={optionsOf('numberFormat', 'e164', 'national')} />
-        </Form.Item>
+        <SelectField name="media" label={t('trunk.media')} options={upperCase('rtp', 'srtp')} />
+        <SelectField
+          name="numberFormat"
+          label={t('trunk.numberFormat')}
+          options={codeOptions(t, 'numberFormat', ['e164', 'national'])}
+        />
       </div>
       <div className="form-row">
-        <Form.Item name="backupFor" label={t('trunk.backupOf')}>
-          <Select allowClear options={others.map((one) => ({ value: one.id, label: one.id }))} />
-        </Form.Item>
-        <Form.Item name="optionsEverySeconds" label={t('trunk.probeEvery')}>
-          <InputNumber min={0} max={3600} precision={0} />
-        </Form.Item>
+        <SelectField
+          name="backupFor"
+          label={t('trunk.backupOf')}
+          allowClear
+          options={others.map((one) => ({ value: one.id, label: one.id }))}
+        />
+        <IntegerField name="optionsEverySeconds" label={t('trunk.probeEvery')} min={0} max={3600} />
       </div>
       <div className="form-row">
-        <Form.Item name="isEmergencyTrunk" label={t('trunk.reserve')} valuePropName="checked">
-          <Switch />
-        </Form.Item>
-        <Form.Item name="emergencyExternalNumber" label={t('trunk.emergencyNumber')}>
-          <Input inputMode="tel" autoComplete="off" />
-        </Form.Item>
+        <SwitchField name="isEmergencyTrunk" label={t('trunk.reserve')} />
+        <TextField
+          name="emergencyExternalNumber"
+          label={t('trunk.emergencyNumber')}
+          inputMode="tel"
+          autoComplete="off"
+        />
       </div>
     </>
   );
@@ -76,11 +83,14 @@ function RemoveButton({ id, onClose }: { readonly id: string; readonly onClose: 
   return (
     <>
       <div className="footer-notice">{notice}</div>
-      <Popconfirm title={t('staff.removeSure', { name: id })} onConfirm={remove}>
-        <Button danger loading={isBusy} className="left-act">
-          {t('staff.remove')}
-        </Button>
-      </Popconfirm>
+      <ConfirmButton
+        danger
+        loading={isBusy}
+        className="left-act"
+        label={t('staff.remove')}
+        question={t('staff.removeSure', { name: id })}
+        onConfirm={remove}
+      />
     </>
   );
 }
@@ -92,9 +102,7 @@ export function TrunkForm(props: {
 }): ReactNode {
   const { trunk, onClose } = props;
   const t = useTexts();
-  const optionsOf = useOptions();
   const saving = useSaving();
-  const rules = [{ required: true, message: t('login.needed') }];
   const send = (values: TrunkInput): Promise<unknown> => {
     const { id, ...body } = withoutEmpty(values);
     return saving(
@@ -118,56 +126,53 @@ export function TrunkForm(props: {
       extra={trunk === undefined ? null : <RemoveButton id={trunk.id} onClose={onClose} />}
     >
       <div className="form-row">
-        <Form.Item name="id" label={t('trunk.id')} rules={rules}>
-          <Input disabled={trunk !== undefined} maxLength={32} autoComplete="off" placeholder="carrier-1" />
-        </Form.Item>
-        <Form.Item name="kind" label={t('trunk.kind')}>
-          <Select options={optionsOf('trunkKind', 'static', 'registering')} />
-        </Form.Item>
+        <TextField
+          name="id"
+          label={t('trunk.id')}
+          required
+          disabled={trunk !== undefined}
+          maxLength={32}
+          autoComplete="off"
+          placeholder="carrier-1"
+        />
+        <SelectField
+          name="kind"
+          label={t('trunk.kind')}
+          options={codeOptions(t, 'trunkKind', ['static', 'registering'])}
+        />
       </div>
       <div className="form-row">
-        <Form.Item name="host" label={t('trunk.carrier')} rules={rules}>
-          <Input autoComplete="off" />
-        </Form.Item>
-        <Form.Item name="port" label={t('settings.port')}>
-          <InputNumber min={1} max={65_535} precision={0} />
-        </Form.Item>
-        <Form.Item name="transport" label={t('trunk.transport')}>
-          <Select options={upperCase('udp', 'tcp', 'tls')} />
-        </Form.Item>
+        <TextField name="host" label={t('trunk.carrier')} required autoComplete="off" />
+        <IntegerField name="port" label={t('settings.port')} min={1} max={65_535} />
+        <SelectField name="transport" label={t('trunk.transport')} options={upperCase('udp', 'tcp', 'tls')} />
       </div>
-      <Form.Item
-        name="allowedSources"
-        label={t('trunk.sources')}
-        extra={t('trunk.sourcesHelp')}
-        rules={rules}
-      >
+      <Field name="allowedSources" label={t('trunk.sources')} extra={t('trunk.sourcesHelp')} required>
         <NetworkSelect />
-      </Form.Item>
+      </Field>
       <div className="form-row">
-        <Form.Item name="user" label={t('phone.user')}>
-          <Input autoComplete="off" />
-        </Form.Item>
-        <Form.Item name="password" label={t('phone.password')}>
-          <Input.Password
-            autoComplete="new-password"
-            placeholder={trunk?.hasPassword === true ? t('devices.kept') : ''}
-          />
-        </Form.Item>
+        <TextField name="user" label={t('phone.user')} autoComplete="off" />
+        <PasswordField
+          name="password"
+          label={t('phone.password')}
+          placeholder={trunk?.hasPassword === true ? t('devices.kept') : ''}
+        />
       </div>
       <div className="form-row">
-        <Form.Item name="callerId" label={t('trunk.callerId')} rules={rules}>
-          <Input inputMode="tel" autoComplete="off" placeholder="+861012345678" />
-        </Form.Item>
-        <Form.Item name="callsMax" label={t('trunk.lines')} rules={rules}>
-          <InputNumber min={1} max={10_000} precision={0} />
-        </Form.Item>
-        <Form.Item name="drWay" label={t('trunk.drWay')}>
-          <Select
-            popupMatchSelectWidth={false}
-            options={optionsOf('drWay', 'manual', 'overflow', 'registers')}
-          />
-        </Form.Item>
+        <TextField
+          name="callerId"
+          label={t('trunk.callerId')}
+          required
+          inputMode="tel"
+          autoComplete="off"
+          placeholder="+861012345678"
+        />
+        <IntegerField name="callsMax" label={t('trunk.lines')} required min={1} max={10_000} />
+        <SelectField
+          name="drWay"
+          label={t('trunk.drWay')}
+          popupMatchSelectWidth={false}
+          options={codeOptions(t, 'drWay', ['manual', 'overflow', 'registers'])}
+        />
       </div>
       <Collapse ghost size="small" items={[more]} />
     </FormFrame>

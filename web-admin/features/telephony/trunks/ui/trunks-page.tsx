@@ -1,17 +1,20 @@
 /** The trunks page: each trunk's settings, reachability, registrations and channels, and test calls. */
-import { App, Button, Skeleton, Table, Tag } from 'antd';
+import { Button, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
-import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { ErrorNotice } from '#web-admin/ui/notice.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { SnapshotTest, SnapshotTrunk } from '#web-admin/site-state/site-snapshot.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CsvImport } from '../../phones/ui/csv-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
-import { useDevices, useDeviceStatus, useShowAnswers, useShowError } from '../../phones/ui/use-devices.ts';
+import { useDevices, useDeviceStatus, useShowAnswers } from '../../phones/ui/use-devices.ts';
 import { TrunkForm } from './trunk-form.tsx';
 
 /** Shows the registration of each service address with the carrier. */
@@ -45,61 +48,39 @@ function TestResult({ test }: { readonly test: SnapshotTest }): ReactNode {
 
 /** Shows the test calls, which check that external calls to the emergency numbers arrive here. */
 function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): ReactNode {
-  const t = useTexts();
-  const { account, settings } = useSite();
-  const { message } = App.useApp();
+  const { t, dateTime } = useTranslator();
   const [running, setRunning] = useState('');
-  const [error, setError] = useState<ApiError>();
-  const mayTest = hasRole(account, ...OPERATOR_ROLES);
+  const { isBusy, notice, send } = useSubmission();
+  const mayTest = useHasRole(...OPERATOR_ROLES);
   const run = ({ number, trunkId }: SnapshotTest): void => {
     setRunning(`${number} ${trunkId}`);
-    setError(undefined);
-    callApi('POST /api/test-calls', { body: { number, trunk: trunkId } })
-      .then(() => void message.success(t('test.done')))
-      .catch((problem: unknown) => {
-        setError(toApiError(problem));
-      })
-      .finally(() => {
-        setRunning('');
-      });
+    send(() => callApi('POST /api/test-calls', { body: { number, trunk: trunkId } }), t('test.done'));
   };
   const keyOf = ({ number, trunkId }: SnapshotTest): string => `${number} ${trunkId}`;
   return (
     <>
       <h2 className="gap-above">{t('test.title')}</h2>
-      {error === undefined ? null : <ErrorNotice error={error} />}
-      <Table<SnapshotTest>
-        size="small"
+      {notice}
+      <DataTable<SnapshotTest>
         rowKey={keyOf}
-        pagination={false}
-        dataSource={[...tests]}
+        rows={tests}
         scroll={{ x: 'max-content' }}
         columns={[
-          { title: t('test.number'), dataIndex: 'number', key: 'number' },
-          { title: t('trunk.name'), dataIndex: 'trunkId', key: 'trunk' },
-          { title: t('test.outcome'), key: 'outcome', render: (_, test) => <TestResult test={test} /> },
-          {
-            title: t('test.at'),
-            key: 'at',
-            render: (_, { atWallMs }) => (atWallMs === null ? '' : timeText(atWallMs, settings.zone, true)),
-          },
-          {
-            title: '',
-            key: 'act',
-            render: (_, test) =>
-              mayTest ? (
-                <Button
-                  size="small"
-                  loading={running === keyOf(test)}
-                  disabled={running !== ''}
-                  onClick={() => {
-                    run(test);
-                  }}
-                >
-                  {t('test.now')}
-                </Button>
-              ) : null,
-          },
+          column(t('test.number'), 'number'),
+          column(t('trunk.name'), 'trunkId'),
+          column(t('test.outcome'), (test) => <TestResult test={test} />),
+          column(t('test.at'), ({ atWallMs }) => (atWallMs === null ? '' : dateTime(atWallMs))),
+          column('', (test) =>
+            mayTest ? (
+              <SmallButton
+                loading={isBusy && running === keyOf(test)}
+                disabled={isBusy}
+                onClick={() => run(test)}
+              >
+                {t('test.now')}
+              </SmallButton>
+            ) : null,
+          ),
         ]}
       />
     </>
@@ -109,12 +90,15 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
 /** Edits the trunk, or adds one if `trunkId` is absent. */
 function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
   const t = useTexts();
-  const showError = useShowError();
+  const { send } = useAction();
   const [form, setForm] = useState<{ readonly trunk?: Parameters<typeof TrunkForm>[0]['trunk'] }>();
   const edit = (): void => {
-    callApi('GET /api/devices', { query: {} }).then(({ trunks }) => {
-      setForm({ trunk: trunks.find(({ id }) => id === trunkId) });
-    }, showError);
+    send(
+      () => callApi('GET /api/devices', { query: {} }),
+      ({ trunks }) => {
+        setForm({ trunk: trunks.find(({ id }) => id === trunkId) });
+      },
+    );
   };
   return (
     <>
@@ -128,9 +112,9 @@ function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
           {t('trunk.add')}
         </Button>
       ) : (
-        <Button size="small" aria-label={`${t('staff.edit')} ${trunkId}`} onClick={edit}>
+        <SmallButton aria-label={`${t('staff.edit')} ${trunkId}`} onClick={edit}>
           {t('staff.edit')}
-        </Button>
+        </SmallButton>
       )}
       {form === undefined ? null : (
         <TrunkForm
@@ -147,20 +131,12 @@ function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
 function TestButton({ id }: { readonly id: string }): ReactNode {
   const t = useTexts();
   const showAnswers = useShowAnswers();
-  const showError = useShowError();
-  const [isBusy, setBusy] = useState(false);
-  const test = (): void => {
-    setBusy(true);
-    void callApi('POST /api/trunks/:id/test', { params: { id } })
-      .then(showAnswers, showError)
-      .finally(() => {
-        setBusy(false);
-      });
-  };
+  const { isBusy, send } = useAction();
+  const test = (): void => send(() => callApi('POST /api/trunks/:id/test', { params: { id } }), showAnswers);
   return (
-    <Button size="small" loading={isBusy} onClick={test}>
+    <SmallButton loading={isBusy} onClick={test}>
       {t('devices.test')}
-    </Button>
+    </SmallButton>
   );
 }
 
@@ -192,8 +168,8 @@ function useShown(): Shown | undefined {
 }
 
 export default function TrunksPage(): ReactNode {
-  const t = useTexts();
-  const { account, directory, settings } = useSite();
+  const { t, dateTime } = useTranslator();
+  const { account, directory } = useSite();
   const snapshot = useShown();
   const { data: status } = useDeviceStatus();
   if (snapshot === undefined) return <Skeleton active />;
@@ -201,21 +177,15 @@ export default function TrunksPage(): ReactNode {
   const stateOf = (trunkId: string, node: string): SnapshotTrunk | undefined =>
     snapshot.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
-  const columns = [
-    {
-      title: t('trunk.name'),
-      key: 'id',
-      render: (_: unknown, { id, isEmergencyTrunk, backupFor }: Trunk) => (
-        <>
-          <b>{id}</b> {isEmergencyTrunk ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
-          {backupFor === undefined ? null : <Tag>{t('trunk.backupFor', { trunk: backupFor })}</Tag>}
-        </>
-      ),
-    },
-    ...snapshot.nodeIds.map((nodeId) => ({
-      title: nodeId.toUpperCase(),
-      key: nodeId,
-      render: (_: unknown, { id }: Trunk) => {
+  const columns: Column<Trunk>[] = [
+    column(t('trunk.name'), ({ id, isEmergencyTrunk, backupFor }) => (
+      <>
+        <b>{id}</b> {isEmergencyTrunk ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        {backupFor === undefined ? null : <Tag>{t('trunk.backupFor', { trunk: backupFor })}</Tag>}
+      </>
+    )),
+    ...snapshot.nodeIds.map((nodeId) =>
+      column(nodeId.toUpperCase(), ({ id }: Trunk) => {
         const seen = stateOf(id, nodeId);
         if (seen === undefined) return <Tag>{t('trunk.unknown')}</Tag>;
         const text = seen.isUp === null ? t('trunk.notAsked') : t(seen.isUp ? 'trunk.up' : 'trunk.down');
@@ -223,7 +193,7 @@ export default function TrunksPage(): ReactNode {
           <>
             <Tag color={seen.isUp === true ? 'green' : seen.isUp === false ? 'red' : 'default'}>{text}</Tag>
             {/* Each node has its own column, so stack the date above the time. */}
-            {timeText(seen.sinceWallMs, settings.zone, true)
+            {dateTime(seen.sinceWallMs)
               .split(' ')
               .map((part) => (
                 <div key={part} className="hint">
@@ -232,63 +202,42 @@ export default function TrunksPage(): ReactNode {
               ))}
           </>
         );
-      },
-    })),
-    {
-      title: t('trunk.registration'),
-      key: 'registration',
-      render: (_: unknown, { id, kind }: Trunk) =>
-        kind === 'registering' ? (
-          <Registrations of={snapshot.trunks.filter(({ trunkId }) => trunkId === id)} />
-        ) : (
-          <span className="hint">{t('trunk.notNeeded')}</span>
-        ),
-    },
-    {
-      title: t('trunk.carrier'),
-      key: 'host',
-      render: (_: unknown, { host, port, transport }: Trunk) =>
-        `${host}:${String(port)} ${transport.toUpperCase()}`,
-    },
-    {
-      title: t(status === undefined ? 'trunk.lines' : 'trunk.linesInUse'),
-      key: 'lines',
-      render: (_: unknown, { id, callsMax }: Trunk) => {
-        const inUse = status?.reduce((sum, { channels }) => sum + (channels[id] ?? 0), 0);
-        return inUse === undefined ? callsMax : `${String(inUse)} / ${String(callsMax)}`;
-      },
-    },
-    { title: t('trunk.callerId'), dataIndex: 'callerId', key: 'callerId' },
-    {
-      title: t('trunk.drWay'),
-      key: 'dr',
-      render: (_: unknown, { drWay }: Trunk) => codeText(t, 'drWay', drWay),
-    },
-    {
-      title: '',
-      key: 'actions',
-      render: (_: unknown, { id }: Trunk) =>
-        mayChange ? (
-          <span className="row-acts">
-            <EditButton trunkId={id} />
-            <TestButton id={id} />
-          </span>
-        ) : null,
-    },
+      }),
+    ),
+    column(t('trunk.registration'), ({ id, kind }) =>
+      kind === 'registering' ? (
+        <Registrations of={snapshot.trunks.filter(({ trunkId }) => trunkId === id)} />
+      ) : (
+        <span className="hint">{t('trunk.notNeeded')}</span>
+      ),
+    ),
+    column(
+      t('trunk.carrier'),
+      ({ host, port, transport }) => `${host}:${String(port)} ${transport.toUpperCase()}`,
+    ),
+    column(t(status === undefined ? 'trunk.lines' : 'trunk.linesInUse'), ({ id, callsMax }) => {
+      const inUse = status?.reduce((sum, { channels }) => sum + (channels[id] ?? 0), 0);
+      return inUse === undefined ? callsMax : `${String(inUse)} / ${String(callsMax)}`;
+    }),
+    column(t('trunk.callerId'), 'callerId'),
+    column(t('trunk.drWay'), ({ drWay }) => codeText(t, 'drWay', drWay)),
+    column('', ({ id }) =>
+      mayChange ? (
+        <span className="row-acts">
+          <EditButton trunkId={id} />
+          <TestButton id={id} />
+        </span>
+      ) : null,
+    ),
   ];
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.trunks')}</h1>
-        {mayChange ? <PageActions /> : null}
-      </div>
-      <Table<Trunk>
-        size="small"
+      <PageHead title={t('nav.trunks')}>{mayChange ? <PageActions /> : null}</PageHead>
+      <DataTable
         rowKey="id"
-        pagination={false}
         columns={columns}
-        locale={{ emptyText: t('trunk.none') }}
-        dataSource={[...directory.trunks]}
+        emptyText={t('trunk.none')}
+        rows={directory.trunks}
         scroll={{ x: 'max-content' }}
       />
       <TestCalls tests={snapshot.tests} />

@@ -1,20 +1,24 @@
 /** One agent's queues, licences and courses, as the agent or a verifier sees them. */
 import { UploadOutlined } from '@ant-design/icons';
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Collapse, Flex, Table, Tag } from 'antd';
+import { Card, Collapse, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AgentView, LicenceView, Overview, QueueStanding } from '../api.ts';
 import { CompletionDialog, QuizDialog, WithCourse } from './course-dialogs.tsx';
 import { OverrideDialog, ReviewDialog, UploadDialog } from './licence-dialogs.tsx';
 import { useReasons } from './notices.tsx';
-import { column, LicenceTag, useAction } from './parts.tsx';
+import { LicenceTag, useChange } from './parts.tsx';
 
 interface DetailProps {
   readonly agent: AgentView;
@@ -26,43 +30,38 @@ type Attempt = ApiResponse<'GET /api/qualifications/agents/:agentId/attempts'>[n
 
 function Queues({ agent }: DetailProps): ReactNode {
   const { agentId, isOwn, queues, overrides } = agent;
-  const { t, language } = useI18n();
-  const { account, directory } = useSite();
+  const { t, department } = useTranslator();
+  const { account } = useSite();
   const reasonsOf = useReasons();
-  const act = useAction();
+  const change = useChange();
+  const { send } = useAction();
   const [overridden, setOverridden] = useState<string>();
   const overrideOf = (id: string) => overrides.find(({ departmentId }) => departmentId === id);
   const action = ({ departmentId, isBarred }: QueueStanding): ReactNode => {
     if (isOwn || !supervises(account, [departmentId])) return null;
     const end = (): void => {
-      act(
-        callApi('DELETE /api/qualifications/agents/:agentId/overrides/:departmentId', {
-          params: { agentId, departmentId },
-        }),
+      send(() =>
+        change(
+          callApi('DELETE /api/qualifications/agents/:agentId/overrides/:departmentId', {
+            params: { agentId, departmentId },
+          }),
+        ),
       );
     };
     if (overrideOf(departmentId) !== undefined)
-      return (
-        <Button size="small" onClick={end}>
-          {t('override.end')}
-        </Button>
-      );
+      return <SmallButton onClick={end}>{t('override.end')}</SmallButton>;
     return isBarred ? (
-      <Button size="small" onClick={() => setOverridden(departmentId)}>
-        {t('override.grant')}
-      </Button>
+      <SmallButton onClick={() => setOverridden(departmentId)}>{t('override.grant')}</SmallButton>
     ) : null;
   };
-  const columns = [
-    column<QueueStanding>(t('qualifications.queue'), ({ departmentId }) =>
-      departmentName(directory, departmentId, language),
-    ),
-    column<QueueStanding>(t('qualifications.routing'), ({ isBarred, exemption }) => (
+  const columns: Column<QueueStanding>[] = [
+    column(t('qualifications.queue'), ({ departmentId }) => department(departmentId)),
+    column(t('qualifications.routing'), ({ isBarred, exemption }) => (
       <Tag color={isBarred ? 'red' : exemption === null ? 'green' : 'gold'}>
         {t(isBarred ? 'qualifications.barred' : 'qualifications.eligible')}
       </Tag>
     )),
-    column<QueueStanding>(t('qualifications.why'), (queue) => {
+    column(t('qualifications.why'), (queue) => {
       const override = overrideOf(queue.departmentId);
       return (
         <Flex justify="space-between" gap={8}>
@@ -79,13 +78,11 @@ function Queues({ agent }: DetailProps): ReactNode {
   ];
   return (
     <Card size="small" title={t('qualifications.queues')}>
-      <Table
-        size="small"
+      <DataTable
         rowKey="departmentId"
-        pagination={false}
         columns={columns}
-        dataSource={queues}
-        locale={{ emptyText: t('qualifications.noQueues') }}
+        rows={queues}
+        emptyText={t('qualifications.noQueues')}
       />
       {overridden === undefined ? null : (
         <OverrideDialog agentId={agentId} departmentId={overridden} close={() => setOverridden(undefined)} />
@@ -96,43 +93,30 @@ function Queues({ agent }: DetailProps): ReactNode {
 
 function Licences({ agent: { agentId, licences }, overview }: DetailProps): ReactNode {
   const t = useTexts();
-  const [isUploading, setUploading] = useState(false);
   const [openedId, setOpenedId] = useState<string>();
   const opened = licences.find(({ licenceId }) => licenceId === openedId);
-  const columns = [
-    column<LicenceView>(t('licence.number'), ({ licenceId, number }) => (
-      <Button
-        size="small"
-        aria-label={`${t('licence.title')} ${number}`}
-        onClick={() => setOpenedId(licenceId)}
-      >
+  const columns: Column<LicenceView>[] = [
+    column(t('licence.number'), ({ licenceId, number }) => (
+      <SmallButton aria-label={`${t('licence.title')} ${number}`} onClick={() => setOpenedId(licenceId)}>
         {number}
-      </Button>
+      </SmallButton>
     )),
-    column<LicenceView>(t('licence.scope'), ({ scope }) => t(`licenceScope.${scope}`)),
-    column<LicenceView>(t('licence.expiresOn'), ({ expiresOn }) => expiresOn),
-    column<LicenceView>(t('licence.state'), (licence) => (
+    column(t('licence.scope'), ({ scope }) => t(`licenceScope.${scope}`)),
+    column(t('licence.expiresOn'), 'expiresOn'),
+    column(t('licence.state'), (licence) => (
       <>
         <LicenceTag licence={licence} /> <span className="hint">{licence.comment}</span>
       </>
     )),
   ];
   const upload = (
-    <Button size="small" type="primary" icon={<UploadOutlined />} onClick={() => setUploading(true)}>
-      {t('licence.upload')}
-    </Button>
+    <DialogButton size="small" type="primary" icon={<UploadOutlined />} label={t('licence.upload')}>
+      {(close) => <UploadDialog agentId={agentId} close={close} />}
+    </DialogButton>
   );
   return (
     <Card size="small" title={t('licence.title')} extra={upload}>
-      <Table
-        size="small"
-        rowKey="licenceId"
-        pagination={false}
-        columns={columns}
-        dataSource={licences}
-        locale={{ emptyText: t('licence.none') }}
-      />
-      {isUploading ? <UploadDialog agentId={agentId} close={() => setUploading(false)} /> : null}
+      <DataTable rowKey="licenceId" columns={columns} rows={licences} emptyText={t('licence.none')} />
       {opened === undefined ? null : (
         <ReviewDialog
           agentId={agentId}
@@ -148,34 +132,32 @@ function Licences({ agent: { agentId, licences }, overview }: DetailProps): Reac
 function Attempts({ agent: { agentId, isOwn }, overview }: DetailProps): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const act = useAction();
-  const query = useQuery({
-    queryKey: ['qualifications', 'attempts', agentId],
-    queryFn: () => callApi('GET /api/qualifications/agents/:agentId/attempts', { params: { agentId } }),
-  });
+  const change = useChange();
+  const { send } = useAction();
+  const query = useApi('GET /api/qualifications/agents/:agentId/attempts', { params: { agentId } });
   const withdraw = (attemptId: string): void => {
-    act(
-      callApi('DELETE /api/qualifications/agents/:agentId/attempts/:attemptId', {
-        params: { agentId, attemptId },
-      }),
+    send(() =>
+      change(
+        callApi('DELETE /api/qualifications/agents/:agentId/attempts/:attemptId', {
+          params: { agentId, attemptId },
+        }),
+      ),
     );
   };
-  const columns = [
-    column<Attempt>(t('course.date'), ({ wallMs }) => dateText(wallMs, settings.zone)),
-    column<Attempt>(
+  const columns: Column<Attempt>[] = [
+    column(t('course.date'), ({ wallMs }) => dateText(wallMs, settings.zone)),
+    column(
       t('course.title'),
       ({ courseId }) => overview.courses.find((one) => one.courseId === courseId)?.title,
     ),
-    column<Attempt>(t('course.result'), ({ attemptId, percent, isPassed, recordedBy }) => {
+    column(t('course.result'), ({ attemptId, percent, isPassed, recordedBy }) => {
       if (percent !== null) return t(isPassed ? 'course.passed' : 'course.failed', { percent });
       if (!isPassed) return t('course.withdrawn');
       return (
         <Flex justify="space-between" gap={8}>
           {t('course.recordedBy', { name: recordedBy })}
           {isOwn ? null : (
-            <Button size="small" onClick={() => withdraw(attemptId)}>
-              {t('course.withdraw')}
-            </Button>
+            <SmallButton onClick={() => withdraw(attemptId)}>{t('course.withdraw')}</SmallButton>
           )}
         </Flex>
       );
@@ -183,23 +165,15 @@ function Attempts({ agent: { agentId, isOwn }, overview }: DetailProps): ReactNo
   ];
   return (
     <QueryResult query={query} isEmpty={({ length }) => length === 0}>
-      {(attempts) => (
-        <Table
-          size="small"
-          rowKey="attemptId"
-          pagination={{ hideOnSinglePage: true, showSizeChanger: false }}
-          columns={columns}
-          dataSource={attempts}
-        />
-      )}
+      {(attempts) => <DataTable rowKey="attemptId" pageSize={10} columns={columns} rows={attempts} />}
     </QueryResult>
   );
 }
 
 function Courses({ agent, overview }: DetailProps): ReactNode {
   const { agentId, isOwn, queues, completions } = agent;
-  const { t, language } = useI18n();
-  const { directory, settings } = useSite();
+  const { t, department } = useTranslator();
+  const { settings } = useSite();
   const [openedId, setOpenedId] = useState<string>();
   const close = (): void => setOpenedId(undefined);
   const ownRules = overview.rules.filter((rule) =>
@@ -218,24 +192,20 @@ function Courses({ agent, overview }: DetailProps): ReactNode {
     );
   };
   const label = t(isOwn ? 'course.take' : 'course.record');
-  const columns = [
-    column<Course>(t('course.title'), ({ title }) => title),
-    column<Course>(t('course.requiredBy'), ({ courseId }) =>
+  const columns: Column<Course>[] = [
+    column(t('course.title'), 'title'),
+    column(t('course.requiredBy'), ({ courseId }) =>
       ownRules
         .filter(({ courseIds }) => courseIds.includes(courseId))
-        .map(({ departmentId }) => departmentName(directory, departmentId, language))
+        .map(({ departmentId }) => department(departmentId))
         .join(' · '),
     ),
-    column<Course>(t('licence.state'), (course) => (
+    column(t('licence.state'), (course) => (
       <Flex justify="space-between" align="center" gap={8}>
         {state(course)}
-        <Button
-          size="small"
-          aria-label={`${label} ${course.title}`}
-          onClick={() => setOpenedId(course.courseId)}
-        >
+        <SmallButton aria-label={`${label} ${course.title}`} onClick={() => setOpenedId(course.courseId)}>
           {label}
-        </Button>
+        </SmallButton>
       </Flex>
     )),
   ];
@@ -246,13 +216,11 @@ function Courses({ agent, overview }: DetailProps): ReactNode {
   };
   return (
     <Card size="small" title={t('qualifications.courses')}>
-      <Table
-        size="small"
+      <DataTable
         rowKey="courseId"
-        pagination={false}
         columns={columns}
-        dataSource={overview.courses.filter(({ isArchived }) => !isArchived)}
-        locale={{ emptyText: t('course.none') }}
+        rows={overview.courses.filter(({ isArchived }) => !isArchived)}
+        emptyText={t('course.none')}
       />
       <Collapse ghost size="small" items={[history]} />
       {openedId === undefined ? null : isOwn ? (

@@ -1,14 +1,23 @@
 /** Dialogs for taking, editing and recording a course. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Checkbox, Form, Input, InputNumber, Modal, Radio } from 'antd';
+import { Alert, Button, Form, Input, Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import {
+  CheckboxField,
+  Field,
+  IntegerField,
+  RadioField,
+  TextAreaField,
+  TextField,
+} from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { CourseView } from '../api.ts';
 import { ConfirmField, useChange } from './parts.tsx';
@@ -43,10 +52,7 @@ export function WithCourse(props: {
   readonly children: (course: CourseView) => ReactNode;
 }): ReactNode {
   const { courseId, children } = props;
-  const query = useQuery({
-    queryKey: ['course', courseId],
-    queryFn: () => callApi('GET /api/courses/:courseId', { params: { courseId } }),
-  });
+  const query = useApi('GET /api/courses/:courseId', { params: { courseId } });
   return <QueryResult query={query}>{children}</QueryResult>;
 }
 
@@ -55,7 +61,7 @@ export function QuizDialog({ courseId, course, close }: CourseProps): ReactNode 
   const t = useTexts();
   const change = useChange();
   const [form] = Form.useForm<{ answers: number[] }>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const [result, setResult] = useState<{ readonly percent: number; readonly isPassed: boolean }>();
   const submit = ({ answers }: { answers: number[] }): void => {
     setResult(undefined);
@@ -79,18 +85,15 @@ export function QuizDialog({ courseId, course, close }: CourseProps): ReactNode 
       </p>
       <Form form={form} layout="vertical" requiredMark={false} onFinish={submit}>
         {questions.map(({ text, options }, index) => (
-          <Form.Item
+          <RadioField
             key={index}
             name={['answers', index]}
             label={`${String(index + 1)}. ${text}`}
             rules={[{ required: true, message: t('course.unanswered') }]}
-          >
-            <Radio.Group
-              vertical
-              aria-label={text}
-              options={options.map((label, value) => ({ label, value }))}
-            />
-          </Form.Item>
+            vertical
+            aria-label={text}
+            options={options.map((label, value) => ({ label, value }))}
+          />
         ))}
       </Form>
       {result === undefined ? null : (
@@ -140,40 +143,33 @@ export function CourseEditor({ courseId, course, close }: CourseProps): ReactNod
       send={send}
       close={close}
     >
-      <Form.Item name="title" label={t('course.title')}>
-        <Input maxLength={120} />
-      </Form.Item>
-      <Form.Item name="material" label={t('course.material')}>
-        <Input.TextArea rows={4} maxLength={20_000} />
-      </Form.Item>
+      <TextField name="title" label={t('course.title')} maxLength={120} />
+      <TextAreaField name="material" label={t('course.material')} rows={4} maxLength={20_000} />
       <div className="form-row">
-        <Form.Item name="validDays" label={t('course.validDays')} extra={t('course.validDaysHelp')}>
-          <InputNumber min={1} precision={0} />
-        </Form.Item>
-        <Form.Item name="passPercent" label={t('course.passPercent')}>
-          <InputNumber min={1} max={100} precision={0} />
-        </Form.Item>
+        <IntegerField
+          name="validDays"
+          label={t('course.validDays')}
+          extra={t('course.validDaysHelp')}
+          min={1}
+        />
+        <IntegerField name="passPercent" label={t('course.passPercent')} min={1} max={100} />
       </div>
       <p className="hint">{t('course.questionsHelp')}</p>
       <FormRows name="questions" add="course.addQuestion" fresh={{ text: '', options: '', answer: 1 }}>
         {(row) => (
           <>
-            <Form.Item name={[row, 'text']} label={t('course.question')} className="form-days">
+            <Field name={[row, 'text']} label={t('course.question')} className="form-days">
               <Input.TextArea rows={3} maxLength={500} />
-            </Form.Item>
-            <Form.Item name={[row, 'options']} label={t('course.options')} className="form-days">
+            </Field>
+            <Field name={[row, 'options']} label={t('course.options')} className="form-days">
               <Input.TextArea rows={3} />
-            </Form.Item>
-            <Form.Item name={[row, 'answer']} label={t('course.answer')}>
-              <InputNumber min={1} max={6} precision={0} />
-            </Form.Item>
+            </Field>
+            <IntegerField name={[row, 'answer']} label={t('course.answer')} min={1} max={6} />
           </>
         )}
       </FormRows>
       <div hidden={revision === 0}>
-        <Form.Item name="isArchived" valuePropName="checked">
-          <Checkbox>{t('course.archive')}</Checkbox>
-        </Form.Item>
+        <CheckboxField name="isArchived" label={t('course.archive')} />
         <ConfirmField />
       </div>
     </FormFrame>
@@ -199,9 +195,7 @@ export function CompletionDialog(props: DialogProps & { readonly agentId: string
       }
       close={close}
     >
-      <Form.Item name="completedOn" label={t('course.completedOn')}>
-        <Input type="date" />
-      </Form.Item>
+      <TextField name="completedOn" label={t('course.completedOn')} type="date" />
     </FormFrame>
   );
 }

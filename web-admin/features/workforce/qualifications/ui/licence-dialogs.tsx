@@ -1,18 +1,24 @@
 /** Dialogs for uploading and reviewing a licence, and for granting an override. */
 import { DownloadOutlined, UploadOutlined } from '@ant-design/icons';
-import { Alert, Button, Descriptions, Form, Input, InputNumber, Modal, Radio, Space, Upload } from 'antd';
+import { Alert, Button, Form, Modal, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
   LICENCE_SCOPES,
   OVERRIDE_HOURS_MAX,
   type LicenceScope,
 } from '#firmware-config/schema/qualifications.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download, urlOf } from '#web-admin/ui/api.ts';
 import { dateText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { Field, IntegerField, RadioField, TextField } from '#web-admin/ui/fields.tsx';
+import { FileButton } from '#web-admin/ui/file-button.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { FactList } from '#web-admin/ui/layout.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ATTACHMENT_BYTES_MAX } from '../../../patients/tickets/model/attachment-types.ts';
 import type { LicenceView } from '../api.ts';
 import { FILE_FIX } from '../model/fixes-zh.ts';
@@ -37,16 +43,12 @@ function FileField(props: { readonly value?: File; readonly onChange?: (file: Fi
   const t = useTexts();
   return (
     <Space>
-      <Upload
+      <FileButton
+        icon={<UploadOutlined />}
+        label={t('licence.choose')}
         accept=".pdf,.jpg,.jpeg,.png"
-        showUploadList={false}
-        beforeUpload={(file) => {
-          props.onChange?.(file);
-          return false;
-        }}
-      >
-        <Button icon={<UploadOutlined />}>{t('licence.choose')}</Button>
-      </Upload>
+        onFile={(file) => props.onChange?.(file)}
+      />
       {props.value?.name}
     </Space>
   );
@@ -74,28 +76,27 @@ export function UploadDialog({ agentId, close }: DialogProps): ReactNode {
       send={send}
       close={close}
     >
-      <Form.Item
+      <Field
         name="base64"
         label={t('licence.file')}
         extra={t('licence.fileHelp')}
         rules={[{ validator: checkFile }]}
       >
         <FileField />
-      </Form.Item>
-      <Form.Item name="number" label={t('licence.number')}>
-        <Input maxLength={40} autoComplete="off" />
-      </Form.Item>
-      <Form.Item name="scope" label={t('licence.scope')}>
-        <Radio.Group
-          options={LICENCE_SCOPES.map((value) => ({ value, label: t(`licenceScope.${value}`) }))}
-        />
-      </Form.Item>
-      <Form.Item name="expiresOn" label={t('licence.expiresOn')} extra={t('licence.expiresOnHelp')}>
-        <Input type="date" />
-      </Form.Item>
-      <Form.Item name="mobile" label={t('licence.mobile')}>
-        <Input inputMode="tel" autoComplete="off" />
-      </Form.Item>
+      </Field>
+      <TextField name="number" label={t('licence.number')} maxLength={40} autoComplete="off" />
+      <RadioField
+        name="scope"
+        label={t('licence.scope')}
+        options={codeOptions(t, 'licenceScope', LICENCE_SCOPES)}
+      />
+      <TextField
+        name="expiresOn"
+        label={t('licence.expiresOn')}
+        extra={t('licence.expiresOnHelp')}
+        type="date"
+      />
+      <TextField name="mobile" label={t('licence.mobile')} inputMode="tel" autoComplete="off" />
     </FormFrame>
   );
 }
@@ -107,13 +108,13 @@ function LicenceFacts({
   readonly agentId: string;
   readonly licence: LicenceView;
 }): ReactNode {
-  const t = useTexts();
-  const { directory, settings } = useSite();
+  const { t, agent } = useTranslator();
+  const { settings } = useSite();
   const { decidedBy, registryResult, registryWallMs, recheckWallMs } = licence;
   const dateOf = (wallMs: number | null): string | null =>
     wallMs === null ? null : dateText(wallMs, settings.zone);
   const facts: readonly (readonly [string, ReactNode])[] = [
-    [t('records.agent'), `${agentName(directory, agentId)} · ${agentId}`],
+    [t('records.agent'), `${agent(agentId)} · ${agentId}`],
     [t('licence.state'), <LicenceTag key="state" licence={licence} />],
     [t('licence.number'), licence.number],
     [t('licence.scope'), t(`licenceScope.${licence.scope}`)],
@@ -131,7 +132,7 @@ function LicenceFacts({
   const items = facts.flatMap(([label, children]) =>
     children === null ? [] : { key: label, label, children },
   );
-  return <Descriptions size="small" column={2} className="gap-below" items={items} />;
+  return <FactList column={2} className="gap-below" items={items} />;
 }
 
 export function ReviewDialog(
@@ -143,7 +144,7 @@ export function ReviewDialog(
   const isVerifier = hasRole(useSite().account, ...VERIFIERS) && state !== 'replaced' && state !== 'rejected';
   const change = useChange();
   const [form] = Form.useForm<{ comment: string }>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const [problem, setProblem] = useState('');
   const params = { licenceId };
   const decide = (action: 'verify' | 'reject' | 'revoke') => () => {
@@ -158,10 +159,7 @@ export function ReviewDialog(
   };
   const save = (): void => {
     const name = `licence-${agentId}.${fileType.replace(/.*\//, '')}`;
-    send(
-      () => download('GET /api/licences/:licenceId/file', { params }, name),
-      () => undefined,
-    );
+    send(() => download('GET /api/licences/:licenceId/file', { params }, name));
   };
   const refusal = state === 'pending' ? 'reject' : 'revoke';
   const footer = (
@@ -198,13 +196,12 @@ export function ReviewDialog(
       ) : null}
       <Form form={form} layout="vertical" initialValues={{ comment: '' }}>
         {isVerifier ? (
-          <Form.Item
+          <TextField
             name="comment"
             label={t('licence.comment')}
             extra={t(mayVerify ? 'licence.reviewHelp' : 'error.QUALIFICATION_SECOND_PERSON')}
-          >
-            <Input maxLength={500} />
-          </Form.Item>
+            maxLength={500}
+          />
         ) : null}
       </Form>
       {problem === '' ? null : (
@@ -220,8 +217,7 @@ export function OverrideDialog({
   departmentId,
   close,
 }: DialogProps & { readonly departmentId: string }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, agent, department } = useTranslator();
   const change = useChange();
   const params = { agentId, departmentId };
   return (
@@ -235,16 +231,12 @@ export function OverrideDialog({
     >
       <p>
         {t('override.help', {
-          name: agentName(directory, agentId),
-          department: departmentName(directory, departmentId, language),
+          name: agent(agentId),
+          department: department(departmentId),
         })}
       </p>
-      <Form.Item name="hours" label={t('override.hours')}>
-        <InputNumber min={1} max={OVERRIDE_HOURS_MAX} precision={0} />
-      </Form.Item>
-      <Form.Item name="reason" label={t('override.reason')}>
-        <Input maxLength={500} />
-      </Form.Item>
+      <IntegerField name="hours" label={t('override.hours')} min={1} max={OVERRIDE_HOURS_MAX} />
+      <TextField name="reason" label={t('override.reason')} maxLength={500} />
     </FormFrame>
   );
 }

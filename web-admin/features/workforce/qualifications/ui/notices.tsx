@@ -1,14 +1,15 @@
 /** Tells an agent, on every page, and the supervisor, in the console, why calls have stopped or soon will. */
-import { useQuery, keepPreviousData } from '@tanstack/react-query';
-import { Button, Tag } from 'antd';
+import { keepPreviousData } from '@tanstack/react-query';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
 import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { dateText, timeText } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { dateText } from '#web-admin/ui/clock.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Notice, QueueStanding } from '../api.ts';
 import { QUALIFICATION_READERS } from '../model/roles.ts';
 
@@ -26,9 +27,8 @@ export function useNotices(isEnabled: boolean, agentId?: string): readonly Notic
       .map((seat) => [seat.agentId, seat.barredDepartmentIds].join())
       .join(),
   );
-  const { data } = useQuery({
+  const { data } = useApi('GET /api/qualifications/notices', {
     queryKey: ['qualifications', 'notices', barred],
-    queryFn: () => callApi('GET /api/qualifications/notices'),
     enabled: isEnabled,
     placeholderData: keepPreviousData,
     refetchInterval: REFRESH_MS,
@@ -38,14 +38,12 @@ export function useNotices(isEnabled: boolean, agentId?: string): readonly Notic
 
 /** Returns a function that words what an agent lacks for a queue, and any exemption. */
 export function useReasons(): (queue: QueueStanding) => string {
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const { zone } = useSite().settings;
   return ({ gaps, exemption, exemptUntilWallMs: untilWallMs }) => {
     const reasons = gaps.map(({ reason, course }) => t(`gap.${reason}`, { course }));
     if (untilWallMs !== null && exemption === 'override')
-      reasons.push(
-        t('qualifications.overrideUntil', { time: timeText(untilWallMs, zone, true).slice(0, -3) }),
-      );
+      reasons.push(t('qualifications.overrideUntil', { time: dateTime(untilWallMs).slice(0, -3) }));
     if (untilWallMs !== null && exemption === 'transition')
       reasons.push(t('qualifications.transitionUntil', { date: dateText(untilWallMs - 1, zone) }));
     return reasons.join(t('qualifications.separator'));
@@ -54,8 +52,7 @@ export function useReasons(): (queue: QueueStanding) => string {
 
 /** One tag for each queue whose requirements the agent does not meet. */
 export function GapTags({ queues }: { readonly queues: readonly QueueStanding[] }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const reasonsOf = useReasons();
   return queues
     .filter(({ gaps }) => gaps.length > 0)
@@ -63,7 +60,7 @@ export function GapTags({ queues }: { readonly queues: readonly QueueStanding[] 
       <div key={queue.departmentId}>
         <Tag color={queue.isBarred ? 'red' : 'gold'} style={{ whiteSpace: 'normal' }}>
           {t(queue.isBarred ? 'qualifications.barredTag' : 'qualifications.exemptTag', {
-            department: departmentName(directory, queue.departmentId, language),
+            department: department(queue.departmentId),
             reasons: reasonsOf(queue),
           })}
         </Tag>
@@ -73,7 +70,7 @@ export function GapTags({ queues }: { readonly queues: readonly QueueStanding[] 
 
 /** A reminder can be dismissed until its next stage. A notice that calls have stopped cannot. */
 export function QualificationStrip(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { account, directory } = useSite();
   const reasonsOf = useReasons();
   const agentId = findAgent(directory, account.name)?.id;
@@ -86,7 +83,7 @@ export function QualificationStrip(): ReactNode {
   const { queues = [], expiring = [] } = notices.find(({ isOwn }) => isOwn) ?? {};
   const describe = (queue: QueueStanding): string =>
     t(queue.isBarred ? 'qualifications.barredStrip' : 'qualifications.exemptStrip', {
-      department: departmentName(directory, queue.departmentId, language),
+      department: department(queue.departmentId),
       reasons: reasonsOf(queue),
     });
   const isBarred = queues.some((queue) => queue.isBarred);
@@ -108,14 +105,8 @@ export function QualificationStrip(): ReactNode {
           t('qualifications.expiringStrip', { date: expiresOn, days: daysLeft }),
         ),
       ].join(' ')}{' '}
-      <Button size="small" href="#/qualifications">
-        {t('nav.qualifications')}
-      </Button>{' '}
-      {isBarred ? null : (
-        <Button size="small" onClick={dismiss}>
-          {t('qualifications.dismiss')}
-        </Button>
-      )}
+      <SmallButton href="#/qualifications">{t('nav.qualifications')}</SmallButton>{' '}
+      {isBarred ? null : <SmallButton onClick={dismiss}>{t('qualifications.dismiss')}</SmallButton>}
     </div>
   );
 }

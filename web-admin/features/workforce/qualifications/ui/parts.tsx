@@ -1,41 +1,23 @@
 /** Queries, tags and fields that the views of licences and training share. */
-import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
-import { App, Checkbox, Form, Tag } from 'antd';
+import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import type { LicenceView, Overview } from '../api.ts';
 
 const REFRESH_MS = 30_000;
 
 export function useOverview(): UseQueryResult<Overview> {
-  return useQuery({
-    queryKey: ['qualifications', 'overview'],
-    queryFn: () => callApi('GET /api/qualifications'),
-    refetchInterval: REFRESH_MS,
-  });
+  return useApi('GET /api/qualifications', { refetchInterval: REFRESH_MS });
 }
 
 /** Returns a function that sends a change and then reloads the views, also after a conflict. */
 export function useChange(): <T>(request: Promise<T>) => Promise<T> {
   const client = useQueryClient();
   return (request) => request.finally(() => client.invalidateQueries({ queryKey: ['qualifications'] }));
-}
-
-/** Like `useChange`, for a button outside a form. An error is shown as a message. */
-export function useAction(): (request: Promise<unknown>) => void {
-  const t = useTexts();
-  const change = useChange();
-  const { message } = App.useApp();
-  return (request) => {
-    change(request).catch((error: unknown) => void message.error(errorText(t, error)));
-  };
-}
-
-export function column<Row>(title: string, render: (row: Row) => ReactNode) {
-  return { title, key: title, render: (_: unknown, row: Row) => render(row) };
 }
 
 export function isExpiring({ state, daysLeft }: LicenceView): boolean {
@@ -56,9 +38,5 @@ export function LicenceTag({ licence }: { readonly licence: LicenceView }): Reac
 
 export function ConfirmField(): ReactNode {
   const t = useTexts();
-  return (
-    <Form.Item name="isConfirmed" valuePropName="checked">
-      <Checkbox>{t('qualifications.confirm')}</Checkbox>
-    </Form.Item>
-  );
+  return <CheckboxField name="isConfirmed" label={t('qualifications.confirm')} />;
 }

@@ -1,16 +1,20 @@
 /** Page for licences and training. An agent sees the own records; a verifier sees the agents, queues and courses. */
 import { PlusOutlined } from '@ant-design/icons';
-import { Alert, Button, Drawer, Empty, Segmented, Table, Tabs, Tag } from 'antd';
+import { Alert, Button, Drawer, Empty, Segmented, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AgentView, Overview } from '../api.ts';
 import { POLICY_EDITORS, VERIFIERS } from '../model/roles.ts';
 import { AgentDetail } from './agent-detail.tsx';
 import { CourseEditor, NEW_COURSE, WithCourse } from './course-dialogs.tsx';
 import { GapTags } from './notices.tsx';
-import { column, isExpiring, LicenceTag, useOverview } from './parts.tsx';
+import { isExpiring, LicenceTag, useOverview } from './parts.tsx';
 import './qualifications.css';
 import { PolicyDialog, RegistryDialog, RuleDialog } from './setting-dialogs.tsx';
 
@@ -20,8 +24,6 @@ interface TabProps {
 
 type Rule = Overview['rules'][number];
 type Course = Overview['courses'][number];
-
-const PAGINATION = { pageSize: 50, hideOnSinglePage: true, showSizeChanger: false };
 const FILTERS = {
   all: () => true,
   toVerify: ({ licences }) => licences.some(({ state, isRecheckDue }) => state === 'pending' || isRecheckDue),
@@ -31,19 +33,18 @@ const FILTERS = {
 type Filter = keyof typeof FILTERS;
 
 function Agents({ overview }: TabProps): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, agent, department } = useTranslator();
   const [filter, setFilter] = useState<Filter>('all');
   const [openedId, setOpenedId] = useState<string>();
   const opened = overview.agents.find(({ agentId }) => agentId === openedId);
   const matching = (name: Filter): AgentView[] => overview.agents.filter(FILTERS[name]);
-  const columns = [
-    column<AgentView>(t('records.agent'), ({ agentId }) => (
+  const columns: Column<AgentView>[] = [
+    column(t('records.agent'), ({ agentId }) => (
       <span className="qualification-line">
-        {agentName(directory, agentId)} <span className="hint">{agentId}</span>
+        {agent(agentId)} <span className="hint">{agentId}</span>
       </span>
     )),
-    column<AgentView>(t('licence.title'), ({ licences }) =>
+    column(t('licence.title'), ({ licences }) =>
       licences
         .filter(({ state }) => state !== 'replaced')
         .map((licence) => (
@@ -53,23 +54,19 @@ function Agents({ overview }: TabProps): ReactNode {
           </div>
         )),
     ),
-    column<AgentView>(t('qualifications.queues'), ({ queues }) => (
+    column(t('qualifications.queues'), ({ queues }) => (
       <>
         {queues
           .filter(({ gaps }) => gaps.length === 0)
-          .map(({ departmentId }) => departmentName(directory, departmentId, language))
+          .map(({ departmentId }) => department(departmentId))
           .join(' · ')}
         <GapTags queues={queues} />
       </>
     )),
-    column<AgentView>(t('console.actions'), ({ agentId }) => (
-      <Button
-        size="small"
-        aria-label={`${t('qualifications.open')} ${agentId}`}
-        onClick={() => setOpenedId(agentId)}
-      >
+    column(t('console.actions'), ({ agentId }) => (
+      <SmallButton aria-label={`${t('qualifications.open')} ${agentId}`} onClick={() => setOpenedId(agentId)}>
         {t('qualifications.open')}
-      </Button>
+      </SmallButton>
     )),
   ];
   const options = (Object.keys(FILTERS) as Filter[]).map((value) => ({
@@ -85,19 +82,18 @@ function Agents({ overview }: TabProps): ReactNode {
         value={filter}
         onChange={setFilter}
       />
-      <Table
-        size="small"
+      <DataTable
         rowKey="agentId"
-        pagination={PAGINATION}
+        pageSize={50}
         columns={columns}
-        dataSource={matching(filter)}
-        locale={{ emptyText: t('qualifications.noAgents') }}
+        rows={matching(filter)}
+        emptyText={t('qualifications.noAgents')}
       />
       {opened === undefined ? null : (
         <Drawer
           open
           size={820}
-          title={`${agentName(directory, opened.agentId)} · ${opened.agentId}`}
+          title={`${agent(opened.agentId)} · ${opened.agentId}`}
           onClose={() => setOpenedId(undefined)}
         >
           <AgentDetail agent={opened} overview={overview} />
@@ -108,51 +104,43 @@ function Agents({ overview }: TabProps): ReactNode {
 }
 
 function Queues({ overview }: TabProps): ReactNode {
-  const { t, language } = useI18n();
-  const { account, directory } = useSite();
+  const { t, department } = useTranslator();
   const [edited, setEdited] = useState<Rule>();
-  const mayEdit = hasRole(account, ...POLICY_EDITORS);
-  const nameOf = ({ departmentId }: Rule): string => departmentName(directory, departmentId, language);
-  const columns = [
+  const mayEdit = useHasRole(...POLICY_EDITORS);
+  const nameOf = ({ departmentId }: Rule): string => department(departmentId);
+  const columns: Column<Rule>[] = [
     column(t('qualifications.queue'), nameOf),
-    column<Rule>(t('licence.title'), ({ isClinical, scopes }) => {
+    column(t('licence.title'), ({ isClinical, scopes }) => {
       if (!isClinical) return <span className="hint">{t('qualifications.notRequired')}</span>;
       return scopes.length === 0
         ? t('qualifications.anyScope')
         : scopes.map((scope) => t(`licenceScope.${scope}`)).join(' / ');
     }),
-    column<Rule>(t('qualifications.requiredCourses'), ({ courseIds }) =>
+    column(t('qualifications.requiredCourses'), ({ courseIds }) =>
       overview.courses.flatMap(({ courseId, title }) =>
         courseIds.includes(courseId) ? <div key={courseId}>{title}</div> : [],
       ),
     ),
-    column<Rule>(t('qualifications.qualifiedAgents'), ({ departmentId }) => {
+    column(t('qualifications.qualifiedAgents'), ({ departmentId }) => {
       const members = overview.agents.flatMap(({ queues }) =>
         queues.filter((queue) => queue.departmentId === departmentId),
       );
       return `${String(members.filter(({ gaps }) => gaps.length === 0).length)} / ${String(members.length)}`;
     }),
-    column<Rule>(t('console.actions'), (rule) => (
-      <Button
-        size="small"
+    column(t('console.actions'), (rule) => (
+      <SmallButton
         disabled={!mayEdit}
         aria-label={`${t('qualifications.edit')} ${nameOf(rule)}`}
         onClick={() => setEdited(rule)}
       >
         {t('qualifications.edit')}
-      </Button>
+      </SmallButton>
     )),
   ];
   return (
     <>
       <p className="hint">{t('qualifications.queuesHelp')}</p>
-      <Table
-        size="small"
-        rowKey="departmentId"
-        pagination={PAGINATION}
-        columns={columns}
-        dataSource={overview.rules}
-      />
+      <DataTable rowKey="departmentId" pageSize={50} columns={columns} rows={overview.rules} />
       {edited === undefined ? null : (
         <RuleDialog rule={edited} overview={overview} close={() => setEdited(undefined)} />
       )}
@@ -164,29 +152,28 @@ function Courses({ overview }: TabProps): ReactNode {
   const t = useTexts();
   const [edited, setEdited] = useState<{ readonly courseId: string; readonly isNew: boolean }>();
   const close = (): void => setEdited(undefined);
-  const columns = [
-    column<Course>(t('course.title'), ({ title, isArchived }) => (
+  const columns: Column<Course>[] = [
+    column(t('course.title'), ({ title, isArchived }) => (
       <>
         {title} {isArchived ? <Tag>{t('course.archived')}</Tag> : null}
       </>
     )),
-    column<Course>(t('course.questions'), ({ questionCount }) => questionCount),
-    column<Course>(t('course.validDays'), ({ validDays }) => validDays ?? '–'),
-    column<Course>(
+    column(t('course.questions'), 'questionCount'),
+    column(t('course.validDays'), ({ validDays }) => validDays ?? '–'),
+    column(
       t('course.completedBy'),
       ({ courseId }) =>
         overview.agents.filter(({ completions }) =>
           completions.some((one) => one.courseId === courseId && one.isValid),
         ).length,
     ),
-    column<Course>(t('console.actions'), ({ courseId, title }) => (
-      <Button
-        size="small"
+    column(t('console.actions'), ({ courseId, title }) => (
+      <SmallButton
         aria-label={`${t('qualifications.edit')} ${title}`}
         onClick={() => setEdited({ courseId, isNew: false })}
       >
         {t('qualifications.edit')}
-      </Button>
+      </SmallButton>
     )),
   ];
   return (
@@ -198,13 +185,12 @@ function Courses({ overview }: TabProps): ReactNode {
       >
         {t('course.add')}
       </Button>
-      <Table
-        size="small"
+      <DataTable
         rowKey="courseId"
-        pagination={PAGINATION}
+        pageSize={50}
         columns={columns}
-        dataSource={overview.courses}
-        locale={{ emptyText: t('course.none') }}
+        rows={overview.courses}
+        emptyText={t('course.none')}
       />
       {edited === undefined ? null : edited.isNew ? (
         <CourseEditor courseId={edited.courseId} course={NEW_COURSE} close={close} />
@@ -248,15 +234,14 @@ export default function QualificationsPage(): ReactNode {
   const close = (): void => setDialog(undefined);
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.qualifications')}</h1>
+      <PageHead title={t('nav.qualifications')}>
         {hasRole(account, ...POLICY_EDITORS) ? (
           <span className="row-acts">
             <Button onClick={() => setDialog('policy')}>{t('qualifications.policy')}</Button>
             <Button onClick={() => setDialog('registry')}>{t('licence.registry')}</Button>
           </span>
         ) : null}
-      </div>
+      </PageHead>
       {dialog === 'registry' ? <RegistryDialog close={close} /> : null}
       <QueryResult query={query}>
         {(overview) => (

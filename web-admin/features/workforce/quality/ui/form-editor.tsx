@@ -1,13 +1,15 @@
 /** Edits the review form of a department. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Checkbox, Form, Input, InputNumber, Select } from 'antd';
+import { Checkbox, Form, InputNumber, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse, Body } from '#web-admin/http/contract.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { Field, IntegerField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useOwnDepartments } from './parts.tsx';
 
 type Values = Omit<Body<'POST /api/quality/forms/:department'>, 'revision'>;
@@ -19,10 +21,8 @@ function Editor(props: {
 }): ReactNode {
   const { department, stored, reload } = props;
   const t = useTexts();
-  const { message } = App.useApp();
   const [form] = Form.useForm<Values>();
-  const { isBusy, notice, send } = useSubmission(form);
-  const needed = [{ required: true, message: t('login.needed') }];
+  const { isBusy, notice, send } = useSubmission({ form });
   const save = (values: Values): void =>
     send(
       () =>
@@ -30,7 +30,7 @@ function Editor(props: {
           params: { department },
           body: { ...values, revision: stored.revision },
         }).then(reload),
-      () => void message.success(t('quality.formSaved')),
+      t('quality.formSaved'),
     );
   return (
     <Form
@@ -44,33 +44,39 @@ function Editor(props: {
       <FormRows name="criteria" add="quality.addCriterion" fresh={{ weight: 10, isCritical: false }}>
         {(name) => (
           <>
-            <Form.Item name={[name, 'names', 'zh']} rules={needed}>
-              <Input maxLength={64} aria-label={t('rule.nameZh')} placeholder={t('rule.nameZh')} />
-            </Form.Item>
-            <Form.Item name={[name, 'names', 'en']} rules={needed}>
-              <Input maxLength={64} aria-label={t('rule.nameEn')} placeholder={t('rule.nameEn')} />
-            </Form.Item>
-            <Form.Item
-              name={[name, 'weight']}
-              label={t('quality.weight')}
-              rules={needed}
-              className="quality-narrow"
-            >
+            <TextField
+              name={[name, 'names', 'zh']}
+              required
+              maxLength={64}
+              aria-label={t('rule.nameZh')}
+              placeholder={t('rule.nameZh')}
+            />
+            <TextField
+              name={[name, 'names', 'en']}
+              required
+              maxLength={64}
+              aria-label={t('rule.nameEn')}
+              placeholder={t('rule.nameEn')}
+            />
+            <Field name={[name, 'weight']} label={t('quality.weight')} required className="quality-narrow">
               <InputNumber min={1} max={100} precision={0} />
-            </Form.Item>
-            <Form.Item name={[name, 'isCritical']} valuePropName="checked" className="quality-narrow">
+            </Field>
+            <Field name={[name, 'isCritical']} valuePropName="checked" className="quality-narrow">
               <Checkbox>{t('quality.critical')}</Checkbox>
-            </Form.Item>
+            </Field>
           </>
         )}
       </FormRows>
-      <Form.Item name="passMark" label={t('quality.passMark')} extra={t('quality.scoreHelp')} rules={needed}>
-        <InputNumber min={1} max={100} precision={0} />
-      </Form.Item>
+      <IntegerField
+        name="passMark"
+        label={t('quality.passMark')}
+        extra={t('quality.scoreHelp')}
+        required
+        min={1}
+        max={100}
+      />
       <div className="footer-notice">{notice}</div>
-      <Button type="primary" htmlType="submit" loading={isBusy}>
-        {t('common.save')}
-      </Button>
+      <SubmitButton loading={isBusy}>{t('common.save')}</SubmitButton>
     </Form>
   );
 }
@@ -79,10 +85,7 @@ export function FormEditor(): ReactNode {
   const t = useTexts();
   const departments = useOwnDepartments();
   const [department, setDepartment] = useState(departments[0]?.value ?? '');
-  const query = useQuery({
-    queryKey: ['review-form', department],
-    queryFn: () => callApi('GET /api/quality/forms/:department', { params: { department } }),
-  });
+  const query = useApi('GET /api/quality/forms/:department', { params: { department } });
   return (
     <>
       <div className="gap-below">

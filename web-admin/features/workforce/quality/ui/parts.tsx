@@ -1,29 +1,25 @@
 /** Small components that the quality pages share. */
-import { Tag, type TableColumnType } from 'antd';
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { column, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ReviewSummary } from '../api.ts';
 
-export function column<Row>(title: string, render: (row: Row) => ReactNode): TableColumnType<Row> {
-  return { title, key: title, render: (_: unknown, row: Row) => render(row) };
-}
-
 /** The columns that identify a reviewed call. The first links to the review. */
-export function useCallColumns<Row extends ReviewSummary>(): TableColumnType<Row>[] {
-  const { t, language } = useI18n();
-  const { directory, settings } = useSite();
+export function useCallColumns<Row extends ReviewSummary>(): Column<Row>[] {
+  const { t, dateTime, agent, department } = useTranslator();
   return [
-    column<Row>(t('records.opened'), ({ callId, callWallMs }) => (
-      <a href={`#/quality/${encodeURIComponent(callId)}`}>{timeText(callWallMs, settings.zone, true)}</a>
+    column(t('records.opened'), ({ callId, callWallMs }) => (
+      <a href={`#/quality/${encodeURIComponent(callId)}`}>{dateTime(callWallMs)}</a>
     )),
-    column<Row>(t('records.agent'), ({ agentId }) => agentName(directory, agentId)),
-    column<Row>(t('calls.department'), ({ departmentId }) =>
-      departmentName(directory, departmentId, language),
-    ),
-    column<Row>(t('records.talked'), ({ talkedMs }) => durationText(talkedMs)),
+    column(t('records.agent'), ({ agentId }) => agent(agentId)),
+    column(t('calls.department'), ({ departmentId }) => department(departmentId)),
+    column(t('records.talked'), ({ talkedMs }) => durationText(talkedMs)),
   ];
 }
 
@@ -43,7 +39,8 @@ export function Score({ score, passMark }: Pick<ReviewSummary, 'score' | 'passMa
 export function useOwnDepartments(): { value: string; label: string }[] {
   const { language } = useI18n();
   const { account, directory } = useSite();
-  return directory.departments
-    .filter(({ id }) => supervises(account, [id]))
-    .map(({ id, names }) => ({ value: id, label: names[language] }));
+  return namedOptions(
+    directory.departments.filter(({ id }) => supervises(account, [id])),
+    language,
+  );
 }

@@ -1,21 +1,22 @@
 /** Sampling, and the sampled calls that wait for the user's score. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Form, InputNumber, Popconfirm, Select, Table } from 'antd';
+import { App, Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { lastDays, periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { ConfirmButton, SmallButton, SubmitButton } from '#web-admin/ui/buttons.tsx';
+import { Field, IntegerField, SelectField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { CallsDialog } from '../../../recording/recordings/ui/request-forms.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
-import { column, useCallColumns, useOwnDepartments } from './parts.tsx';
+import { useCallColumns, useOwnDepartments } from './parts.tsx';
 
 type Pending = ApiResponse<'GET /api/quality/pending'>[number];
 
@@ -32,7 +33,7 @@ function SampleForm({ reload }: { readonly reload: () => void }): ReactNode {
   const { message } = App.useApp();
   const departments = useOwnDepartments();
   const [form] = Form.useForm<SampleValues>();
-  const { isBusy, notice, send } = useSubmission(form);
+  const { isBusy, notice, send } = useSubmission({ form });
   const agents = directory.agents
     .filter((agent) => supervises(account, agent.departments))
     .map(({ id, name }) => ({ value: id, label: `${name} ${id}` }));
@@ -56,37 +57,29 @@ function SampleForm({ reload }: { readonly reload: () => void }): ReactNode {
         initialValues={{ days: lastDays(7, nodeNowMs(), settings.zone), count: 5 }}
         onFinish={sample}
       >
-        <Form.Item name="days">
-          <DaysPicker />
-        </Form.Item>
-        <Form.Item name="department" label={t('calls.department')}>
-          <Select
-            allowClear
-            className="select-short"
-            popupMatchSelectWidth={false}
-            placeholder={t('quality.any')}
-            options={departments}
-          />
-        </Form.Item>
-        <Form.Item name="agent" label={t('records.agent')}>
-          <Select
-            allowClear
-            showSearch={{ optionFilterProp: 'label' }}
-            className="select-short"
-            placeholder={t('quality.any')}
-            options={agents}
-          />
-        </Form.Item>
-        <Form.Item
-          name="count"
-          label={t('quality.count')}
-          rules={[{ required: true, message: t('login.needed') }]}
-        >
-          <InputNumber min={1} max={50} precision={0} />
-        </Form.Item>
-        <Button type="primary" htmlType="submit" loading={isBusy}>
-          {t('quality.sample')}
-        </Button>
+        <Field name="days">
+          <DaysPicker aria-label={t('records.days')} />
+        </Field>
+        <SelectField
+          name="department"
+          label={t('calls.department')}
+          allowClear
+          className="select-short"
+          popupMatchSelectWidth={false}
+          placeholder={t('quality.any')}
+          options={departments}
+        />
+        <SelectField
+          name="agent"
+          label={t('records.agent')}
+          allowClear
+          showSearch={{ optionFilterProp: 'label' }}
+          className="select-short"
+          placeholder={t('quality.any')}
+          options={agents}
+        />
+        <IntegerField name="count" label={t('quality.count')} required min={1} max={50} />
+        <SubmitButton loading={isBusy}>{t('quality.sample')}</SubmitButton>
       </Form>
       {notice}
     </>
@@ -95,11 +88,8 @@ function SampleForm({ reload }: { readonly reload: () => void }): ReactNode {
 
 export function PendingReviews(): ReactNode {
   const t = useTexts();
-  const { message } = App.useApp();
-  const query = useQuery({
-    queryKey: ['pending-reviews'],
-    queryFn: () => callApi('GET /api/quality/pending'),
-  });
+  const { send } = useAction();
+  const query = useApi('GET /api/quality/pending');
   const reload = (): void => void query.refetch();
   useReloadOnChange(reload);
   const [requestedIds, setRequestedIds] = useState<string[]>();
@@ -107,28 +97,27 @@ export function PendingReviews(): ReactNode {
     .filter(({ access }) => access !== 'approved' && access !== 'pending' && access !== 'unsigned')
     .map(({ callId }) => callId);
   const skip = (callId: string): void => {
-    callApi('DELETE /api/quality/reviews/:callId', { params: { callId } }).then(
-      reload,
-      (error: unknown) => void message.error(errorText(t, error)),
-    );
+    send(() => callApi('DELETE /api/quality/reviews/:callId', { params: { callId } }), reload);
   };
-  const columns = [
+  const columns: Column<Pending>[] = [
     ...useCallColumns<Pending>(),
-    column<Pending>(t('callAudio.access'), ({ access }) =>
+    column(t('callAudio.access'), ({ access }) =>
       access === 'none' ? t('quality.notRequested') : codeText(t, 'grantState', access),
     ),
-    column<Pending>(t('console.actions'), ({ callId, access }) => (
+    column(t('console.actions'), ({ callId, access }) => (
       <span className="row-acts">
-        <Button
-          size="small"
+        <SmallButton
           type={access === 'approved' ? 'primary' : 'default'}
           href={`#/quality/${encodeURIComponent(callId)}`}
         >
           {t('quality.review')}
-        </Button>
-        <Popconfirm title={t('quality.skipSure')} onConfirm={() => skip(callId)}>
-          <Button size="small">{t('quality.skip')}</Button>
-        </Popconfirm>
+        </SmallButton>
+        <ConfirmButton
+          size="small"
+          label={t('quality.skip')}
+          question={t('quality.skipSure')}
+          onConfirm={() => skip(callId)}
+        />
       </span>
     )),
   ];
@@ -143,11 +132,7 @@ export function PendingReviews(): ReactNode {
           <span className="hint">{t('quality.requestHelp')}</span>
         </p>
       )}
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('quality.nonePending')}>
-        {(all) => (
-          <Table size="small" rowKey="callId" columns={columns} dataSource={all} pagination={false} />
-        )}
-      </QueryResult>
+      <QueryTable query={query} emptyText={t('quality.nonePending')} rowKey="callId" columns={columns} />
       {requestedIds === undefined ? null : (
         <CallsDialog
           callIds={requestedIds}

@@ -3,6 +3,7 @@ import { Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { FormEditor } from './form-editor.tsx';
 import { useOwnDepartments } from './parts.tsx';
 import { PendingReviews } from './pending-reviews.tsx';
@@ -23,9 +24,8 @@ export default function QualityPage(): ReactNode {
     { key: 'form', label: t('quality.form'), children: <FormEditor /> },
   ];
   return (
-    <>
-      <h1>{t(isReviewer ? 'nav.quality' : 'quality.own')}</h1>
+    <Page title={t(isReviewer ? 'nav.quality' : 'quality.own')}>
       {isReviewer ? <Tabs activeKey={tab} items={items} onChange={setTab} /> : <Scores />}
-    </>
+    </Page>
   );
 }

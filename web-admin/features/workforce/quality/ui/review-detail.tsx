@@ -1,19 +1,23 @@
 /** One review: the recording and the scoring form for its reviewer, and the result for everyone else. */
-import { useQuery } from '@tanstack/react-query';
-import { App, Button, Card, Input, Radio, Table, Tag } from 'antd';
+import { App, Button, Card, Input, Radio, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { durationText, timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RecordingAccess } from '../../../recording/recordings/ui/recording-detail.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import type { ReviewView } from '../api.ts';
 import { RATINGS, scoreOf, type Criterion, type Rating } from '../model/review-form.ts';
-import { column, Score } from './parts.tsx';
+import { Score } from './parts.tsx';
 
 type Row = Criterion & { readonly at: number };
 
@@ -40,14 +44,14 @@ function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
         navigate('/quality');
       },
     );
-  const columns = [
-    column<Row>(t('quality.criterion'), ({ names, isCritical }) => (
+  const columns: Column<Row>[] = [
+    column(t('quality.criterion'), ({ names, isCritical }) => (
       <>
         {names[language]} {isCritical ? <Tag color="red">{t('quality.critical')}</Tag> : null}
       </>
     )),
-    column<Row>(t('quality.weight'), ({ weight }) => weight),
-    column<Row>(t('quality.rating'), ({ at, names }) => {
+    column(t('quality.weight'), 'weight'),
+    column(t('quality.rating'), ({ at, names }) => {
       const rating = ratings[at];
       if (!mayScore) return rating === undefined ? '–' : t(`rating.${rating}`);
       return (
@@ -55,7 +59,7 @@ function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
           name={`rating-${String(at)}`}
           aria-label={names[language]}
           value={rating}
-          options={RATINGS.map((value) => ({ value, label: t(`rating.${value}`) }))}
+          options={codeOptions(t, 'rating', RATINGS)}
           onChange={({ target }) => setRatings(ratings.with(at, target.value as Rating))}
         />
       );
@@ -63,13 +67,7 @@ function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
   ];
   return (
     <div className="quality-sheet">
-      <Table
-        size="small"
-        rowKey="at"
-        columns={columns}
-        dataSource={criteria.map((one, at) => ({ ...one, at }))}
-        pagination={false}
-      />
+      <DataTable rowKey="at" columns={columns} rows={criteria.map((one, at) => ({ ...one, at }))} />
       <Card
         size="small"
         title={t('quality.score')}
@@ -107,25 +105,20 @@ function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
 }
 
 export function ReviewDetail({ callId }: { readonly callId: string }): ReactNode {
-  const { t, language } = useI18n();
-  const { account, directory, settings } = useSite();
-  const query = useQuery({
-    queryKey: ['review', callId],
-    queryFn: () => callApi('GET /api/quality/reviews/:callId', { params: { callId } }),
-  });
+  const { t, agent, department, dateTime } = useTranslator();
+  const { account } = useSite();
+  const query = useApi('GET /api/quality/reviews/:callId', { params: { callId } });
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.quality')}</h1>
+      <PageHead title={t('nav.quality')}>
         <a href="#/quality">{t('quality.back')}</a>
-      </div>
+      </PageHead>
       <QueryResult query={query}>
         {(review) => (
           <>
             <p>
-              <b>{agentName(directory, review.agentId)}</b> ·{' '}
-              {departmentName(directory, review.departmentId, language)} ·{' '}
-              {timeText(review.callWallMs, settings.zone, true)} · {durationText(review.talkedMs)} ·{' '}
+              <b>{agent(review.agentId)}</b> · {department(review.departmentId)} ·{' '}
+              {dateTime(review.callWallMs)} · {durationText(review.talkedMs)} ·{' '}
               {t('quality.reviewedBy', { name: review.reviewer, passMark: review.passMark })}
             </p>
             {supervises(account, [review.departmentId]) ? <RecordingAccess callId={callId} /> : null}

@@ -1,18 +1,18 @@
 /** Scores and weekly trends for each agent, and the reviews behind them. */
-import { useQuery } from '@tanstack/react-query';
-import { Button, Card, Table } from 'antd';
+import { Button, Card } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
 import { lastDays, periodOf } from '#cluster/base/calendar.ts';
-import { callApi } from '#web-admin/ui/api.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import type { AgentScores, ReviewSummary } from '../api.ts';
-import { column, Score, useCallColumns } from './parts.tsx';
+import { Score, useCallColumns } from './parts.tsx';
 
 /** Twelve whole weeks. */
 const DEFAULT_DAYS = 84;
@@ -58,34 +58,24 @@ export function Scores(): ReactNode {
   const { directory, settings } = useSite();
   const [days, setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), settings.zone));
   const [agent, setAgent] = useState<string>();
-  const query = useQuery({
-    queryKey: ['scores', days, agent],
-    queryFn: () =>
-      callApi('GET /api/quality/scores', {
-        query: { ...periodOf(days, settings.zone), ...(agent === undefined ? {} : { agent }) },
-      }),
+  const query = useApi('GET /api/quality/scores', {
+    query: { ...periodOf(days, settings.zone), ...(agent === undefined ? {} : { agent }) },
   });
-  const agentColumns = [
-    column<AgentScores>(t('records.agent'), ({ agentId }) => (
+  const agentColumns: Column<AgentScores>[] = [
+    column(t('records.agent'), ({ agentId }) => (
       <button type="button" className="plain-link" onClick={() => setAgent(agentId)}>
         {agentName(directory, agentId)}
       </button>
     )),
-    column<AgentScores>(t('quality.reviews'), ({ reviews }) => reviews),
-    column<AgentScores>(t('quality.average'), ({ average }) => average.toFixed(1)),
-    column<AgentScores>(
-      t('quality.passRate'),
-      ({ passed, reviews }) => `${((100 * passed) / reviews).toFixed(0)}%`,
-    ),
+    column(t('quality.reviews'), 'reviews'),
+    column(t('quality.average'), ({ average }) => average.toFixed(1)),
+    column(t('quality.passRate'), ({ passed, reviews }) => `${((100 * passed) / reviews).toFixed(0)}%`),
   ];
-  const reviewColumns = [
+  const reviewColumns: Column<ReviewSummary>[] = [
     ...useCallColumns<ReviewSummary>(),
-    column<ReviewSummary>(t('quality.reviewer'), ({ reviewer }) => reviewer),
-    column<ReviewSummary>(t('quality.score'), ({ score, passMark }) => (
-      <Score score={score} passMark={passMark} />
-    )),
+    column(t('quality.reviewer'), 'reviewer'),
+    column(t('quality.score'), ({ score, passMark }) => <Score score={score} passMark={passMark} />),
   ];
-  const paged = (pageSize: number) => ({ pageSize, hideOnSinglePage: true, showSizeChanger: false });
   return (
     <>
       <div className="row-acts gap-below">
@@ -102,22 +92,10 @@ export function Scores(): ReactNode {
         {({ agents, reviews }) => (
           <>
             <div className="quality-columns gap-below">
-              <Table
-                size="small"
-                rowKey="agentId"
-                columns={agentColumns}
-                dataSource={agents}
-                pagination={paged(6)}
-              />
+              <DataTable rowKey="agentId" columns={agentColumns} rows={agents} pageSize={6} />
               <Trend agents={agents} />
             </div>
-            <Table
-              size="small"
-              rowKey="callId"
-              columns={reviewColumns}
-              dataSource={reviews}
-              pagination={paged(20)}
-            />
+            <DataTable rowKey="callId" columns={reviewColumns} rows={reviews} pageSize={20} />
           </>
         )}
       </QueryResult>

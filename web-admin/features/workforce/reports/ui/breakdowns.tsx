@@ -1,8 +1,8 @@
 /** A report's tables: by department, agent, channel and time, and the use of the trunks. */
-import { Card, Progress, Table, Tabs, type TableColumnType } from 'antd';
+import { Card, Progress, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { HOUR_MS } from '#cluster/base/durations.ts';
-import { column } from '../../quality/ui/parts.tsx';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import type { Drill, Report } from '../api.ts';
 import { BREAKDOWNS, METRICS, type Breakdown } from '../model/metrics.ts';
 import { CHANNELS } from '../model/segment.ts';
@@ -29,7 +29,7 @@ function BreakdownTable({
 }: SectionProps & { readonly breakdown: Breakdown }): ReactNode {
   const words = useWords();
   const { t } = words;
-  const metricColumns = BREAKDOWNS[breakdown].map((metric): TableColumnType<Row> => ({
+  const metricColumns = BREAKDOWNS[breakdown].map((metric): Column<Row> => ({
     ...column<Row>(t(`kpi.${metric}`), ({ id, figures }) => (
       <MetricValue
         metric={metric}
@@ -44,15 +44,14 @@ function BreakdownTable({
       (METRICS[metric].of(one.figures) ?? -1) - (METRICS[metric].of(other.figures) ?? -1),
   }));
   return (
-    <Table<Row>
-      size="small"
+    <DataTable<Row>
       rowKey="id"
-      dataSource={report[breakdown].filter(({ id }) => id !== '')}
+      rows={report[breakdown].filter(({ id }) => id !== '')}
       columns={[
-        column<Row>(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)),
+        column(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)),
         ...metricColumns,
       ]}
-      pagination={{ pageSize: 31, hideOnSinglePage: true, showSizeChanger: false }}
+      pageSize={31}
     />
   );
 }
@@ -74,9 +73,9 @@ export function Breakdowns(props: SectionProps): ReactNode {
 export function Trunks({ report, drill }: SectionProps): ReactNode {
   const words = useWords();
   const { t } = words;
-  const columns = [
-    column<Trunk>(t('reports.trunk'), ({ id }) => id),
-    column<Trunk>(t('reports.trunkCalls'), ({ id, calls }) => (
+  const columns: Column<Trunk>[] = [
+    column(t('reports.trunk'), 'id'),
+    column(t('reports.trunkCalls'), ({ id, calls }) => (
       <button
         type="button"
         className="report-value"
@@ -85,10 +84,10 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
         {words.value(calls, 'count')}
       </button>
     )),
-    column<Trunk>(t('reports.trunkHours'), ({ busyMs }) => words.value(busyMs / HOUR_MS, 'hours')),
-    column<Trunk>(t('reports.trunkPeak'), ({ peak }) => peak),
-    column<Trunk>(t('reports.trunkChannels'), ({ channels }) => words.value(channels ?? undefined, 'count')),
-    column<Trunk>(t('reports.trunkUse'), ({ peak, channels }) =>
+    column(t('reports.trunkHours'), ({ busyMs }) => words.value(busyMs / HOUR_MS, 'hours')),
+    column(t('reports.trunkPeak'), 'peak'),
+    column(t('reports.trunkChannels'), ({ channels }) => words.value(channels ?? undefined, 'count')),
+    column(t('reports.trunkUse'), ({ peak, channels }) =>
       channels === null ? null : (
         <Progress
           size="small"
@@ -104,13 +103,7 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
       size="small"
       title={<Explained name={t('reportChart.trunks')} definition={t('reportChartHelp.trunks')} />}
     >
-      <Table<Trunk>
-        size="small"
-        rowKey="id"
-        dataSource={report.trunks}
-        columns={columns}
-        pagination={false}
-      />
+      <DataTable rowKey="id" rows={report.trunks} columns={columns} />
     </Card>
   );
 }

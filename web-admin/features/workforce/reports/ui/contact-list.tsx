@@ -1,14 +1,13 @@
 /** Lists and exports the contacts behind a figure. */
 import { useInfiniteQuery } from '@tanstack/react-query';
-import { Button, Drawer, Space, Table, Tag } from 'antd';
+import { Button, Drawer, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { CallSteps } from '../../../telephony/calls/ui/cdr-list.tsx';
-import { column } from '../../quality/ui/parts.tsx';
 import { TICKET_READERS } from '../../../patients/tickets/model/ticket-rules.ts';
 import type { Contact, Drill, Report } from '../api.ts';
 import { secondsOf } from '../model/sheets.ts';
@@ -74,35 +73,30 @@ export function ContactList({
   const exportAs = (format: 'xlsx' | 'csv'): void => {
     const name = `${t('reports.contacts')} ${drill.first} ${drill.last}.${format}`;
     const body = { ...drill, format, language };
-    send(
-      () => download('POST /api/reports/contacts/export', { body }, name, EXPORT_TIMEOUT_MS),
-      () => undefined,
-    );
+    send(() => download('POST /api/reports/contacts/export', { body }, name, EXPORT_TIMEOUT_MS));
   };
   const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds').replace(' ', '\u00a0');
-  const columns = [
-    column<Contact>(t('reportColumn.time'), (contact) => (
+  const columns: Column<Contact>[] = [
+    column(t('reportColumn.time'), (contact) => (
       <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />
     )),
-    column<Contact>(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
-    column<Contact>(t('reportColumn.number'), ({ number, isDemo }) =>
+    column(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
+    column(t('reportColumn.number'), ({ number, isDemo }) =>
       isDemo ? <Tag>{t('reports.demo')}</Tag> : number,
     ),
-    column<Contact>(t('reportColumn.departments'), ({ department }) => words.department(department)),
-    column<Contact>(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),
-    column<Contact>(t('reportColumn.outcome'), (contact) => {
+    column(t('reportColumn.departments'), ({ department }) => words.department(department)),
+    column(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),
+    column(t('reportColumn.outcome'), (contact) => {
       const parts = [
         contact.kind === 'queue' ? '' : t(`reportKind.${contact.kind}`),
         contact.score ?? words.outcome(contact),
       ];
       return parts.filter((part) => part !== '').join(' · ');
     }),
-    column<Contact>(t('reportColumn.enquiry'), ({ enquiry }) =>
-      enquiry === null ? '' : words.enquiry(enquiry),
-    ),
-    column<Contact>(t('reportColumn.wait'), ({ waitMs }) => seconds(waitMs)),
-    column<Contact>(t('reportColumn.talk'), ({ talkMs }) => seconds(talkMs)),
-    column<Contact>(t('reportColumn.mos'), ({ mos }) => mos?.toFixed(1)),
+    column(t('reportColumn.enquiry'), ({ enquiry }) => (enquiry === null ? '' : words.enquiry(enquiry))),
+    column(t('reportColumn.wait'), ({ waitMs }) => seconds(waitMs)),
+    column(t('reportColumn.talk'), ({ talkMs }) => seconds(talkMs)),
+    column(t('reportColumn.mos'), ({ mos }) => mos?.toFixed(1)),
   ];
   const exports = (['xlsx', 'csv'] as const).map((format) => (
     <Button key={format} loading={isBusy} onClick={() => exportAs(format)}>
@@ -119,21 +113,12 @@ export function ContactList({
       extra={<Space>{exports}</Space>}
     >
       {notice}
-      <QueryResult
+      <QueryTable
         query={query}
-        isEmpty={(contacts) => contacts.length === 0}
         emptyText={t('reports.noContacts')}
-      >
-        {(contacts) => (
-          <Table<Contact>
-            size="small"
-            rowKey={({ contactId, kind, part }) => `${contactId} ${kind} ${String(part)}`}
-            dataSource={contacts}
-            columns={columns}
-            pagination={false}
-          />
-        )}
-      </QueryResult>
+        rowKey={({ contactId, kind, part }) => `${contactId} ${kind} ${String(part)}`}
+        columns={columns}
+      />
       {query.hasNextPage ? (
         <Button
           className="gap-above"

@@ -1,14 +1,16 @@
 /** Page for historical reports and their e-mail schedules. */
 import { DownloadOutlined } from '@ant-design/icons';
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData } from '@tanstack/react-query';
 import { Alert, Button, Dropdown, Empty, Spin, Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { lastDays } from '#cluster/base/calendar.ts';
-import { callApi, download } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { download } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import type { Filter, Format, Report } from '../api.ts';
@@ -67,19 +69,15 @@ function ReportTab(): ReactNode {
   const [days, setDays] = useState(() => lastDays(DEFAULT_DAYS, nodeNowMs(), zone));
   const [selection, setSelection] = useState<Selection>({});
   const filter: Filter = { first: days[0], last: days[1], ...selection };
-  const query = useQuery({
-    queryKey: ['report', filter],
-    queryFn: () => callApi('GET /api/reports', { query: filter }),
+  const query = useApi('GET /api/reports', {
+    query: filter,
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) => REFRESH_MS[state.data?.isCatchingUp === true ? 'catchingUp' : 'usual'],
   });
   const { isBusy, notice, send } = useSubmission();
   const exportAs = (format: Format): void => {
     const name = `${t('reports.fileName')} ${days.join(' ')}.${format}`;
-    send(
-      () => download('POST /api/reports/export', { body: { ...filter, format, language } }, name),
-      () => undefined,
-    );
+    send(() => download('POST /api/reports/export', { body: { ...filter, format, language } }, name));
   };
   const items = FORMATS.map((format) => ({
     key: format,
@@ -116,14 +114,13 @@ function ReportTab(): ReactNode {
 export default function ReportsPage(): ReactNode {
   const t = useTexts();
   return (
-    <>
-      <h1>{t('nav.contactReports')}</h1>
+    <Page title={t('nav.contactReports')}>
       <Tabs
         items={[
           { key: 'report', label: t('reports.report'), children: <ReportTab /> },
           { key: 'schedules', label: t('reportMail.title'), children: <ScheduleList /> },
         ]}
       />
-    </>
+    </Page>
   );
 }

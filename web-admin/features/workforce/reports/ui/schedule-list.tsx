@@ -1,14 +1,17 @@
 /** Lists and edits the reports that are sent by e-mail. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Empty, Form, Input, Popconfirm, Select, Space, Table } from 'antd';
+import { Button, Empty, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { FormFrame, useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { codeText, hasCodeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
-import { column } from '../../quality/ui/parts.tsx';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { codeText, hasCodeText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { codeOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Schedule, ScheduleInput } from '../api.ts';
 import { FREQUENCIES } from '../model/schedule-times.ts';
 import { hourText } from '../model/sheets.ts';
@@ -36,7 +39,7 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
     mailServerId: mailServers[0]?.id ?? '',
   } as const;
   const choices = {
-    frequency: FREQUENCIES.map((value) => ({ value, label: t(`reportMail.${value}`) })),
+    frequency: codeOptions(t, 'reportMail', FREQUENCIES),
     hour: Array.from({ length: 24 }, (_, value) => ({ value, label: hourText(value) })),
     format: ['pdf', 'xlsx', 'csv'].map((value) => ({ value, label: value.toUpperCase() })),
     language: [
@@ -46,9 +49,9 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
     mailServerId: mailServers.map(({ id, name }) => ({ value: id, label: name })),
   };
   const choose = (name: keyof typeof choices): ReactNode => (
-    <Form.Item key={name} name={name} label={t(`reportMail.${name}`)}>
+    <Field key={name} name={name} label={t(`reportMail.${name}`)}>
       <Select<string | number> options={choices[name]} />
-    </Form.Item>
+    </Field>
   );
   return (
     <FormFrame<ScheduleInput>
@@ -63,21 +66,25 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
       }
       close={close}
     >
-      <Form.Item name="name" label={t('reportMail.name')}>
-        <Input maxLength={60} />
-      </Form.Item>
+      <TextField name="name" label={t('reportMail.name')} maxLength={60} />
       <div className="form-row">{(['frequency', 'hour'] as const).map(choose)}</div>
       <div className="form-row">
         {SELECTIONS.map((field) => (
-          <Form.Item key={field} name={field} label={t(`reportColumn.${field}s`)}>
+          <Field key={field} name={field} label={t(`reportColumn.${field}s`)}>
             <SelectionInput field={field} />
-          </Form.Item>
+          </Field>
         ))}
       </div>
       <div className="form-row">{(['format', 'language', 'mailServerId'] as const).map(choose)}</div>
-      <Form.Item name="to" label={t('reportMail.to')} extra={t('reportMail.toHelp')}>
-        <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
-      </Form.Item>
+      <SelectField
+        name="to"
+        label={t('reportMail.to')}
+        extra={t('reportMail.toHelp')}
+        mode="tags"
+        open={false}
+        suffix={null}
+        tokenSeparators={[',', ';', ' ', '，', '；']}
+      />
     </FormFrame>
   );
 }
@@ -87,8 +94,7 @@ function DeliveryState({
 }: {
   readonly schedule: Schedule;
 }): ReactNode {
-  const t = useTexts();
-  const { zone } = useSite().settings;
+  const { t, dateTime } = useTranslator();
   return (
     <>
       {problem === null ? null : (
@@ -101,11 +107,9 @@ function DeliveryState({
           <span className="hint">{problem.detail}</span>
         </div>
       )}
-      {sentWallMs === null ? null : (
-        <div>{t('reportMail.sent', { time: timeText(sentWallMs, zone, true) })}</div>
-      )}
+      {sentWallMs === null ? null : <div>{t('reportMail.sent', { time: dateTime(sentWallMs) })}</div>}
       {dueWallMs === 0 ? null : (
-        <div className="hint">{t('reportMail.due', { time: timeText(dueWallMs, zone, true) })}</div>
+        <div className="hint">{t('reportMail.due', { time: dateTime(dueWallMs) })}</div>
       )}
     </>
   );
@@ -114,11 +118,7 @@ function DeliveryState({
 export function ScheduleList(): ReactNode {
   const words = useWords();
   const { t } = words;
-  const query = useQuery({
-    queryKey: ['report schedules'],
-    queryFn: () => callApi('GET /api/report-schedules'),
-    refetchInterval: REFRESH_MS,
-  });
+  const query = useApi('GET /api/report-schedules', { refetchInterval: REFRESH_MS });
   const [editing, setEditing] = useState<Editing>();
   const [sendingId, setSendingId] = useState<string>();
   const { isBusy, notice, send } = useSubmission();
@@ -137,20 +137,21 @@ export function ScheduleList(): ReactNode {
       send(() => callApi('DELETE /api/report-schedules/:scheduleId', { params }), reload);
     return (
       <Space>
-        <Button size="small" loading={isBusy && sendingId === schedule.scheduleId} onClick={sendNow}>
+        <SmallButton loading={isBusy && sendingId === schedule.scheduleId} onClick={sendNow}>
           {t('reportMail.sendNow')}
-        </Button>
-        <Button size="small" onClick={() => setEditing(schedule)}>
-          {t('channels.edit')}
-        </Button>
-        <Popconfirm title={t('reportMail.deleteSure')} onConfirm={remove}>
-          <Button size="small">{t('channels.delete')}</Button>
-        </Popconfirm>
+        </SmallButton>
+        <SmallButton onClick={() => setEditing(schedule)}>{t('channels.edit')}</SmallButton>
+        <ConfirmButton
+          size="small"
+          label={t('channels.delete')}
+          question={t('reportMail.deleteSure')}
+          onConfirm={remove}
+        />
       </Space>
     );
   };
-  const columns = [
-    column<Schedule>(t('reportMail.name'), ({ settings, owner }) => (
+  const columns: Column<Schedule>[] = [
+    column(t('reportMail.name'), ({ settings, owner }) => (
       <>
         {settings.name}
         <div className="hint">
@@ -158,26 +159,20 @@ export function ScheduleList(): ReactNode {
         </div>
       </>
     )),
-    column<Schedule>(
+    column(
       t('reportMail.frequency'),
       ({ settings }) => `${t(`reportMail.${settings.frequency}`)} · ${hourText(settings.hour)}`,
     ),
-    column<Schedule>(t('reportMail.to'), ({ settings }) => settings.to.join(', ')),
-    column<Schedule>(t('channels.state'), (schedule) => <DeliveryState schedule={schedule} />),
-    column<Schedule>(t('channels.actions'), actionsOf),
+    column(t('reportMail.to'), ({ settings }) => settings.to.join(', ')),
+    column(t('channels.state'), (schedule) => <DeliveryState schedule={schedule} />),
+    column(t('channels.actions'), actionsOf),
   ];
   return (
     <QueryResult query={query}>
       {({ schedules, mailServers }) => (
         <>
           {mailServers.length === 0 ? (
-            <Alert
-              type="info"
-              showIcon
-              role="status"
-              className="gap-below"
-              title={t('reportMail.noServer')}
-            />
+            <Notice type="info" role="status" title={t('reportMail.noServer')} />
           ) : (
             <Button
               type="primary"
@@ -190,13 +185,7 @@ export function ScheduleList(): ReactNode {
           {schedules.length === 0 ? (
             <Empty description={t('reportMail.none')} />
           ) : (
-            <Table<Schedule>
-              size="small"
-              rowKey="scheduleId"
-              dataSource={schedules}
-              columns={columns}
-              pagination={false}
-            />
+            <DataTable rowKey="scheduleId" rows={schedules} columns={columns} />
           )}
           {notice}
           {editing === undefined ? null : (

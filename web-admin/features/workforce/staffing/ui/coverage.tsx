@@ -1,13 +1,12 @@
 /** The coverage of the draft roster and the adherence to the published one. */
-import { useQuery } from '@tanstack/react-query';
-import { Card, Empty, Progress, Table } from 'antd';
+import { Card, Empty, Progress } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { HOUR_MS } from '#cluster/base/durations.ts';
 import { sum } from '#cluster/base/lists.ts';
-import { callApi } from '#web-admin/ui/api.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AdherenceView, RosterView } from '../api.ts';
 import { datesOf, DAY_SLOTS } from '../model/week.ts';
 import { dayText, shareText } from './parts.tsx';
@@ -37,14 +36,12 @@ export function CoverageTab({
   readonly week: string;
   readonly roster: RosterView;
 }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const [selectedId, select] = useState<string>();
   const selected =
     roster.coverage.find(({ departmentId }) => departmentId === selectedId) ?? roster.coverage[0];
   if (selected === undefined) return <Empty description={t('roster.noCoverage')} />;
-  const nameOf = ({ departmentId }: DepartmentCoverage): string =>
-    departmentName(directory, departmentId, language);
+  const nameOf = ({ departmentId }: DepartmentCoverage): string => department(departmentId);
   const gapText = (hours: number): ReactNode => (hours === 0 ? '–' : <b className="bad-text">{hours}</b>);
   const skillGapsOf = (slots: Slots): string => {
     const missing = slots.flatMap(({ missingSkills }) => missingSkills);
@@ -65,55 +62,37 @@ export function CoverageTab({
           ]}
         />
       </Card>
-      <Table<DepartmentCoverage>
-        size="small"
+      <DataTable<DepartmentCoverage>
         rowKey="departmentId"
-        pagination={false}
-        dataSource={[...roster.coverage]}
+        rows={roster.coverage}
         columns={[
-          {
-            title: t('staffing.department'),
-            key: 'department',
-            render: (_, one) => (
-              <button
-                type="button"
-                className="roster-cell roster-link"
-                aria-pressed={one === selected}
-                onClick={() => {
-                  select(one.departmentId);
-                }}
-              >
-                {nameOf(one)}
-              </button>
-            ),
-          },
-          {
-            title: t('roster.coverage'),
-            key: 'coverage',
-            align: 'right',
-            render: (_, { slots }) => coverageText(slots),
-          },
-          {
-            title: t('roster.unstaffed'),
-            key: 'unstaffed',
-            align: 'right',
-            render: (_, { slots }) => gapText(unstaffedHoursOf(slots)),
-          },
-          {
-            title: t('roster.skillGaps'),
-            key: 'skills',
+          column(t('staffing.department'), (one) => (
+            <button
+              type="button"
+              className="roster-cell roster-link"
+              aria-pressed={one === selected}
+              onClick={() => {
+                select(one.departmentId);
+              }}
+            >
+              {nameOf(one)}
+            </button>
+          )),
+          column(t('roster.coverage'), ({ slots }) => coverageText(slots), { align: 'right' }),
+          column(t('roster.unstaffed'), ({ slots }) => gapText(unstaffedHoursOf(slots)), { align: 'right' }),
+          column(t('roster.skillGaps'), ({ slots }) => skillGapsOf(slots), {
             hidden: roster.coverage.every(({ slots }) => skillGapsOf(slots) === ''),
-            render: (_, { slots }) => skillGapsOf(slots),
-          },
+          }),
           {
             title: t('roster.shortHours'),
-            children: datesOf(week).map((date, day) => ({
-              title: dayText(t, date),
-              key: date,
-              align: 'right' as const,
-              render: (_: unknown, { slots }: DepartmentCoverage) =>
-                gapText(shortHoursOf(slots.slice(day * DAY_SLOTS, (day + 1) * DAY_SLOTS))),
-            })),
+            children: datesOf(week).map((date, day) =>
+              column(
+                dayText(t, date),
+                ({ slots }: DepartmentCoverage) =>
+                  gapText(shortHoursOf(slots.slice(day * DAY_SLOTS, (day + 1) * DAY_SLOTS))),
+                { align: 'right' },
+              ),
+            ),
           },
         ]}
       />
@@ -123,22 +102,15 @@ export function CoverageTab({
 }
 
 export function AdherenceTab({ week }: { readonly week: string }): ReactNode {
-  const t = useTexts();
-  const { directory } = useSite();
-  const query = useQuery({
-    queryKey: ['adherence', week],
-    queryFn: () => callApi('GET /api/rosters/:week/adherence', { params: { week } }),
-    refetchInterval: 60_000,
-  });
+  const { t, agent } = useTranslator();
+  const query = useApi('GET /api/rosters/:week/adherence', { params: { week }, refetchInterval: 60_000 });
   const hoursColumn = (
     name: 'scheduled' | 'adherent' | 'notReady' | 'absent' | 'unscheduled',
     msOf: (row: AdherenceView) => number,
-  ) => ({
-    title: t(`adherence.${name}`),
-    key: name,
-    align: 'right' as const,
-    render: (_: unknown, row: AdherenceView) => (msOf(row) / HOUR_MS).toFixed(1),
-  });
+  ) =>
+    column(t(`adherence.${name}`), (row: AdherenceView) => (msOf(row) / HOUR_MS).toFixed(1), {
+      align: 'right',
+    });
   return (
     <QueryResult
       query={query}
@@ -147,22 +119,15 @@ export function AdherenceTab({ week }: { readonly week: string }): ReactNode {
     >
       {({ agents }) => (
         <>
-          <Table<AdherenceView>
-            size="small"
+          <DataTable<AdherenceView>
             rowKey="agentId"
-            dataSource={[...agents]}
-            pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
+            rows={agents}
+            pageSize={50}
             columns={[
-              {
-                title: t('roster.agent'),
-                key: 'agent',
-                render: (_, { agentId }) => agentName(directory, agentId),
-              },
-              {
-                title: t('adherence.title'),
-                key: 'adherence',
-                width: 260,
-                render: (_, { adherentMs, scheduledMs }) =>
+              column(t('roster.agent'), ({ agentId }) => agent(agentId)),
+              column(
+                t('adherence.title'),
+                ({ adherentMs, scheduledMs }) =>
                   scheduledMs === 0 ? (
                     '–'
                   ) : (
@@ -173,7 +138,8 @@ export function AdherenceTab({ week }: { readonly week: string }): ReactNode {
                       percent={Math.round((100 * adherentMs) / scheduledMs)}
                     />
                   ),
-              },
+                { width: 260 },
+              ),
               hoursColumn('scheduled', (row) => row.scheduledMs),
               hoursColumn('adherent', (row) => row.adherentMs),
               hoursColumn('notReady', (row) => row.notReadyMs),

@@ -1,12 +1,14 @@
 /** The forecast page: a department's expected calls, the agents that they need, and what-if scenarios. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Card, Empty, Segmented, Select, Space, Table, Tag } from 'antd';
+import { Card, Empty, Segmented, Select, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { sum } from '#cluster/base/lists.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { maySee } from '#web-admin/auth/model/supervised.ts';
 import type { Forecast } from '../api.ts';
@@ -48,26 +50,22 @@ function ForecastTable(props: {
       ? datesOf(week).map((date, at) => ({ period: dayText(t, date), slots: slotsOf(at) }))
       : slotsOf(day).map((slot, at) => ({ period: timeOf(at), slots: [slot] }));
   return (
-    <Table
-      size="small"
+    <DataTable<Record<'period' | 'calls' | 'agents' | 'hours', string | number>>
       className="gap-above"
       rowKey="period"
-      pagination={false}
-      dataSource={rows.map(({ period, slots }) => ({
+      rows={rows.map(({ period, slots }) => ({
         period,
         calls: sum(slots.map(({ calls }) => calls)).toFixed(day === WHOLE_WEEK ? 0 : 1),
         agents: Math.max(...slots.map(({ scenarioAgents }) => scenarioAgents)),
         hours: sum(slots.map(({ scenarioAgents }) => scenarioAgents)) / 2,
       }))}
       columns={[
-        { title: t('staffing.period'), dataIndex: 'period' },
-        { title: t('staffing.calls'), dataIndex: 'calls', align: 'right' },
-        {
-          title: t(day === WHOLE_WEEK ? 'staffing.peakAgents' : 'staffing.agents'),
-          dataIndex: 'agents',
+        column(t('staffing.period'), 'period'),
+        column(t('staffing.calls'), 'calls', { align: 'right' }),
+        column(t(day === WHOLE_WEEK ? 'staffing.peakAgents' : 'staffing.agents'), 'agents', {
           align: 'right',
-        },
-        { title: t('staffing.agentHours'), dataIndex: 'hours', align: 'right' },
+        }),
+        column(t('staffing.agentHours'), 'hours', { align: 'right' }),
       ]}
     />
   );
@@ -164,9 +162,10 @@ export default function ForecastPage(): ReactNode {
             className="staffing-select"
             aria-label={t('staffing.department')}
             value={department ?? query.data?.departmentId ?? ''}
-            options={directory.departments
-              .filter(({ id }) => maySee(account, [id]))
-              .map(({ id, names }) => ({ value: id, label: names[language] }))}
+            options={namedOptions(
+              directory.departments.filter(({ id }) => maySee(account, [id])),
+              language,
+            )}
             onChange={setDepartment}
           />
           <WeekPicker week={week} onChange={setWeek} />

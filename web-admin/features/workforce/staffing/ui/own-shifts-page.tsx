@@ -1,13 +1,12 @@
 /** The agent's own published shifts for two weeks. */
-import { useQuery } from '@tanstack/react-query';
 import { Card, Empty } from 'antd';
 import type { ReactNode } from 'react';
-import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
 import { addDays } from '#cluster/base/calendar.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { OwnShiftsView } from '../api.ts';
 import { hoursOf, isOnLeave } from '../model/shifts.ts';
 import { datesOf } from '../model/week.ts';
@@ -24,8 +23,7 @@ import {
 
 function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsView }): ReactNode {
   const { isAgent, publishedWallMs, shifts, adherence } = own;
-  const t = useTexts();
-  const { settings } = useSite();
+  const { t, dateTime } = useTranslator();
   const today = useToday();
   if (!isAgent) return <Empty description={t('ownShifts.noAgent')} />;
   if (publishedWallMs === null) return <Empty description={t('ownShifts.unpublished')} />;
@@ -54,18 +52,14 @@ function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsVie
         {adherence === null || adherence.scheduledMs === 0
           ? null
           : t('ownShifts.adherence', { share: shareText(adherence.adherentMs, adherence.scheduledMs) })}{' '}
-        {t('roster.publishedAt', { time: timeText(publishedWallMs, settings.zone, true).slice(0, -3) })}
+        {t('roster.publishedAt', { time: dateTime(publishedWallMs).slice(0, -3) })}
       </p>
     </>
   );
 }
 
 function OwnWeek({ week }: { readonly week: string }): ReactNode {
-  const query = useQuery({
-    queryKey: ['ownShifts', week],
-    retry: retryTimeout,
-    queryFn: () => callApi('GET /api/rosters/:week/own', { params: { week } }),
-  });
+  const query = useApi('GET /api/rosters/:week/own', { params: { week }, retry: retryTimeout });
   return (
     <Card size="small" title={`${week} – ${addDays(week, 6).slice(5)}`} className="gap-below">
       <QueryResult query={query}>{(own) => <Days week={week} own={own} />}</QueryResult>
@@ -78,10 +72,9 @@ export default function OwnShiftsPage(): ReactNode {
   const [week, setWeek] = useWeek(0);
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.ownShifts')}</h1>
+      <PageHead title={t('nav.ownShifts')}>
         <WeekPicker week={week} onChange={setWeek} />
-      </div>
+      </PageHead>
       <OwnWeek week={week} />
       <OwnWeek week={addDays(week, 7)} />
     </>

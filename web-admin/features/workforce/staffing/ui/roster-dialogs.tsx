@@ -1,11 +1,14 @@
 /** The dialogs of the roster page: an agent's shifts on one day, an agent's availability, and the rules. */
-import { Button, Form, Input, InputNumber, Select, Space } from 'antd';
+import { Form, Select, Space } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { Field, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { RosterAgent, RosterView } from '../api.ts';
 import type { Hours } from '../model/shifts.ts';
 import { DAY_SLOTS, range, timeOf } from '../model/week.ts';
@@ -25,9 +28,13 @@ const LIMITS = [
 function HoursFields({ row }: { readonly row: number }): ReactNode {
   const t = useTexts();
   return (['from', 'to'] as const).map((name) => (
-    <Form.Item key={name} name={[row, name]}>
-      <Select showSearch aria-label={t(`roster.${name}`)} options={TIMES[name]} />
-    </Form.Item>
+    <SelectField
+      key={name}
+      name={[row, name]}
+      showSearch
+      aria-label={t(`roster.${name}`)}
+      options={TIMES[name]}
+    />
   ));
 }
 
@@ -72,15 +79,12 @@ export function DayDialog(props: {
       ))}
       <Space wrap className="gap-below">
         {[...patterns, undefined].map((pattern, at) => (
-          <Button
+          <SmallButton
             key={at}
-            size="small"
-            onClick={() => {
-              form.setFieldValue('shifts', pattern === undefined ? [] : [pattern]);
-            }}
+            onClick={() => form.setFieldValue('shifts', pattern === undefined ? [] : [pattern])}
           >
             {pattern === undefined ? t('roster.dayOff') : hoursText(pattern)}
-          </Button>
+          </SmallButton>
         ))}
       </Space>
       <p className="hint">{t('roster.overnightHelp')}</p>
@@ -102,8 +106,7 @@ export function AvailabilityDialog(props: {
   readonly close: () => void;
 }): ReactNode {
   const { agentId, availability } = props.agent;
-  const t = useTexts();
-  const { directory } = useSite();
+  const { t, agent } = useTranslator();
   const today = useToday();
   const weekdays = range(7).map((day) => ({ value: day + 1, label: codeText(t, 'day', String(day + 1)) }));
   const save = ({ weeklyHoursMax, unavailable, leave }: AvailabilityValues): Promise<unknown> =>
@@ -118,7 +121,7 @@ export function AvailabilityDialog(props: {
     });
   return (
     <FormFrame<AvailabilityValues>
-      title={t('roster.availabilityOf', { name: agentName(directory, agentId) })}
+      title={t('roster.availabilityOf', { name: agent(agentId) })}
       width={600}
       initial={{
         weeklyHoursMax: availability.weeklyHoursMax ?? null,
@@ -128,16 +131,18 @@ export function AvailabilityDialog(props: {
       send={save}
       close={props.close}
     >
-      <Form.Item name="weeklyHoursMax" label={t('roster.weeklyHoursMax')} extra={t('roster.ownHoursHelp')}>
-        <InputNumber precision={0} />
-      </Form.Item>
+      <IntegerField
+        name="weeklyHoursMax"
+        label={t('roster.weeklyHoursMax')}
+        extra={t('roster.ownHoursHelp')}
+      />
       <h3 className="form-heading">{t('roster.unavailable')}</h3>
       <FormRows name="unavailable" add="roster.addPeriod" fresh={{ days: [7], from: '00:00', to: '24:00' }}>
         {(row) => (
           <>
-            <Form.Item name={[row, 'days']} className="form-days">
+            <Field name={[row, 'days']} className="form-days">
               <Select mode="multiple" aria-label={t('roster.weekdays')} options={weekdays} />
-            </Form.Item>
+            </Field>
             <HoursFields row={row} />
           </>
         )}
@@ -146,9 +151,7 @@ export function AvailabilityDialog(props: {
       <FormRows name="leave" add="roster.addLeave" fresh={{ first: today, last: today }}>
         {(row) =>
           (['first', 'last'] as const).map((name) => (
-            <Form.Item key={name} name={[row, name]}>
-              <Input type="date" aria-label={t(`roster.${name}`)} />
-            </Form.Item>
+            <TextField key={name} name={[row, name]} type="date" aria-label={t(`roster.${name}`)} />
           ))
         }
       </FormRows>
@@ -175,9 +178,7 @@ export function RulesDialog({
     >
       <div className="roster-limits">
         {LIMITS.map((name) => (
-          <Form.Item key={name} name={name} label={t(`roster.${name}`)}>
-            <InputNumber precision={0} />
-          </Form.Item>
+          <IntegerField key={name} name={name} label={t(`roster.${name}`)} />
         ))}
       </div>
       <h3 className="form-heading">{t('roster.patterns')}</h3>

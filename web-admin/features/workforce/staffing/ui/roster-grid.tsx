@@ -1,9 +1,11 @@
 /** The draft roster, with one row for each agent and one column for each day. */
 import { WarningOutlined } from '@ant-design/icons';
-import { Table, Tag } from 'antd';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { RosterAgent, RosterView } from '../api.ts';
 import { hoursOf, isOnLeave } from '../model/shifts.ts';
 import { datesOf } from '../model/week.ts';
@@ -41,7 +43,7 @@ export function RosterGrid(props: {
   readonly again: () => void;
 }): ReactNode {
   const { week, roster, again } = props;
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { directory } = useSite();
   /** Without a date, the agent's availability is being edited. */
   const [edited, setEdited] = useState<{ readonly agent: RosterAgent; readonly date: string | undefined }>();
@@ -65,25 +67,20 @@ export function RosterGrid(props: {
     </button>
   );
   const departmentsOf = (agentId: string): string =>
-    (directory.agents.find(({ id }) => id === agentId)?.departments ?? [])
-      .map((id) => departmentName(directory, id, language))
-      .join(', ');
+    (directory.agents.find(({ id }) => id === agentId)?.departments ?? []).map(department).join(', ');
   return (
     <>
-      <Table<RosterAgent>
-        size="small"
+      <DataTable<RosterAgent>
         className="roster-grid"
         rowKey="agentId"
         tableLayout="fixed"
-        dataSource={[...roster.agents]}
-        pagination={{ pageSize: PAGE_AGENTS, hideOnSinglePage: true, showSizeChanger: false }}
-        locale={{ emptyText: t('roster.noAgents') }}
+        rows={roster.agents}
+        pageSize={PAGE_AGENTS}
+        emptyText={t('roster.noAgents')}
         columns={[
-          {
-            title: t('roster.agent'),
-            key: 'agent',
-            width: 230,
-            render: (_, agent) =>
+          column(
+            t('roster.agent'),
+            (agent) =>
               cell(
                 agent,
                 undefined,
@@ -91,24 +88,24 @@ export function RosterGrid(props: {
                   <b>{agentName(directory, agent.agentId)}</b> {departmentsOf(agent.agentId)}
                 </span>,
               ),
-          },
-          ...datesOf(week).map((date) => ({
-            title: dayText(t, date),
-            key: date,
-            align: 'center' as const,
-            render: (_: unknown, agent: RosterAgent) => cell(agent, date, <Day agent={agent} date={date} />),
-          })),
-          {
-            title: t('roster.hours'),
-            key: 'hours',
-            width: 104,
-            align: 'right',
-            render: (_, { shifts, hasUnpublishedChanges }) => (
+            { width: 230 },
+          ),
+          ...datesOf(week).map((date) =>
+            column(
+              dayText(t, date),
+              (agent: RosterAgent) => cell(agent, date, <Day agent={agent} date={date} />),
+              { align: 'center' },
+            ),
+          ),
+          column(
+            t('roster.hours'),
+            ({ shifts, hasUnpublishedChanges }) => (
               <>
                 {hasUnpublishedChanges ? <Tag>{t('roster.draft')}</Tag> : null} {hoursOf(shifts)}
               </>
             ),
-          },
+            { width: 104, align: 'right' },
+          ),
         ]}
       />
       <p className="hint">{t('roster.gridHelp')}</p>

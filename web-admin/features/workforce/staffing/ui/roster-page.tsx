@@ -1,14 +1,15 @@
 /** The roster page, on which a supervisor proposes, edits and publishes a week's shifts. */
-import { useQuery } from '@tanstack/react-query';
 import { Alert, App, Button, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { useActions } from '../../../platform/config-versions/ui/versions.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { addDays } from '#cluster/base/calendar.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { RosterView } from '../api.ts';
 import { RULE_EDITORS } from '../model/roles.ts';
 import { AdherenceTab, CoverageTab, coverageText, unstaffedHoursOf } from './coverage.tsx';
@@ -21,8 +22,8 @@ const countViolations = (agents: RosterView['agents']): number =>
 
 /** States whether the roster is published, and what is wrong with it. */
 function Summary({ roster }: { readonly roster: RosterView }): ReactNode {
-  const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { t, department, dateTime } = useTranslator();
+  const { directory } = useSite();
   const { agents, coverage, publishedWallMs } = roster;
   const changed = agents.filter(({ hasUnpublishedChanges }) => hasUnpublishedChanges).length;
   if (changed === 0 && publishedWallMs === null)
@@ -34,13 +35,13 @@ function Summary({ roster }: { readonly roster: RosterView }): ReactNode {
       (one) => one.id === departmentId && one.isEmergency === true,
     );
     return isEmergency && hours > 0
-      ? t('roster.emergencyGap', { name: departmentName(directory, departmentId, language), hours })
+      ? t('roster.emergencyGap', { name: department(departmentId), hours })
       : [];
   });
   const sentences = [
     changed > 0 || publishedWallMs === null
       ? t('roster.unpublished', { count: changed })
-      : t('roster.publishedAt', { time: timeText(publishedWallMs, settings.zone, true).slice(0, -3) }),
+      : t('roster.publishedAt', { time: dateTime(publishedWallMs).slice(0, -3) }),
     ...(coverage.length === 0
       ? []
       : [t('roster.coverageIs', { share: coverageText(coverage.flatMap(({ slots }) => slots)) })]),
@@ -62,13 +63,13 @@ function Roster(props: {
   const { revision } = roster;
   const t = useTexts();
   const { modal } = App.useApp();
-  const { act, isBusy, notice } = useActions(again);
+  const { isBusy, notice, send } = useSubmission({ reload: again });
   const isOver = addDays(week, 6) <= useToday();
   const managed = roster.agents.filter(({ mayEdit }) => mayEdit);
   const hasChanges = managed.some(({ hasUnpublishedChanges }) => hasUnpublishedChanges);
   const fillButton = (source: 'proposal' | 'previousWeek' | 'published', isEnabled: boolean): ReactNode => {
     const fill = (): void => {
-      act(
+      send(
         () => callApi('POST /api/rosters/:week/fill', { params: { week }, body: { revision, source } }),
         t('roster.filled'),
       );
@@ -93,7 +94,7 @@ function Roster(props: {
       okText: t('roster.publish'),
       onOk: () => {
         const body = { revision, acceptViolations: count > 0 };
-        act(
+        send(
           () => callApi('POST /api/rosters/:week/publish', { params: { week }, body }),
           t('roster.published'),
         );
@@ -137,16 +138,11 @@ export default function RosterPage(): ReactNode {
   const [week, setWeek] = useWeek(0);
   const [tab, setTab] = useState('shifts');
   const [isEditingRules, setEditingRules] = useState(false);
-  const query = useQuery({
-    queryKey: ['roster', week],
-    retry: retryTimeout,
-    queryFn: () => callApi('GET /api/rosters/:week', { params: { week } }),
-  });
+  const query = useApi('GET /api/rosters/:week', { params: { week }, retry: retryTimeout });
   const again = (): void => void query.refetch();
   return (
     <>
-      <div className="page-head">
-        <h1>{t('nav.roster')}</h1>
+      <PageHead title={t('nav.roster')}>
         <Space size="large">
           {hasRole(account, ...RULE_EDITORS) ? (
             <Button
@@ -159,7 +155,7 @@ export default function RosterPage(): ReactNode {
           ) : null}
           <WeekPicker week={week} onChange={setWeek} />
         </Space>
-      </div>
+      </PageHead>
       <QueryResult query={query}>
         {(roster) => (
           <Roster key={week} week={week} roster={roster} again={again} tab={tab} setTab={setTab} />

@@ -1,13 +1,15 @@
 /** Routing suggestions. Applying one uses the ordinary routing API: propose a version, dry-run it, activate it. */
-import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Empty, Modal, Progress, Tag } from 'antd';
+import { Card, Empty, Modal, Progress, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { useSubmission } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { departmentName, hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { describeDryRun } from '../../../telephony/routing/model/describe-dry-run.ts';
 import { DryRunCard, useDryRun } from '../../../telephony/routing/ui/dry-run.tsx';
 import { readActive } from '../../../telephony/routing/ui/read-routing.ts';
@@ -26,12 +28,11 @@ interface Trial {
 
 /** Returns the placeholder values of a suggestion's texts. */
 function useValues({ subject, from, to, calls, helped, moved }: Shown): Record<string, string | number> {
-  const { language } = useI18n();
-  const { directory } = useSite();
+  const { language, department } = useTranslator();
   return {
     subject: subject[language],
-    from: departmentName(directory, from, language),
-    to: departmentName(directory, to, language),
+    from: department(from),
+    to: department(to),
     share: shareText(helped, calls),
     calls,
     helped,
@@ -112,12 +113,8 @@ function SuggestionCard({
 
 export default function SuggestionsPage(): ReactNode {
   const t = useTexts();
-  const mayApply = hasRole(useSite().account, ...OPERATOR_ROLES);
-  const query = useQuery({
-    queryKey: ['suggestions'],
-    retry: retryTimeout,
-    queryFn: () => callApi('GET /api/routing/suggestions'),
-  });
+  const mayApply = useHasRole(...OPERATOR_ROLES);
+  const query = useApi('GET /api/routing/suggestions', { retry: retryTimeout });
   const { isBusy, notice, send } = useSubmission();
   const [trial, setTrial] = useState<Trial>();
   const [applied, setApplied] = useState<number>();
@@ -140,12 +137,7 @@ export default function SuggestionsPage(): ReactNode {
       </h1>
       {notice}
       {applied === undefined ? null : (
-        <Alert
-          showIcon
-          type="success"
-          className="gap-below"
-          title={t('suggestions.applied', { version: applied })}
-        />
+        <Notice type="success" title={t('suggestions.applied', { version: applied })} />
       )}
       <QueryResult query={query}>
         {({ calls, suggestions, routingVersion }) => (
@@ -163,16 +155,13 @@ export default function SuggestionsPage(): ReactNode {
                 suggestion={suggestion}
                 action={
                   mayApply ? (
-                    <Button
-                      size="small"
+                    <SmallButton
                       type="primary"
                       disabled={isBusy}
-                      onClick={() => {
-                        send(() => startTrial(suggestion, routingVersion), setTrial);
-                      }}
+                      onClick={() => send(() => startTrial(suggestion, routingVersion), setTrial)}
                     >
                       {t('suggestions.try')}
-                    </Button>
+                    </SmallButton>
                   ) : null
                 }
               />

@@ -1,7 +1,8 @@
 /** The inputs and the result of a what-if scenario. */
-import { Alert, Button, Card, Form, InputNumber, Segmented, Select, Space } from 'antd';
+import { Alert, Card, Form, InputNumber, Segmented, Select, Space } from 'antd';
 import type { ReactNode } from 'react';
 import { sum } from '#cluster/base/lists.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import type { Forecast, ForecastQuery } from '../api.ts';
@@ -74,22 +75,10 @@ export function WhatIf(props: {
       title={t('staffing.whatIf')}
       extra={
         <Space>
-          <Button
-            size="small"
-            onClick={() => {
-              onChange({ ...scenario, ...FLU_PEAK });
-            }}
-          >
+          <SmallButton onClick={() => onChange({ ...scenario, ...FLU_PEAK })}>
             {t('staffing.fluPeak')}
-          </Button>
-          <Button
-            size="small"
-            onClick={() => {
-              onChange({ model });
-            }}
-          >
-            {t('staffing.reset')}
-          </Button>
+          </SmallButton>
+          <SmallButton onClick={() => onChange({ model })}>{t('staffing.reset')}</SmallButton>
         </Space>
       }
     >

@@ -1,14 +1,17 @@
 /** The supervised agents: their state and call, and what a supervisor can do about them. */
 import { DownOutlined, EditOutlined } from '@ant-design/icons';
-import { App, Button, Dropdown, Table, Tag, type TableColumnsType } from 'antd';
+import { App, Button, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Body } from '#web-admin/http/contract.ts';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
@@ -57,19 +60,20 @@ function ForceState({ agent, seat }: { readonly agent: Agent; readonly seat: Sna
   const { t, language } = useI18n();
   const { directory } = useSite();
   const { message } = App.useApp();
+  const { send } = useAction();
   const { id: agentId, name } = agent;
   const item = (label: string, body: Body<'POST /api/supervision/agents/:agentId/state'>) => ({
     key: `${body.state} ${body.reason ?? ''}`,
     label,
     danger: body.state === 'loggedOut',
     onClick: () => {
-      callApi('POST /api/supervision/agents/:agentId/state', { params: { agentId }, body }).then(
+      send(
+        () => callApi('POST /api/supervision/agents/:agentId/state', { params: { agentId }, body }),
         ({ done, outcome }) => {
           const text = seat.state === 'talking' ? 'console.forcedAfterCall' : 'console.forced';
           if (done) void message.success(t(text, { name, state: label }));
           else void message.warning(codeText(t, 'seatOutcome', outcome));
         },
-        (error: unknown) => void message.error(errorText(t, error)),
       );
     },
   });
@@ -95,7 +99,7 @@ export function AgentTable(props: {
   readonly today: TodayView | undefined;
   readonly edit: (agent: Agent) => void;
 }): ReactNode {
-  const { t, language } = useI18n();
+  const { t, department } = useTranslator();
   const { account, directory } = useSite();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
   const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
@@ -108,12 +112,7 @@ export function AgentTable(props: {
     .filter(({ agent, seat }) => supervises(account, seat?.departmentIds ?? agent.departments))
     // Rows move only at login and logout, so that a button does not slip from under the pointer.
     .sort((a, b) => Number(a.seat === undefined) - Number(b.seat === undefined));
-  const column = (title: string, render: (row: AgentRow) => ReactNode) => ({
-    title,
-    key: title,
-    render: (_: unknown, row: AgentRow) => render(row),
-  });
-  const columns: TableColumnsType<AgentRow> = [
+  const columns: Column<AgentRow>[] = [
     column(t('records.agent'), ({ agent, seat }) => (
       <span className="no-wrap">
         {agent.name} <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
@@ -121,11 +120,7 @@ export function AgentTable(props: {
     )),
     column(t('console.duties'), ({ agent }) => (
       <>
-        <span className="hint">
-          {[...agent.departments.map((id) => departmentName(directory, id, language)), ...agent.skills].join(
-            ' · ',
-          )}
-        </span>
+        <span className="hint">{[...agent.departments.map(department), ...agent.skills].join(' · ')}</span>
         <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
       </>
     )),
@@ -153,9 +148,8 @@ export function AgentTable(props: {
             <MonitorButtons call={call} seatId={seat.seatId} />
           )}
           {seat === undefined ? null : <ForceState agent={agent} seat={seat} />}
-          <Button
+          <SmallButton
             type="text"
-            size="small"
             icon={<EditOutlined />}
             aria-label={`${t('staff.edit')} ${agent.name}`}
             disabled={!mayManageAgent(account, agent.departments)}
@@ -168,13 +162,12 @@ export function AgentTable(props: {
   ];
   return (
     <section aria-label={t('staff.agents')}>
-      <Table
-        size="small"
+      <DataTable
         rowKey={({ agent }) => agent.id}
         columns={columns}
-        dataSource={rows}
-        pagination={{ pageSize: PAGE_SIZE, hideOnSinglePage: true, showSizeChanger: false }}
-        locale={{ emptyText: t('console.noAgents') }}
+        rows={rows}
+        pageSize={PAGE_SIZE}
+        emptyText={t('console.noAgents')}
       />
     </section>
   );

@@ -5,6 +5,7 @@ import { useState, type ReactNode } from 'react';
 import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { AgentForm, type Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
@@ -51,8 +52,7 @@ export default function ConsolePage(): ReactNode {
   if (queues === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
   return (
     <>
-      <div className="page-head">
-        <h1>{t('console.title')}</h1>
+      <PageHead title={t('console.title')}>
         <span className="row-acts">
           <DefinitionsButton />
           <Button icon={<PlusOutlined />} disabled={queues.length === 0} onClick={() => setEdited({})}>
@@ -62,7 +62,7 @@ export default function ConsolePage(): ReactNode {
             {t('overview.wall')}
           </Button>
         </span>
-      </div>
+      </PageHead>
       {queues.length === 0 ? (
         <Empty description={t('console.noDepartments')} />
       ) : (

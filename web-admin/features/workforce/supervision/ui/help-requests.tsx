@@ -1,28 +1,26 @@
 /** The requests for help of the supervised agents. */
-import { Alert, App, Button } from 'antd';
+import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import type { SnapshotHelpRequest } from '#web-admin/site-state/site-snapshot.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
 import { findSeatCall, findSeatOf, supervises } from '#web-admin/auth/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 
 function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): ReactNode {
-  const t = useTexts();
-  const { directory } = useSite();
-  const { message } = App.useApp();
+  const { t, agent } = useTranslator();
+  const { send } = useAction();
   const { agentId, state, requestedWallMs, by } = request;
   const seat = useLivePart(({ snapshot }) => findSeatOf(snapshot?.seats ?? [], agentId));
   const call = useLivePart(({ snapshot }) => seat && findSeatCall(snapshot?.calls ?? [], seat.seatId));
   const isOpen = state === 'open';
   const acknowledge = (): void => {
-    callApi('POST /api/supervision/agents/:agentId/help', { params: { agentId } }).catch(
-      (error: unknown) => void message.error(errorText(t, error)),
-    );
+    send(() => callApi('POST /api/supervision/agents/:agentId/help', { params: { agentId } }));
   };
   return (
     <Alert
@@ -30,7 +28,7 @@ function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): Re
       type={isOpen ? 'warning' : 'info'}
       title={
         <>
-          <b>{t('help.asks', { name: agentName(directory, agentId) })}</b>
+          <b>{t('help.asks', { name: agent(agentId) })}</b>
           {seat === undefined ? '' : ` · ${t('staff.phone')} ${seat.extension}`} ·{' '}
           {isOpen ? <Elapsed sinceWallMs={requestedWallMs} /> : t('help.acknowledgedBy', { name: by })}
         </>
@@ -41,9 +39,9 @@ function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): Re
             <MonitorButtons call={call} seatId={seat.seatId} />
           )}
           {isOpen ? (
-            <Button size="small" type="primary" onClick={acknowledge}>
+            <SmallButton type="primary" onClick={acknowledge}>
               {t('help.acknowledge')}
-            </Button>
+            </SmallButton>
           ) : null}
         </span>
       }

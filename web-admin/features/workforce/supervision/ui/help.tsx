@@ -1,12 +1,12 @@
 /** An agent's request for help: the agent's button, and the notice that supervisors see on every page. */
-import { App } from 'antd';
 import type { ReactNode } from 'react';
 import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
+import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import { agentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
 import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
@@ -15,16 +15,14 @@ import type { FrameProps } from '#web-admin/ui/feature.ts';
 export function HelpButton(): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
-  const { message } = App.useApp();
+  const { send } = useAction();
   const ownId = findAgent(directory, account.name)?.id;
   const request = useLivePart(({ snapshot }) =>
     snapshot?.helpRequests?.find(({ agentId }) => agentId === ownId),
   );
   const isOpen = request?.state === 'open';
   const toggle = (): void => {
-    callApi(isOpen ? 'DELETE /api/help-request' : 'POST /api/help-request').catch(
-      (error: unknown) => void message.error(errorText(t, error)),
-    );
+    send(() => callApi(isOpen ? 'DELETE /api/help-request' : 'POST /api/help-request'));
   };
   return (
     <>
@@ -47,12 +45,12 @@ export function HelpButton(): ReactNode {
 }
 
 export function HelpStrip({ route }: FrameProps): ReactNode {
-  const t = useTexts();
-  const { account, directory } = useSite();
+  const { t, agent } = useTranslator();
+  const { account } = useSite();
   const names = useLivePart(({ snapshot }) =>
     (snapshot?.helpRequests ?? [])
       .filter(({ state, departmentIds }) => state === 'open' && supervises(account, departmentIds))
-      .map(({ agentId }) => agentName(directory, agentId))
+      .map(({ agentId }) => agent(agentId))
       .join(', '),
   );
   return names === '' || route === 'supervisor' ? null : (

@@ -1,11 +1,14 @@
 /** The live state and today's metrics of each supervised queue. */
-import { Form, InputNumber, Table, Tag, type TableColumnsType } from 'antd';
+import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { IntegerField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DepartmentToday } from '../../../telephony/queue-metrics/api.ts';
 import { ratiosOf, type ServiceTarget } from '../../../telephony/queue-metrics/model/queue-metrics.ts';
 import { ServiceLevel } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
@@ -23,10 +26,8 @@ function TargetForm(props: {
   readonly reload: () => void;
   readonly close: () => void;
 }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { t, department } = useTranslator();
   const { departmentId, target } = props.department;
-  const needed = [{ required: true, message: t('login.needed') }];
   const send = (values: ServiceTarget): Promise<unknown> =>
     callApi('POST /api/queue-metrics/targets/:department', {
       params: { department: departmentId },
@@ -34,17 +35,20 @@ function TargetForm(props: {
     }).finally(props.reload);
   return (
     <FormFrame<ServiceTarget>
-      title={t('target.title', { department: departmentName(directory, departmentId, language) })}
+      title={t('target.title', { department: department(departmentId) })}
       initial={target}
       send={send}
       close={props.close}
     >
-      <Form.Item name="percent" label={t('target.percent')} rules={needed}>
-        <InputNumber min={1} max={100} precision={0} />
-      </Form.Item>
-      <Form.Item name="seconds" label={t('target.seconds')} extra={t('target.help')} rules={needed}>
-        <InputNumber min={1} max={600} precision={0} />
-      </Form.Item>
+      <IntegerField name="percent" label={t('target.percent')} required min={1} max={100} />
+      <IntegerField
+        name="seconds"
+        label={t('target.seconds')}
+        extra={t('target.help')}
+        required
+        min={1}
+        max={600}
+      />
     </FormFrame>
   );
 }
@@ -57,18 +61,14 @@ export function QueueTable(props: {
   const { account, directory } = useSite();
   const [edited, setEdited] = useState<DepartmentToday>();
   const today = currentOf(props.query);
-  const live = (title: string, render: (queue: SnapshotQueue) => ReactNode) => ({
-    title,
-    key: title,
-    align: 'right' as const,
-    render: (_: unknown, queue: SnapshotQueue) => render(queue),
-  });
+  const live = (title: string, render: (queue: SnapshotQueue) => ReactNode) =>
+    column(title, (queue: SnapshotQueue) => render(queue), { align: 'right' });
   const metric = (title: string, render: (department: DepartmentToday) => ReactNode) =>
     live(title, ({ departmentId }) => {
       const department = today?.departments.find((one) => one.departmentId === departmentId);
       return department === undefined ? '–' : render(department);
     });
-  const columns: TableColumnsType<SnapshotQueue> = [
+  const columns: Column<SnapshotQueue>[] = [
     {
       ...live(t('console.queue'), ({ departmentId, emergencies }) => (
         <>
@@ -111,13 +111,7 @@ export function QueueTable(props: {
   ];
   return (
     <section className="console-queues" aria-label={t('overview.queues')}>
-      <Table
-        size="small"
-        rowKey="departmentId"
-        columns={columns}
-        dataSource={props.queues}
-        pagination={false}
-      />
+      <DataTable rowKey="departmentId" columns={columns} rows={props.queues} />
       {edited === undefined ? null : (
         <TargetForm
           department={edited}

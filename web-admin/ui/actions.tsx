@@ -1,0 +1,80 @@
+/** Hooks that send a change and show its progress and outcome. They differ in where an error appears. */
+import { App, type FormInstance } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { toApiError, type ApiError } from './api.ts';
+import { errorText } from './error-text.ts';
+import { showFieldErrors } from './form-errors.ts';
+import { fixText, useI18n } from './i18n.tsx';
+import { ErrorNotice } from './notice.tsx';
+
+interface Action {
+  readonly isBusy: boolean;
+  /**
+   * Runs `work` and shows any error.
+   * @param done A text to show after success, or a function that receives the result.
+   */
+  readonly send: <T>(work: () => Promise<T>, done?: string | ((value: T) => void)) => void;
+}
+
+interface Options {
+  /** Called after every attempt, because a failure may mean that another user's change came first. */
+  readonly reload?: () => unknown;
+}
+
+/** Long enough for a user who is on a call. */
+const ERROR_SECONDS = 8;
+
+function useSending(fail: (error: ApiError) => void, { reload }: Options): Action {
+  const { message } = App.useApp();
+  const [isBusy, setBusy] = useState(false);
+  const send: Action['send'] = (work, done) => {
+    setBusy(true);
+    work()
+      .then(typeof done === 'string' ? () => void message.success(done) : done, (problem: unknown) =>
+        fail(toApiError(problem)),
+      )
+      .finally(() => {
+        setBusy(false);
+        reload?.();
+      });
+  };
+  return { isBusy, send };
+}
+
+/** Shows an error as a toast, for buttons that have no room for a notice. */
+export function useAction(options: Options = {}): Action {
+  const { t, language } = useI18n();
+  const { message } = App.useApp();
+  return useSending((error) => {
+    const fixes = (error.body.fields ?? []).map(({ fix }) => fixText(language, fix));
+    void message.error([errorText(t, error), ...fixes].join(' '), ERROR_SECONDS);
+  }, options);
+}
+
+export interface Submission extends Action {
+  /** The last attempt's error, which the caller must render. */
+  readonly notice: ReactNode;
+}
+
+/** Shows an error as a notice, and on the fields of `form` that it concerns. */
+export function useSubmission(
+  options: Options & { readonly form?: FormInstance | undefined } = {},
+): Submission {
+  const { form } = options;
+  const i18n = useI18n();
+  const [error, setError] = useState<ApiError>();
+  const { isBusy, send } = useSending((failed) => {
+    showFieldErrors(form, i18n, failed);
+    setError(failed);
+  }, options);
+  return {
+    isBusy,
+    notice: error === undefined ? null : <ErrorNotice error={error} />,
+    send: (work, done) => {
+      setError(undefined);
+      // Clear earlier server errors, which would otherwise stay on fields without validation rules.
+      form?.setFields(form.getFieldsError().map(({ name }) => ({ name, errors: [] })));
+      send(work, done);
+    },
+  };
+}

@@ -1,0 +1,65 @@
+/** Form fields. Each takes the props of `FieldProps` and passes all others to its Ant Design control. */
+import { Checkbox, Col, Form, Input, InputNumber, Radio, Select, Switch } from 'antd';
+import type {
+  FormItemProps,
+  GetProps,
+  InputNumberProps,
+  InputProps,
+  RadioGroupProps,
+  SelectProps,
+  SwitchProps,
+} from 'antd';
+import type { ReactNode } from 'react';
+import { useTexts } from './i18n.tsx';
+
+interface FieldProps extends Pick<FormItemProps, 'label' | 'extra'> {
+  readonly name?: string | number | readonly (string | number)[] | undefined;
+  readonly rules?: FormItemProps['rules'];
+  readonly required?: boolean | undefined;
+  /** Like `required`, but also rejects a text that consists of spaces. */
+  readonly notBlank?: boolean | undefined;
+  /** The width within a `Row`, in 24ths. */
+  readonly span?: number | undefined;
+}
+
+type With<Props> = FieldProps & Omit<Props, keyof FieldProps>;
+
+/** A field with any control as its child. */
+export function Field(props: With<FormItemProps>): ReactNode {
+  const { required = false, notBlank = false, rules = [], span, ...rest } = props;
+  const t = useTexts();
+  const presence = { required: true, message: t('login.needed'), ...(notBlank && { whitespace: true }) };
+  const item = <Form.Item {...rest} rules={required || notBlank ? [presence, ...rules] : rules} />;
+  return span === undefined ? item : <Col span={span}>{item}</Col>;
+}
+
+function fieldOf<Props>(render: (control: Omit<With<Props>, keyof FieldProps>) => ReactNode) {
+  return function ControlField(props: With<Props>): ReactNode {
+    const { name, label, extra, rules, required, notBlank, span, ...control } = props;
+    const field = { name, label, extra, rules, required, notBlank, span };
+    return <Field {...field}>{render(control)}</Field>;
+  };
+}
+
+export const TextField = fieldOf<InputProps>((props) => <Input {...props} />);
+export const TextAreaField = fieldOf<GetProps<typeof Input.TextArea>>((props) => (
+  <Input.TextArea {...props} />
+));
+export const IntegerField = fieldOf<InputNumberProps>((props) => <InputNumber precision={0} {...props} />);
+export const SelectField = fieldOf<SelectProps>((props) => <Select {...props} />);
+export const RadioField = fieldOf<RadioGroupProps>((props) => <Radio.Group {...props} />);
+export const SwitchField = fieldOf<SwitchProps>((props) => <Switch {...props} />);
+
+/** By default, the browser does not fill in the user's own password. */
+export const PasswordField = fieldOf<InputProps>((props) => (
+  <Input.Password autoComplete="new-password" {...props} />
+));
+
+/** A checkbox with its label beside it. */
+export function CheckboxField({ label, ...field }: FieldProps): ReactNode {
+  return (
+    <Field {...field} valuePropName="checked">
+      <Checkbox>{label}</Checkbox>
+    </Field>
+  );
+}
