@@ -30,7 +30,7 @@ export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): Rea
       value={value === undefined ? null : shown(value)}
       onChange={(_, days) => onChange?.(days)}
       presets={[1, 7, 30, 90].map((days) => ({
-        label: days === 1 ? t('records.today') : t('records.lastDays', { days }),
+        label: days === 1 ? t('common.today') : t('records.lastDays', { days }),
         value: () => shown(lastDays(days, nodeNowMs(), zone)),
       }))}
     />

@@ -26,7 +26,7 @@ export function FormRows(props: {
               <Button
                 type="text"
                 icon={<DeleteOutlined />}
-                aria-label={t('staff.remove')}
+                aria-label={t('common.delete')}
                 onClick={() => {
                   remove(name);
                 }}

@@ -66,7 +66,7 @@ export function LoadOlder({
         readOlder().catch((error: unknown) => void message.error(errorText(t, error)));
       }}
     >
-      {t('records.more')}
+      {t('common.loadMore')}
     </Button>
   );
 }

@@ -50,11 +50,8 @@ export const en: Record<keyof typeof zh, string> = {
   'surge.message': 'Message',
   'surge.messageHelp':
     'Write it in Chinese. A call then asks the agent to press 1 for “coming” or 2 for “not coming”.',
-  'surge.name': 'Name',
-  'surge.number': 'Phone number',
   'surge.way': 'Notify by',
   'surge.addAgent': 'Add a reserve agent',
-  'surge.removeAgent': 'Remove',
   'surge.saved': 'The surge plan is saved.',
   'surge.wall': 'Surge plan running',
   'surgeField.waitSeconds': 'Predicted wait (seconds)',

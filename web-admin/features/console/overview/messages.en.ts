@@ -10,12 +10,10 @@ export const en: Record<keyof typeof zh, string> = {
   'overview.leaveWall': 'Exit wallboard',
   'overview.alarms': 'Alarms',
   'overview.moreAlarms': '{count} more alarms: see Overview',
-  'overview.queues': 'Queues',
   'overview.moreQueues': '{count} more queues, {waiting} waiting',
   'overview.moreQueuesCalm': '{count} more queues, all empty',
   'overview.calm': 'No active alarms',
 
-  'emergency.title': 'Emergency',
   'emergency.none': 'No emergency calls',
   'emergency.waiting': '{count} waiting, longest {time}',
   'emergency.heard': 'Emergency calls waiting: {count}',

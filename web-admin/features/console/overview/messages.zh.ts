@@ -8,12 +8,10 @@ export const zh = {
   'overview.leaveWall': '退出大屏',
   'overview.alarms': '告警',
   'overview.moreAlarms': '另有 {count} 条告警，详见“总览”页',
-  'overview.queues': '队列',
   'overview.moreQueues': '另有 {count} 个队列，{waiting} 人排队',
   'overview.moreQueuesCalm': '另有 {count} 个队列，无人排队',
   'overview.calm': '暂无告警',
 
-  'emergency.title': '急救',
   'emergency.none': '暂无急救来电',
   'emergency.waiting': '{count} 个急救来电排队中，最长 {time}',
   'emergency.heard': '{count} 个急救来电排队中',

@@ -34,7 +34,6 @@ export const en: Record<keyof typeof zh, string> = {
   'setup.nameZh': 'Chinese name',
   'setup.nameEn': 'English name',
   'setup.numbers': 'Numbers',
-  'setup.isEmergency': 'Emergency',
   'setup.isRecorded': 'Record all calls',
   'setup.addDepartment': 'Add a department',
   'setup.removeDepartment': 'Remove',

@@ -28,7 +28,6 @@ export const zh = {
   'setup.nameZh': '中文名称',
   'setup.nameEn': '英文名称',
   'setup.numbers': '号码',
-  'setup.isEmergency': '急救',
   'setup.isRecorded': '全程录音',
   'setup.addDepartment': '添加科室',
   'setup.removeDepartment': '删除',

@@ -7,7 +7,6 @@ export const en: Record<keyof typeof zh, string> = {
     "Lists the staff and the partners who have seen or handled one patient's data, from the audit log.",
   'accessReport.identifier': 'Patient ID or ID number',
   'accessReport.period': 'Period',
-  'accessReport.search': 'Search',
   'accessReport.export': 'Export {format}',
   'accessReport.readers': 'People and partners',
   'accessReport.accesses': 'Accesses',

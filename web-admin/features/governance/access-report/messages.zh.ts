@@ -4,7 +4,6 @@ export const zh = {
   'accessReport.help': '根据审计日志，列出查看或处理过某位患者数据的本院人员和合作机构。',
   'accessReport.identifier': '患者编号或身份证号',
   'accessReport.period': '时间范围',
-  'accessReport.search': '查询',
   'accessReport.export': '导出 {format}',
   'accessReport.readers': '人员与机构',
   'accessReport.accesses': '访问明细',

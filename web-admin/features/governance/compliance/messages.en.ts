@@ -10,7 +10,6 @@ export const en: Record<keyof typeof zh, string> = {
   'compliance.origin': 'Site {siteId}, node {node}, version {version}. Exported by {exportedBy} at {time}.',
   'compliance.checkedAt': 'Checked at {time}',
   'compliance.export': 'Export PDF',
-  'compliance.result': 'Result',
   'compliance.check': 'Check and rule',
   'compliance.finding': 'Finding',
   'complianceState.met': 'Met',

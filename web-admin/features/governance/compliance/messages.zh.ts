@@ -8,7 +8,6 @@ export const zh = {
   'compliance.origin': '站点 {siteId}，节点 {node}，版本 {version}。{exportedBy} 导出于 {time}。',
   'compliance.checkedAt': '检查时间 {time}',
   'compliance.export': '导出 PDF',
-  'compliance.result': '结果',
   'compliance.check': '检查项与依据',
   'compliance.finding': '检查发现',
   'complianceState.met': '符合',

@@ -41,10 +41,8 @@ export const en: Record<keyof typeof zh, string> = {
   'reencryption.finishedAt': 'Finished at {time}.',
   'reencryption.unreadable':
     'Values that the site data key cannot decrypt were left as they are: {count}. Have an operator add the missing key, then check again.',
-  'reencryption.node': 'Node',
   'reencryption.newRecordings': 'New recordings',
   'reencryption.attachmentsLeft': 'Attachments left',
-  'reencryption.silent': 'Not responding',
   'reencryption.notCounted': 'Not counted yet',
   'reencryption.help':
     'Existing recordings are signed evidence, so they keep the algorithms with which they were made.',

@@ -38,10 +38,8 @@ export const zh = {
   'reencryption.finishedAt': '完成时间：{time}。',
   'reencryption.unreadable':
     '有 {count} 个值无法用站点数据密钥解密，已保持原样。请运维人员补充缺少的密钥后再次检查。',
-  'reencryption.node': '节点',
   'reencryption.newRecordings': '新录音',
   'reencryption.attachmentsLeft': '待处理附件',
-  'reencryption.silent': '无响应',
   'reencryption.notCounted': '尚未统计',
   'reencryption.help': '已有录音是经签名的证据，保留录制时的算法。',
   'audit.cryptoProfileSwitched': '切换密码算法方案',

@@ -2,7 +2,6 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'patient.title': 'Patient',
   'patient.idle': 'The patient appears here when your phone rings.',
   'patient.age': 'age {age}',
   'patient.noName': 'Name unknown',
@@ -14,7 +13,6 @@ export const en: Record<keyof typeof zh, string> = {
   'patient.notVerified': 'Identity not verified',
   'patient.id': 'Patient ID',
   'patient.idNumber': 'ID card',
-  'patient.phones': 'Phone',
   'patient.asOfUnknown': 'Age of data unknown',
   'patient.asOfNow': 'Updated just now',
   'patient.asOfMinutes': 'Updated {count} min ago',
@@ -27,9 +25,7 @@ export const en: Record<keyof typeof zh, string> = {
   'patient.contactsIdle': 'Earlier calls, chats, SMS and notes appear here when a call arrives.',
   'patient.calledUs': 'Inbound',
   'patient.weCalled': 'Outbound',
-  'patient.none': 'None',
   'patient.showAll': 'Show all {count}',
-  'patient.open': 'Open',
   'patient.record': 'Medical record',
   'patient.noFindings': 'The HIS has sent no findings for this report.',
   'patient.noMedication': 'The HIS has sent no medication for this patient.',

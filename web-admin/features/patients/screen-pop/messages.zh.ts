@@ -1,6 +1,5 @@
 /** Chinese UI text for the screen pop. */
 export const zh = {
-  'patient.title': '患者',
   'patient.idle': '来电振铃时在此显示患者信息。',
   'patient.age': '{age} 岁',
   'patient.noName': '姓名不详',
@@ -11,7 +10,6 @@ export const zh = {
   'patient.notVerified': '身份未验证',
   'patient.id': '患者编号',
   'patient.idNumber': '身份证',
-  'patient.phones': '电话',
   'patient.asOfUnknown': '数据更新时间不详',
   'patient.asOfNow': '刚刚更新',
   'patient.asOfMinutes': '{count} 分钟前更新',
@@ -24,9 +22,7 @@ export const zh = {
   'patient.contactsIdle': '来电时显示以往的通话、在线咨询、短信和小结。',
   'patient.calledUs': '呼入',
   'patient.weCalled': '呼出',
-  'patient.none': '无',
   'patient.showAll': '显示全部 {count} 条',
-  'patient.open': '查看',
   'patient.record': '病历（用药记录）',
   'patient.noFindings': 'HIS 未提供此报告的内容。',
   'patient.noMedication': 'HIS 未提供该患者的用药记录。',

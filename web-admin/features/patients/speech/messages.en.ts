@@ -41,7 +41,6 @@ export const en: Record<keyof typeof zh, string> = {
     'Keys and typed symptoms work without it. For spoken emergency keywords, spoken menus and transcripts, run this on every node:',
   'speech.offMore':
     'Recognition runs on the premises, and no audio leaves the hospital. To install a model offline or to use your own FunASR server, see "Speech recognition" in the administrator guide.',
-  'speech.node': 'Node {node}',
   'speech.state.ready': 'Running',
   'speech.state.loading': 'Loading the model',
   'speech.state.failed': 'Failed',
@@ -63,7 +62,6 @@ export const en: Record<keyof typeof zh, string> = {
   'speech.since': 'Utterances since {time}',
   'speech.keywords': 'Emergency keywords',
   'speech.period': 'Period',
-  'speech.today': 'Today',
   'speech.days': '{days} days',
   'speech.hits': 'Hits',
   'speech.otherHits': 'Not marked as false',

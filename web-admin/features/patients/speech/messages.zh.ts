@@ -36,7 +36,6 @@ export const zh = {
   'speech.offHow': '按键和文字分诊均可正常使用。如需急症关键词识别、语音导航和通话转写，请在每个节点上运行：',
   'speech.offMore':
     '识别在院内完成，音频不会离开医院。离线安装模型或接入本院 FunASR 服务器的方法，见管理员手册的“语音识别”一章。',
-  'speech.node': '节点 {node}',
   'speech.state.ready': '运行中',
   'speech.state.loading': '正在加载模型',
   'speech.state.failed': '故障',
@@ -58,7 +57,6 @@ export const zh = {
   'speech.since': '句数自 {time} 起累计',
   'speech.keywords': '急症关键词',
   'speech.period': '统计时段',
-  'speech.today': '今天',
   'speech.days': '{days} 天',
   'speech.hits': '命中',
   'speech.otherHits': '未标记为误报',

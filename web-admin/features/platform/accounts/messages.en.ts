@@ -3,7 +3,6 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'account.add': 'Add account',
-  'account.change': 'Edit',
   'account.roles': 'Roles',
   'account.separated': 'Security administrator and Audit administrator can only be combined with Auditor',
   'account.notSeparated': 'Duties are not separated: {names} can both grant roles and operate the system',
@@ -49,7 +48,6 @@ export const en: Record<keyof typeof zh, string> = {
   'approval.note': 'Comment: {note}',
   'approval.decidedBy': 'reviewed by {name}',
   'approval.other': 'Awaiting another user’s approval',
-  'approval.withdraw': 'Withdraw',
   'approval.approve': 'Approve',
   'approval.refuseWhy': 'Reason, shown to the requester (optional)',
   'approval.refuse': 'Reject',
@@ -195,7 +193,6 @@ export const en: Record<keyof typeof zh, string> = {
     'Tell this code yourself to two administrators, operators, duty managers or compliance officers, who enter it under Approvals. If there are not two, root can confirm the account at the console. This page then opens the panel.',
   'confirmation.wasReset':
     '{name} reset your account at {time}. If you did not ask for this, tell the duty manager.',
-  'confirmation.dismiss': 'Dismiss',
   'confirmation.list.transcripts': 'Agents with a new or reset account',
   'confirmation.list.transcripts.help':
     'They can work as usual, but see no live transcripts until two people have confirmed the account.',

@@ -1,7 +1,6 @@
 /** Chinese UI text for accounts, approvals and the audit log. */
 export const zh = {
   'account.add': '新建账号',
-  'account.change': '编辑',
   'account.roles': '角色',
   'account.separated': '安全管理员和审计管理员须专人担任，除“审计员”外不能兼任其他角色',
   'account.notSeparated': '权限未分离：{names} 同时拥有授权和运维权限',
@@ -46,7 +45,6 @@ export const zh = {
   'approval.note': '审批意见：{note}',
   'approval.decidedBy': '审批人：{name}',
   'approval.other': '需由其他用户审批',
-  'approval.withdraw': '撤回',
   'approval.approve': '同意',
   'approval.refuseWhy': '拒绝原因（选填，申请人可见）',
   'approval.refuse': '拒绝',
@@ -188,7 +186,6 @@ export const zh = {
   'confirmation.ownHelp':
     '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
   'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
-  'confirmation.dismiss': '知道了',
   'confirmation.list.transcripts': '账号新建或被重置的坐席',
   'confirmation.list.transcripts.help': '这些坐席可照常工作，但须由两人确认账号后才能看到实时转写。',
   'confirmation.own.transcripts':

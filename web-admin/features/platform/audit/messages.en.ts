@@ -9,10 +9,8 @@ export const en: Record<keyof typeof zh, string> = {
   'auditPage.time': 'Time',
   'auditPage.actor': 'User',
   'auditPage.system': 'System',
-  'auditPage.action': 'Action',
   'auditPage.subject': 'Target',
   'auditPage.subjectHelp': 'Exact name or call ID',
-  'auditPage.outcome': 'Result',
   'auditPage.entry': 'Entry',
   'auditPage.place': 'Entry {index} of log {logId}',
   'auditPage.signed': 'Signed',
@@ -20,7 +18,6 @@ export const en: Record<keyof typeof zh, string> = {
   'auditPage.someUnsigned':
     'Some of these entries are not covered by their node’s signature and may be forged. Run a verification.',
   'auditPage.noEntries': 'No entries match. Try a longer period or fewer filters.',
-  'auditPage.callId': 'Call ID',
   'auditPage.lookUp': 'Look up',
   'auditPage.accessHelp':
     'Enter a call ID to see who has accessed its recording or monitored it live. The key vault releases a key only after the access has been logged.',
@@ -55,10 +52,8 @@ export const en: Record<keyof typeof zh, string> = {
   'auditPage.node': 'Node {id}',
   'auditPage.vault': 'Key vault {id}',
   'auditPage.intact': 'Intact',
-  'auditPage.export': 'Export',
   'auditPage.exportHelp':
     'An export contains all logs with their signatures, and is itself logged. Anyone can verify it offline:',
-  'auditPage.repair': 'Restore',
   'auditPage.repairSure':
     'Overwrite this log in the store with the copy on its node’s disk? Export it first to keep the evidence.',
   'auditPage.acknowledge': 'Acknowledge',

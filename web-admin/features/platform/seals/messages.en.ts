@@ -10,7 +10,6 @@ export const en: Record<keyof typeof zh, string> = {
   'seals.next':
     'Find out who or what wrote to the store before you clear the alarm. Call configuration is not sealed, so check its history too.',
   'seals.time': 'Found',
-  'seals.node': 'Node',
   'seals.table': 'Kind of record',
   'seals.id': 'Record',
   'seals.problem': 'What happened',

@@ -7,7 +7,6 @@ export const zh = {
   'seals.silent': '节点 {node} 无响应，未显示其检查结果。',
   'seals.next': '清除告警前，请先查明是谁或哪个程序写入了数据库。话务配置未加封，请同时检查其变更历史。',
   'seals.time': '发现时间',
-  'seals.node': '节点',
   'seals.table': '记录类型',
   'seals.id': '记录',
   'seals.problem': '情况',

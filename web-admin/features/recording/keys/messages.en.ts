@@ -16,7 +16,6 @@ export const en: Record<keyof typeof zh, string> = {
   'vault.ageDays': 'Age (days)',
   'vault.encryptsUntil': 'Encrypts until',
   'vault.fingerprint': 'Fingerprint',
-  'vault.actions': 'Actions',
   'vault.download': 'Download certificate',
   'vault.rotate': 'Rotate keys',
   'vault.rotateSure': 'Generate new keys for new recordings? Existing recordings stay readable.',

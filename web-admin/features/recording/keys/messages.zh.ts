@@ -12,7 +12,6 @@ export const zh = {
   'vault.ageDays': '已生成天数',
   'vault.encryptsUntil': '加密有效期至',
   'vault.fingerprint': '指纹',
-  'vault.actions': '操作',
   'vault.download': '下载证书',
   'vault.rotate': '轮换密钥',
   'vault.rotateSure': '确定为新录音生成新密钥？已有录音仍可解密。',

@@ -23,7 +23,6 @@ export const en: Record<keyof typeof zh, string> = {
   'storage.noS3': 'S3 is not configured, so all recordings stay on the local disks.',
   'storage.editors': 'Only a system administrator can change these settings.',
   'storage.setUp': 'Set up S3',
-  'storage.edit': 'Edit',
   'storage.remove': 'Stop using S3',
   'storage.removeSure': 'Remove the S3 settings? This is possible only while no recording is in S3.',
   'storage.endpoint': 'Endpoint',

@@ -21,7 +21,6 @@ export const zh = {
   'storage.noS3': '未配置 S3，全部录音保存在本地磁盘。',
   'storage.editors': '只有系统管理员可以修改这些设置。',
   'storage.setUp': '配置 S3',
-  'storage.edit': '编辑',
   'storage.remove': '停用 S3',
   'storage.removeSure': '确定删除 S3 设置？仅当 S3 中没有录音时才能删除。',
   'storage.endpoint': '服务地址',

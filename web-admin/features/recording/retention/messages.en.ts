@@ -10,8 +10,6 @@ export const en: Record<keyof typeof zh, string> = {
   'retention.years': 'years',
   'retention.class': 'Class',
   'retention.quarter': 'Quarter',
-  'retention.callId': 'Call ID',
-  'retention.reason': 'Reason',
   'retention.noVault': 'No key vault is responding, so the retention periods are unknown. See Keys.',
   'retention.change': 'Change periods',
   'retention.changeHelp':
@@ -22,7 +20,6 @@ export const en: Record<keyof typeof zh, string> = {
   'retention.shorterWarning':
     'Once the change is signed, recordings older than the new period are destroyed the next night.',
   'retention.sign': 'Sign',
-  'retention.discard': 'Discard',
   'retention.keptUntil': 'Class: {name}. Kept until at least {date}.',
   'retention.keptAndHeld':
     'Class: {name}. Kept until at least {date}, and for as long as a legal hold applies.',
@@ -37,7 +34,6 @@ export const en: Record<keyof typeof zh, string> = {
   'retention.calls': 'Recordings',
   'retention.certificates': 'Destruction certificates',
   'retention.noCertificates': 'No key has been destroyed yet.',
-  'retention.download': 'Download',
   'retention.verifyHelp': 'To verify a certificate, download its four files into an empty folder and run:',
   'retention.lateErasures': 'Erased after a hold was released',
   'certificateFile.statement.json': 'Statement',

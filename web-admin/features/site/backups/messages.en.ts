@@ -18,8 +18,6 @@ export const en: Record<keyof typeof zh, string> = {
   'backups.calls': 'CDRs',
   'backups.size': 'Size',
   'backups.nodes': 'Copies',
-  'backups.actions': 'Actions',
-  'backups.download': 'Download',
   'backups.check': 'Verify',
   'backups.restore': 'Restore',
   'backups.restoreHelp':

@@ -16,8 +16,6 @@ export const zh = {
   'backups.calls': '话单数',
   'backups.size': '大小',
   'backups.nodes': '副本所在节点',
-  'backups.actions': '操作',
-  'backups.download': '下载',
   'backups.check': '校验',
   'backups.restore': '恢复',
   'backups.restoreHelp':

@@ -44,11 +44,9 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.siteCalls.two-two-one':
     'Calls in progress drop. The DR site promotes itself after about 25 s, if both its nodes and the witness are up. A primary site that reaches neither stops registering trunks after 10 s. Failback needs two people.',
   'drStatus.replicas': 'Replicas',
-  'drStatus.node': 'Node',
   'drStatus.role': 'Database',
   'drStatus.leader': 'Leader',
   'drStatus.follower': 'Follower',
-  'drStatus.silent': 'Not responding',
   'drStatus.answered': 'Last response',
   'drStatus.appliedIndex': 'Applied index',
   'drStatus.behind': 'Entries behind',

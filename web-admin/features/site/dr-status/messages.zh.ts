@@ -36,11 +36,9 @@ export const zh = {
   'drStatus.siteCalls.two-two-one':
     '进行中的通话会中断。两个灾备节点和仲裁节点均在线时，约 25 秒后自动切换到灾备站点。主站点与两者均失联 10 秒后停止注册中继。回切需双人确认。',
   'drStatus.replicas': '各节点副本',
-  'drStatus.node': '节点',
   'drStatus.role': '数据库',
   'drStatus.leader': '主节点',
   'drStatus.follower': '从节点',
-  'drStatus.silent': '无响应',
   'drStatus.answered': '最近响应',
   'drStatus.appliedIndex': '已应用日志序号',
   'drStatus.behind': '落后条数',

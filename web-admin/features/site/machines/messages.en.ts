@@ -2,8 +2,6 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'machine.open': 'Details',
-  'machine.title': 'Node {node}',
   'machine.back': 'All nodes',
   'machine.facts': 'System',
   'machine.version': 'Version',
@@ -31,12 +29,10 @@ export const en: Record<keyof typeof zh, string> = {
   'machine.measure': 'Measure',
   'machine.logs': 'Logs',
   'machine.logs.choose': 'Choose a service',
-  'machine.logs.refresh': 'Refresh',
   'machine.logs.help': 'The last 500 lines, newest first. Telephone numbers, names and secrets are removed.',
   'machine.bundle': 'Support bundle',
   'machine.restart.services': 'Restart all services',
   'machine.restart.reboot': 'Reboot',
-  'machine.start': 'Start',
   'machine.vaultSealed':
     'This node runs a key vault. Unless its PIN is stored, unseal it after the reboot. Recording continues meanwhile.',
   'restartRisk.noPartner':

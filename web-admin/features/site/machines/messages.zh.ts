@@ -1,7 +1,5 @@
 /** Chinese UI text for the page of one node. */
 export const zh = {
-  'machine.open': '详情',
-  'machine.title': '节点 {node}',
   'machine.back': '全部节点',
   'machine.facts': '系统信息',
   'machine.version': '版本',
@@ -29,12 +27,10 @@ export const zh = {
   'machine.measure': '测量',
   'machine.logs': '日志',
   'machine.logs.choose': '选择服务',
-  'machine.logs.refresh': '刷新',
   'machine.logs.help': '最近 500 行，最新的在最前。电话号码、姓名和密钥已脱敏。',
   'machine.bundle': '下载诊断包',
   'machine.restart.services': '重启全部服务',
   'machine.restart.reboot': '重启主机',
-  'machine.start': '开始',
   'machine.vaultSealed': '本节点运行密钥库。若未保存其 PIN，重启后须手动解封；在此期间录音不受影响。',
   'restartRisk.noPartner':
     '本节点没有对端。它将停止受理普通来电并等待现有通话结束；重启期间无法接听任何来电，包括急救电话。',

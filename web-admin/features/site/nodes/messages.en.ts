@@ -33,7 +33,6 @@ export const en: Record<keyof typeof zh, string> = {
 
   'daemon.name': 'Service',
   'daemon.state': 'Status',
-  'daemon.detail': 'Details',
 
   'daemonState.up': 'Running',
   'daemonState.starting': 'Starting',
@@ -60,7 +59,6 @@ export const en: Record<keyof typeof zh, string> = {
   'daemonDetail.answers': 'Responding',
   'daemonDetail.runs': 'Process running',
   'daemonDetail.gone': 'Process exited',
-  'daemonDetail.noAnswer': 'Not responding',
   'daemonDetail.leader': 'Leader',
   'daemonDetail.follows': 'Follower (leader: {of})',
   'daemonDetail.noLeader': 'Electing a leader',
@@ -136,18 +134,15 @@ export const en: Record<keyof typeof zh, string> = {
   'address.address': 'Address',
   'address.homeNodeId': 'Home node',
   'address.holder': 'Active node',
-  'address.none': 'None',
   'address.generation': 'Generation',
 
   'takeover.title': 'Recent takeovers',
   'takeover.none': 'No takeovers yet',
   'takeover.way': 'From → to',
-  'takeover.why': 'Reason',
   'takeover.planned': 'Planned switchover',
   'takeover.unplanned': 'Node failure',
   'takeover.kept': 'Calls preserved',
   'takeover.lost': 'Calls dropped',
-  'takeover.took': 'Duration',
 
   'location.site': 'On-premises',
   'location.dr': 'DR site',

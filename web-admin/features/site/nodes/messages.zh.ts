@@ -31,7 +31,6 @@ export const zh = {
 
   'daemon.name': '服务',
   'daemon.state': '状态',
-  'daemon.detail': '详情',
 
   'daemonState.up': '运行中',
   'daemonState.starting': '启动中',
@@ -58,7 +57,6 @@ export const zh = {
   'daemonDetail.answers': '响应正常',
   'daemonDetail.runs': '进程运行中',
   'daemonDetail.gone': '进程已退出',
-  'daemonDetail.noAnswer': '无响应',
   'daemonDetail.leader': '主节点',
   'daemonDetail.follows': '从节点（主节点为 {of}）',
   'daemonDetail.noLeader': '正在选举主节点',
@@ -123,18 +121,15 @@ export const zh = {
   'address.address': '地址',
   'address.homeNodeId': '归属节点',
   'address.holder': '当前节点',
-  'address.none': '无',
   'address.generation': '切换序号',
 
   'takeover.title': '最近切换记录',
   'takeover.none': '暂无切换记录',
   'takeover.way': '切换方向',
-  'takeover.why': '原因',
   'takeover.planned': '计划内切换',
   'takeover.unplanned': '故障切换',
   'takeover.kept': '保持通话数',
   'takeover.lost': '中断通话数',
-  'takeover.took': '耗时',
 
   'location.site': '院内',
   'location.dr': '灾备站点',

@@ -12,7 +12,6 @@ export const en: Record<keyof typeof zh, string> = {
   'promotion.clock':
     "The DR node's clock seems to be wrong by {seconds} s. Promotion still works, but CDR times and two-factor codes are affected. Correct the clock.",
   'promotion.evidence': 'The primary site, as seen from the DR node',
-  'promotion.node': 'Node {node}',
   'promotion.node.silent': 'Not responding',
   'promotion.node.outdated': 'Back; has not heard of the promotion',
   'promotion.node.merging': 'Merging its old records',

@@ -9,7 +9,6 @@ export const zh = {
   'promotion.clock':
     '灾备节点的时钟可能偏差 {seconds} 秒。仍可切换，但话单时间和动态验证码会受影响，请校准时钟。',
   'promotion.evidence': '从灾备节点看到的主站点',
-  'promotion.node': '节点 {node}',
   'promotion.node.silent': '无响应',
   'promotion.node.outdated': '已恢复，尚未得知切换',
   'promotion.node.merging': '正在合并旧记录',

@@ -21,7 +21,6 @@ export const en: Record<keyof typeof zh, string> = {
   'upgrade.release': 'Release',
   'upgrade.health': 'Health',
   'upgrade.healthy': 'Healthy',
-  'upgrade.notResponding': 'Not responding',
   'upgrade.latest': 'Latest upgrade',
   'upgrade.start': 'Start the upgrade',
   'upgrade.requestOverride': 'Request an override',

@@ -17,7 +17,6 @@ export const zh = {
   'upgrade.release': '当前版本',
   'upgrade.health': '状态',
   'upgrade.healthy': '正常',
-  'upgrade.notResponding': '无响应',
   'upgrade.latest': '最近一次升级',
   'upgrade.start': '开始升级',
   'upgrade.requestOverride': '申请强制升级',

@@ -2,7 +2,6 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'seat.emergencies': 'Emergency',
   'seat.noAgent': 'No agent',
   'seat.none': 'No extensions. Add them on the Phones page.',
 
@@ -17,12 +16,10 @@ export const en: Record<keyof typeof zh, string> = {
   'staff.in': 'Logged in',
   'staff.out': 'Logged out',
   'staff.add': 'Add agent',
-  'staff.edit': 'Edit',
   'staff.editSeat': 'Edit extension',
   'staff.saved': 'Saved. The change reaches all nodes in about a second.',
   'staff.id': 'Agent ID',
   'staff.idHelp': 'Digits dialled to log in at a phone, e.g. 1013',
-  'staff.name': 'Name',
   'staff.pin': 'PIN (4 to 16 digits)',
   'staff.newPin': 'New PIN (leave blank to keep)',
   'staff.departments': 'Departments',
@@ -32,7 +29,6 @@ export const en: Record<keyof typeof zh, string> = {
   'staff.account': 'Panel username',
   'staff.accountHelp': 'Gives this user the My seat page',
   'staff.takesEmergencies': 'Receives emergency calls',
-  'staff.remove': 'Delete',
   'staff.removeSure': 'Delete {name}? A call in progress is not affected.',
   'staff.phone': 'Extension',
   'staff.oneSided':
@@ -113,7 +109,6 @@ export const en: Record<keyof typeof zh, string> = {
   'directory.queue': 'Department queue',
   'directory.load': '{ready} ready · {waiting} waiting',
   'directory.unstaffed': 'No agent logged in',
-  'directory.number': 'Phone number',
   'directory.none': 'No match. To call another number, type it in full.',
 
   'seatPage.whereHelp': 'This computer remembers the extension and logs you in there next time.',

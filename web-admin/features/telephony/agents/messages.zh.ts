@@ -1,6 +1,5 @@
 /** Chinese UI text for extensions, agents and the My seat page. */
 export const zh = {
-  'seat.emergencies': '急救',
   'seat.noAgent': '无坐席',
   'seat.none': '暂无分机，请在“话机”页新增',
 
@@ -15,12 +14,10 @@ export const zh = {
   'staff.in': '已签入',
   'staff.out': '未签入',
   'staff.add': '新增坐席',
-  'staff.edit': '编辑',
   'staff.editSeat': '编辑分机',
   'staff.saved': '已保存，约 1 秒后在所有节点生效',
   'staff.id': '工号',
   'staff.idHelp': '在话机上签入时输入的数字，如 1013',
-  'staff.name': '姓名',
   'staff.pin': '签入密码（4 至 16 位数字）',
   'staff.newPin': '新密码（留空则不修改）',
   'staff.departments': '科室',
@@ -30,7 +27,6 @@ export const zh = {
   'staff.account': '后台账号',
   'staff.accountHelp': '关联后，该账号可使用“我的坐席”页',
   'staff.takesEmergencies': '接听急救来电',
-  'staff.remove': '删除',
   'staff.removeSure': '确定删除 {name}？进行中的通话不受影响。',
   'staff.phone': '分机',
   'staff.oneSided':
@@ -107,7 +103,6 @@ export const zh = {
   'directory.queue': '科室队列',
   'directory.load': '空闲 {ready} · 排队 {waiting}',
   'directory.unstaffed': '无人签入',
-  'directory.number': '电话号码',
   'directory.none': '没有匹配项。如需呼叫其他号码，请输入完整号码。',
 
   'seatPage.whereHelp': '本机将记住该分机，下次登录后自动签入。',

@@ -3,13 +3,11 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'configFile.title': 'Export and import',
-  'configFile.export': 'Export',
   'configFile.exportHelp':
     'Saves routing, call-handling settings, agents, phones, trunks and networks in one file. Nodes, users, prompts and recordings are not included.',
   'configFile.passphrase': 'Passphrase (optional)',
   'configFile.passphraseHelp':
     'With a passphrase of at least 12 characters, the file also holds the passwords and PINs, encrypted.',
-  'configFile.import': 'Import',
   'configFile.importHelp':
     'Replaces all of these with the content of a file, on every node. If anything in the file is invalid, nothing changes.',
   'configFile.importPassphraseHelp':

@@ -43,7 +43,6 @@ export const en: Record<keyof typeof zh, string> = {
   'flows.saveOnly': 'Save without activating',
   'flows.published': 'Version {version} is active',
   'flows.savedAs': 'Saved as version {version}',
-  'flows.discard': 'Discard draft',
   'flows.discardSure': 'Discard your changes to all flows?',
   'flows.outdated':
     'Version {version} was activated after you started this draft. Publishing the draft replaces its changes.',
@@ -65,7 +64,6 @@ export const en: Record<keyof typeof zh, string> = {
   'flows.start': 'Start',
   'flows.makeStart': 'Start here',
   'flows.duplicateStep': 'Duplicate',
-  'flows.removeStep': 'Delete',
   'flows.exits': 'Next steps',
   'flows.notConnected': 'Not connected',
   'flows.existingStep': 'Existing steps',
@@ -147,7 +145,6 @@ export const en: Record<keyof typeof zh, string> = {
   'flowField.addValue': 'Variable',
   'flowField.listen': 'Listen',
   'flowField.moveUp': 'Move up',
-  'flowField.removePart': 'Remove',
   'flowField.reading': 'Read as',
   'flowField.intents': 'Intents with their own exit',
   'flowFieldHelp.intents': 'Any other intent goes straight to its department.',

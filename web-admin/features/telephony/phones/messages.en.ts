@@ -6,7 +6,6 @@ export const en: Record<keyof typeof zh, string> = {
   'devices.saved': 'Saved and applied on every node.',
   'devices.pending': 'Saved. Not confirmed yet by node {nodes}, which applies it as soon as it can.',
   'devices.kept': 'Leave blank to keep',
-  'devices.close': 'Close',
   'devices.test': 'Test',
   'devices.answered': 'Node {node}: SIP {status} after {ms} ms',
   'devices.noAnswer':
@@ -82,11 +81,8 @@ export const en: Record<keyof typeof zh, string> = {
   'csv.import': 'Import CSV',
   'csv.help':
     'The first line names the columns; optional ones may be left out. Separate several values in a cell with spaces. If any line is invalid, nothing is imported.',
-  'csv.choose': 'Choose file',
   'csv.sample': 'Download sample',
-  'csv.line': 'Line',
   'csv.column': 'Column',
-  'csv.problem': 'Problem',
   'csv.imported': 'Phones imported: {count}',
   'csv.passwords': 'Download passwords',
 
@@ -112,7 +108,6 @@ export const en: Record<keyof typeof zh, string> = {
   'deviceHistory.same': 'No differences, apart from any passwords',
   'deviceHistory.secrets':
     'Passwords are not shown. Existing phones keep theirs; trunks and deleted phones get those of that version.',
-  'deviceHistory.restore': 'Restore',
   'deviceDifference.added': 'Added',
   'deviceDifference.removed': 'Deleted',
   'deviceDifference.changed': 'Changed',

@@ -4,7 +4,6 @@ export const zh = {
   'devices.saved': '已保存，并已在所有节点生效。',
   'devices.pending': '已保存。节点 {nodes} 尚未确认，恢复后会自动生效。',
   'devices.kept': '留空则不修改',
-  'devices.close': '关闭',
   'devices.test': '测试',
   'devices.answered': '节点 {node}：{ms} 毫秒后收到 SIP {status}',
   'devices.noAnswer': '节点 {node}：不可达（SIP {status}）。请检查地址、传输协议、证书和防火墙。',
@@ -71,11 +70,8 @@ export const zh = {
   'csv.import': '导入 CSV',
   'csv.help':
     '首行为列名，可选列可以省略。同一单元格内的多个值用空格分隔。只要有一行无效，就不会导入任何内容。',
-  'csv.choose': '选择文件',
   'csv.sample': '下载模板',
-  'csv.line': '行号',
   'csv.column': '列',
-  'csv.problem': '问题',
   'csv.imported': '已导入 {count} 部话机',
   'csv.passwords': '下载密码清单',
 
@@ -98,7 +94,6 @@ export const zh = {
   'deviceHistory.changes': '恢复到版本 {version} 的变化',
   'deviceHistory.same': '除密码外没有差异',
   'deviceHistory.secrets': '密码不予显示。现有话机保留当前密码；中继和已删除的话机恢复为该版本的密码。',
-  'deviceHistory.restore': '恢复',
   'deviceDifference.added': '新增',
   'deviceDifference.removed': '删除',
   'deviceDifference.changed': '修改',

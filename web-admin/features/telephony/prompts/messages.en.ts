@@ -39,7 +39,6 @@ export const en: Record<keyof typeof zh, string> = {
   'prompt.chooseFile': 'Choose audio file',
   'prompt.noFile': 'Choose an audio file first.',
   'prompt.saved': 'Prompt saved. It is used from the next call.',
-  'prompt.delete': 'Delete',
   'prompt.deleteSure': 'Delete this prompt?',
   'prompt.deleted': 'Prompt deleted',
   'prompt.beep': 'Voicemail tone',

@@ -33,7 +33,6 @@ export const zh = {
   'prompt.chooseFile': '选择音频文件',
   'prompt.noFile': '请先选择音频文件。',
   'prompt.saved': '已保存，从下一通来电起生效',
-  'prompt.delete': '删除',
   'prompt.deleteSure': '确定删除该提示音？',
   'prompt.deleted': '已删除提示音',
   'prompt.beep': '留言提示音',

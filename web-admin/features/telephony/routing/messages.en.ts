@@ -30,7 +30,6 @@ export const en: Record<keyof typeof zh, string> = {
   'routing.draft': 'You are editing an unsaved draft based on version {version}. It does not affect calls.',
   'routing.draftOutrun':
     'This draft is based on version {version}, but another version has since been activated. Compare them before saving.',
-  'routing.drop': 'Discard draft',
   'routing.configHelp':
     'The complete routing config, including the numbering plan and the default route. Edit it here or paste a new one.',
   'routing.draftKept':

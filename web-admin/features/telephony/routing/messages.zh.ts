@@ -25,7 +25,6 @@ export const zh = {
   'routing.toClosed': '{name}（非工作时间）',
   'routing.draft': '正在编辑草稿（基于版本 {version}），尚未保存，不影响通话。',
   'routing.draftOutrun': '草稿基于版本 {version}，但其他用户已启用另一版本，请核对后再保存。',
-  'routing.drop': '放弃草稿',
   'routing.configHelp': '完整的路由配置，包括号码规则和默认路由。可直接编辑或整体粘贴。',
   'routing.draftKept': '草稿已保存为版本 {version}，尚未启用。可在下方试运行并启用，或继续编辑。',
   'routing.closeDraft': '关闭草稿',

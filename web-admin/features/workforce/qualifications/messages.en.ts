@@ -3,15 +3,10 @@ import type { zh } from './messages.zh.js';
 
 export const en: Readonly<Record<keyof typeof zh, string>> = {
   'nav.qualifications': 'Qualifications',
-  'qualifications.queue': 'Queue',
-  'qualifications.queues': 'Queues',
   'qualifications.requirements': 'Queue requirements',
   'qualifications.courses': 'Courses',
   'qualifications.own': 'My records',
-  'qualifications.open': 'Details',
-  'qualifications.edit': 'Edit',
   'qualifications.routing': 'Routing',
-  'qualifications.why': 'Reason',
   'qualifications.barred': 'No calls',
   'qualifications.eligible': 'Gets calls',
   'qualifications.noQueues': 'The agent has no departments, and serves those of the seat after logging in.',
@@ -26,7 +21,6 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
     'Your licence expires on {date} (days left: {days}). Upload the renewed certificate.',
   'qualifications.overrideUntil': 'override until {time}',
   'qualifications.transitionUntil': 'transition period until {date}',
-  'qualifications.dismiss': 'Dismiss',
   'qualifications.transition':
     "Transition period: agents who have no verified licence yet get clinical calls until {date}. Check which queues are clinical, and verify their agents' licences by then.",
   'qualifications.queuesHelp':
@@ -76,7 +70,6 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'licence.submit': 'Submit for verification',
   'licence.file': 'Certificate',
   'licence.fileHelp': 'PDF, JPEG or PNG, at most 5 MB. It is stored encrypted.',
-  'licence.choose': 'Choose file',
   'licence.number': 'Licence number',
   'licence.scope': 'Scope',
   'licence.expiresOn': 'Valid until',
@@ -114,7 +107,6 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'override.help':
     '{name} will get {department} calls without meeting the requirements. The override ends automatically and is recorded in the audit log.',
   'override.hours': 'Hours (at most 72)',
-  'override.reason': 'Reason',
   'course.title': 'Course',
   'course.none': 'There are no courses yet.',
   'course.add': 'New course',
@@ -135,7 +127,6 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'course.requiredBy': 'Required by',
   'course.notTaken': 'Not completed',
   'course.completed': 'Completed',
-  'course.validUntil': 'Valid until {date}',
   'course.expiredOn': 'Expired on {date}',
   'course.take': 'Take course',
   'course.record': 'Record completion',
@@ -149,9 +140,7 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'course.failed': 'Failed with {percent} %',
   'course.history': 'Training record',
   'course.date': 'Date',
-  'course.result': 'Result',
   'course.recordedBy': 'Recorded by {name}',
-  'course.withdraw': 'Withdraw',
   'course.withdrawn': 'Withdrawn',
   'alarm.licenceExpiring': "An agent's licence expires within {within} days, on {date}",
   'alarm.licenceExpiring.next':

@@ -16,7 +16,6 @@ export const en: Record<keyof typeof zh, string> = {
   'reports.empty':
     'There are no contacts in this period. Choose other days or remove a filter. A contact appears within a minute after it ends.',
   'reports.noContacts': 'No contacts of your departments match. Details are deleted together with the CDRs.',
-  'reports.more': 'Load more',
   'reports.demo': 'Demo data',
   'reports.demoNotice':
     'Demo data: the history before today is generated, and its contacts never took place.',

@@ -12,7 +12,6 @@ export const zh = {
   'reports.exportCut': '已达导出上限，更早的记录未导出，请缩短时段。',
   'reports.empty': '该时段没有记录。请更换日期或取消筛选。联络结束后一分钟内计入报表。',
   'reports.noContacts': '您负责的科室中没有符合条件的记录。明细随话单到期删除。',
-  'reports.more': '加载更多',
   'reports.demo': '演示数据',
   'reports.demoNotice': '演示数据：今天以前的历史记录由程序生成，并非真实话务。',
   'reports.catchingUp': '该时段的记录仍在汇总，数据尚不完整。',

@@ -4,12 +4,9 @@ import type { zh } from './messages.zh.js';
 export const en: Record<keyof typeof zh, string> = {
   'nav.supervisor': 'Console',
   'console.title': 'Supervisor console',
-  'console.queue': 'Queue',
   'console.oldest': 'Oldest waiting',
   'console.duties': 'Departments and skills',
-  'console.state': 'State',
   'console.call': 'Call',
-  'console.actions': 'Actions',
   'console.force': 'Set state',
   'console.forced': '{name} has been set to “{state}”',
   'console.forcedAfterCall': '{name} will be set to “{state}” after this call',

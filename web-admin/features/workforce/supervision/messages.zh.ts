@@ -2,12 +2,9 @@
 export const zh = {
   'nav.supervisor': '主管工作台',
   'console.title': '主管工作台',
-  'console.queue': '队列',
   'console.oldest': '当前最长等待',
   'console.duties': '科室与技能',
-  'console.state': '状态',
   'console.call': '当前通话',
-  'console.actions': '操作',
   'console.force': '强制状态',
   'console.forced': '已将 {name} 设为“{state}”',
   'console.forcedAfterCall': '{name} 将在本次通话结束后设为“{state}”',

@@ -101,7 +101,7 @@ export default function CallListsPage(): ReactNode {
               columns={[
                 column(t('campaignField.name'), 'name'),
                 column(t('callList.due'), 'due'),
-                column(t('callList.action'), ({ id, due, isQuiet }) => (
+                column(t('common.action'), ({ id, due, isQuiet }) => (
                   <SmallButton
                     disabled={isBusy || isQuiet || due === 0 || task !== null}
                     onClick={() => take(id)}

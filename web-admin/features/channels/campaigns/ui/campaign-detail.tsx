@@ -56,14 +56,14 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
             <ConfirmButton
               type="primary"
               disabled={isBusy}
-              label={t('campaign.start')}
+              label={t('common.start')}
               question={t('campaign.startSure')}
               onConfirm={control('start')}
             />
           )}
           {isOpen && state === 'running' && (
             <Button disabled={isBusy} onClick={control('pause')}>
-              {t('campaign.pause')}
+              {t('common.pause')}
             </Button>
           )}
           {isOpen && state === 'paused' && (
@@ -74,12 +74,12 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
           {isOpen && (
             <ConfirmButton
               disabled={isBusy}
-              label={t(campaign.startedWallMs === null ? 'campaign.discard' : 'campaign.stop')}
+              label={t(campaign.startedWallMs === null ? 'common.discard' : 'campaign.stop')}
               question={t('campaign.stopSure')}
               onConfirm={control('stop')}
             />
           )}
-          {isOpen && !isBroadcast && <Button onClick={() => setDialog('edit')}>{t('campaign.edit')}</Button>}
+          {isOpen && !isBroadcast && <Button onClick={() => setDialog('edit')}>{t('common.edit')}</Button>}
           {isManager && <Button onClick={() => setDialog('copy')}>{t('campaign.copy')}</Button>}
           <Button disabled={isBusy} onClick={saveReport}>
             {t('campaign.report')}
@@ -113,10 +113,7 @@ function Summary({ campaign }: Props): ReactNode {
     [t('campaignField.hisDepartments'), hisDepartments?.join(', ')],
     [t(kind === 'followUp' ? 'campaignField.hoursAfter' : 'campaignField.offsetHours'), settings.offsetHours],
     ...PLAIN_FIELDS.map((name) => [t(`campaignField.${name}`), settings[name]] as const),
-    [
-      t('campaign.quietHours'),
-      quietFrom === undefined ? t('campaign.noQuietHours') : `${quietFrom}–${quietUntil}`,
-    ],
+    [t('campaign.quietHours'), quietFrom === undefined ? t('common.none') : `${quietFrom}–${quietUntil}`],
     [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
     [t('campaignField.departmentId'), departmentId && department(departmentId)],
     [t('campaign.createdBy'), createdBy],

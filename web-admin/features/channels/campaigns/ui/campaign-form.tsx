@@ -124,7 +124,7 @@ function FileField({
   return (
     <Form.Item label={t('campaignKind.list')} extra={t('campaign.csvHelp')}>
       <Flex gap={8} align="center">
-        <FileButton label={t('csv.choose')} accept=".csv,text/csv" onFile={choose} />
+        <FileButton label={t('common.chooseFile')} accept=".csv,text/csv" onFile={choose} />
         <Button onClick={saveSample}>{t('csv.sample')}</Button>
         {file?.name}
       </Flex>

@@ -38,7 +38,7 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
         column(t('campaignField.channels'), (one) =>
           one.settings.channels.map((channel) => t(`campaignChannel.${channel}`)).join(', '),
         ),
-        column(t('campaign.state'), (one) => <StateTag campaign={one} />),
+        column(t('common.state'), (one) => <StateTag campaign={one} />),
         column(t('campaign.progress'), (one) => <ProgressBar campaign={one} />, { width: 200 }),
         ...(['delivered', 'failed'] as const).map((state) =>
           column(t(`recipientState.${state}`), (one: CampaignProgress) =>

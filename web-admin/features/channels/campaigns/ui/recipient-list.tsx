@@ -51,26 +51,26 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
         <Select<RecipientState>
           allowClear
           style={{ width: 200 }}
-          aria-label={t('campaign.state')}
-          placeholder={t('campaign.state')}
+          aria-label={t('common.state')}
+          placeholder={t('common.state')}
           onChange={setState}
           options={codeOptions(t, 'recipientState', RECIPIENT_STATES)}
         />
         <Select<RecipientResult>
           allowClear
           style={{ width: 260 }}
-          aria-label={t('campaign.result')}
-          placeholder={t('campaign.result')}
+          aria-label={t('common.result')}
+          placeholder={t('common.result')}
           onChange={setResult}
           options={codeOptions(t, 'campaignResult', [...new Set(counts.flatMap((one) => one.result ?? []))])}
         />
         <Input.Search
           allowClear
-          aria-label={t('campaign.number')}
-          placeholder={t('campaign.number')}
+          aria-label={t('common.number')}
+          placeholder={t('common.number')}
           onSearch={setNumber}
         />
-        <Button onClick={() => void query.refetch()}>{t('campaign.refresh')}</Button>
+        <Button onClick={() => void query.refetch()}>{t('common.refresh')}</Button>
         <span className="hint">{t('campaign.listHelp')}</span>
       </Space>
       <QueryTable<RecipientEntry>
@@ -79,20 +79,20 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
         rowKey="position"
         pageSize={20}
         columns={[
-          column(t('campaign.number'), 'number'),
-          column(t('campaign.patient'), 'name', { hidden: isBroadcast }),
+          column(t('common.number'), 'number'),
+          column(t('common.patient'), 'name', { hidden: isBroadcast }),
           column(t('campaign.appointment'), (one) => at(one.appointmentWallMs), { hidden: isBroadcast }),
           column(t('campaign.channel'), (one) => t(`campaignChannel.${one.channel}`), {
             hidden: settings.channels.length === 1,
           }),
-          column(t('campaign.state'), (one) => (
+          column(t('common.state'), (one) => (
             <Badge
               style={{ whiteSpace: 'nowrap' }}
               status={BADGES[one.state] ?? 'default'}
               text={t(`recipientState.${one.state}`)}
             />
           )),
-          column(t('campaign.result'), resultOf),
+          column(t('common.result'), resultOf),
           column(t('campaign.attempts'), 'attempts'),
           column(t('campaign.changed'), (one) => at(one.changedWallMs)),
         ]}

@@ -21,9 +21,9 @@ export function AgentLimits(): ReactNode {
   const [edited, setEdited] = useState<InboxAgent>();
   const agents = query.data?.agents.filter(({ departmentIds }) => supervises(account, departmentIds)) ?? [];
   const columns: Column<InboxAgent>[] = [
-    column(t('inbox.agent'), ({ agentId }) => `${agentName(directory, agentId)} (${agentId})`),
+    column(t('common.agent'), ({ agentId }) => `${agentName(directory, agentId)} (${agentId})`),
     column(t('inbox.department'), ({ departmentIds }) => departmentIds.map(department).join(', ')),
-    column(t('inbox.state'), ({ isOnline }) => (
+    column(t('common.state'), ({ isOnline }) => (
       <Tag color={isOnline ? 'green' : 'default'}>{t(isOnline ? 'inbox.isOnline' : 'inbox.isOffline')}</Tag>
     )),
     column(t('conversationState.active'), 'active', { align: 'right' }),

@@ -26,15 +26,15 @@ function ReplyRows(): ReactNode {
               <TextField
                 name={[name, 'title']}
                 notBlank
-                aria-label={t('canned.name')}
-                placeholder={t('canned.name')}
+                aria-label={t('common.title')}
+                placeholder={t('common.title')}
                 maxLength={30}
               />
               <TextAreaField
                 name={[name, 'text']}
                 notBlank
-                aria-label={t('canned.text')}
-                placeholder={t('canned.text')}
+                aria-label={t('common.text')}
+                placeholder={t('common.text')}
                 maxLength={REPLY_LENGTH_MAX}
                 rows={2}
               />
@@ -74,8 +74,8 @@ export function CannedReplies(): ReactNode {
       title={titleOf(set)}
       extra={
         mayEdit(set) ? (
-          <SmallButton aria-label={`${t('canned.edit')} ${titleOf(set)}`} onClick={() => setEdited(set)}>
-            {t('canned.edit')}
+          <SmallButton aria-label={`${t('common.edit')} ${titleOf(set)}`} onClick={() => setEdited(set)}>
+            {t('common.edit')}
           </SmallButton>
         ) : (
           <span className="hint">{t('canned.dutyManagerOnly')}</span>

@@ -100,7 +100,7 @@ export function Composer({
           <kbd aria-hidden="true">/</kbd>
         </SmallButton>
         <SmallButton type="primary" disabled={typed.trim() === ''} onClick={submit}>
-          <span>{t('inbox.send')}</span>
+          <span>{t('common.send')}</span>
           <kbd aria-hidden="true">Enter</kbd>
         </SmallButton>
       </div>

@@ -103,7 +103,7 @@ export function ConversationTabs({ inbox, isOnCall, shown, select }: TabsProps):
         aria-pressed={shown === undefined}
         onClick={() => open(undefined)}
       >
-        {t('inbox.phone')}
+        {t('common.phone')}
       </Button>
       {conversations.map((conversation) => {
         const { conversationId, channel, state, isEmergency, unansweredWallMs } = conversation;
@@ -115,7 +115,7 @@ export function ConversationTabs({ inbox, isOnCall, shown, select }: TabsProps):
             aria-pressed={conversation === shown}
             onClick={() => open(conversation)}
           >
-            {isEmergency ? <b>{t('inbox.emergency')}</b> : null}
+            {isEmergency ? <b>{t('common.emergency')}</b> : null}
             <span>{nameOf(conversation)}</span>
             {state === 'ended' ? <span className="hint">{t('conversationState.ended')}</span> : null}
             {unansweredWallMs === null ? null : (

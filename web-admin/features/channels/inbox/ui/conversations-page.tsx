@@ -48,21 +48,21 @@ function useColumns(open: (conversationId: string) => void): Column<Conversation
         <button type="button" className="plain-link" onClick={() => open(conversation.conversationId)}>
           {nameOf(conversation)}
         </button>{' '}
-        {conversation.isEmergency ? <Tag color="red">{t('inbox.emergency')}</Tag> : null}
+        {conversation.isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}
       </>
     )),
-    column(t('inbox.state'), ({ state }) => (
+    column(t('common.state'), ({ state }) => (
       <Tag color={STATE_COLOURS[state]}>{t(`conversationState.${state}`)}</Tag>
     )),
     column(t('inbox.department'), ({ departmentId }) => department(departmentId)),
-    column(t('inbox.agent'), ({ agentId }) => (agentId === null ? '–' : agent(agentId))),
+    column(t('common.agent'), ({ agentId }) => (agentId === null ? '–' : agent(agentId))),
     column(t('inbox.queuedAt'), ({ queuedWallMs }) => at(queuedWallMs)),
     column(t('inbox.unanswered'), ({ state, queuedWallMs, unansweredWallMs }) => {
       const sinceWallMs = state === 'queued' ? queuedWallMs : unansweredWallMs;
       return sinceWallMs === null ? '–' : <Elapsed sinceWallMs={sinceWallMs} />;
     }),
     column(
-      t('inbox.outcome'),
+      t('common.outcome'),
       ({ disposition, endedBy }) =>
         directory.dispositions.find(({ code }) => code === disposition)?.names[language] ??
         (endedBy === null ? '–' : codeText(t, 'conversationEnd', endedBy)),

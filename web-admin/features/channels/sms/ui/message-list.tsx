@@ -65,8 +65,8 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
         <Select<SmsState>
           allowClear
           style={{ width: 200 }}
-          aria-label={t('sms.state')}
-          placeholder={t('sms.state')}
+          aria-label={t('common.state')}
+          placeholder={t('common.state')}
           onChange={setState}
           options={codeOptions(t, 'smsState', SMS_STATES)}
         />
@@ -98,12 +98,12 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
         rowKey="id"
         pageSize={20}
         columns={[
-          column(t('sms.time'), (one) => dateTime(one.createdWallMs)),
+          column(t('common.time'), (one) => dateTime(one.createdWallMs)),
           column(t('sms.number'), 'number'),
-          column(t('sms.purpose'), ({ purpose }) => t(`smsPurpose.${purpose ?? 'inbound'}`)),
-          column(t('sms.state'), stateOf),
+          column(t('common.type'), ({ purpose }) => t(`smsPurpose.${purpose ?? 'inbound'}`)),
+          column(t('common.state'), stateOf),
           column(
-            t('sms.text'),
+            t('common.text'),
             ({ id }) => texts[id] ?? <SmallButton onClick={() => read(id)}>{t('sms.read')}</SmallButton>,
             { width: '35%', hidden: !hasRole(account, ...SMS_READERS) },
           ),

@@ -22,8 +22,8 @@ export function OptOuts(): ReactNode {
       <Space wrap className="gap-below">
         <Input.Search
           allowClear
-          aria-label={t('campaign.number')}
-          placeholder={t('campaign.number')}
+          aria-label={t('common.number')}
+          placeholder={t('common.number')}
           onSearch={setNumber}
         />
         {hasRole(account, ...SMS_SENDERS) && (
@@ -35,7 +35,7 @@ export function OptOuts(): ReactNode {
                 send={(body) => callApi('POST /api/sms/opt-outs', { body }).then(() => query.refetch())}
                 close={close}
               >
-                <TextField name="number" label={t('campaign.number')} inputMode="tel" autoComplete="off" />
+                <TextField name="number" label={t('common.number')} inputMode="tel" autoComplete="off" />
                 <RadioField
                   name="isOptedOut"
                   options={[
@@ -54,8 +54,8 @@ export function OptOuts(): ReactNode {
         rowKey={(one) => `${one.number} ${String(one.wallMs)}`}
         pageSize={20}
         columns={[
-          column(t('sms.time'), (one) => dateTime(one.wallMs)),
-          column(t('campaign.number'), 'number'),
+          column(t('common.time'), (one) => dateTime(one.wallMs)),
+          column(t('common.number'), 'number'),
           column(t('sms.recordedBy'), ({ by }) => by ?? t('smsPurpose.inbound')),
         ]}
       />

@@ -38,7 +38,7 @@ export function SendDialog(props: {
       title={title}
       form={form}
       initial={{ number: '', ...(first && { templateId: first.id }) }}
-      saveText={t('sms.send')}
+      saveText={t('common.send')}
       send={(entered) => send({ ...entered, values: { ...entered.values } }, key)}
       close={close}
     >
@@ -52,7 +52,7 @@ export function SendDialog(props: {
         <TextAreaField
           key={name}
           name={['values', name]}
-          label={name === 'text' ? t('sms.text') : name}
+          label={name === 'text' ? t('common.text') : name}
           rows={2}
         />
       ))}

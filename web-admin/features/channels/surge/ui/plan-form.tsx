@@ -78,15 +78,15 @@ function ReserveAgents(): ReactNode {
         <>
           {rows.map(({ key, name }) => (
             <Row key={key} gutter={16} align="middle">
-              <TextField span={6} name={[name, 'name']} label={t('surge.name')} />
-              <TextField span={6} name={[name, 'number']} label={t('surge.number')} />
+              <TextField span={6} name={[name, 'name']} label={t('common.name')} />
+              <TextField span={6} name={[name, 'number']} label={t('common.phoneNumber')} />
               <SelectField
                 span={6}
                 name={[name, 'way']}
                 label={t('surge.way')}
                 options={codeOptions(t, 'surgeWay', WAYS)}
               />
-              <SmallButton onClick={() => remove(name)}>{t('surge.removeAgent')}</SmallButton>
+              <SmallButton onClick={() => remove(name)}>{t('common.remove')}</SmallButton>
             </Row>
           ))}
           <Button className="gap-below" onClick={() => add({ way: 'both' })}>

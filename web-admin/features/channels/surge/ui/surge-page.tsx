@@ -118,7 +118,7 @@ function Agents({ status: { agents }, plan }: Props): ReactNode {
       rows={agents.map((agent, key) => ({ ...agent, key }))}
       emptyText={t(plan.agents.length === 0 ? 'surge.noAgents' : 'surge.noSurges')}
       columns={[
-        column(t('surge.name'), 'name'),
+        column(t('common.name'), 'name'),
         column(t('surgeWay.sms'), ({ sms }) => (sms === null ? '–' : t(`smsState.${sms}`))),
         column(t('surgeWay.call'), ({ call }) => (call === null ? '–' : t(`dialerState.${call}`))),
         column(t('surge.answer'), ({ isComing }) =>

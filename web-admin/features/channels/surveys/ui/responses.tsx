@@ -13,7 +13,7 @@ export function Responses({ filter }: { readonly filter: SurveyFilter }): ReactN
     column(t('surveys.time'), (one) => dateTime(one.answeredWallMs)),
     column(t('surveys.channel'), (one) => t(`surveyChannel.${one.channel}`)),
     column(t('surveys.department'), (one) => department(one.department)),
-    column(t('records.agent'), (one) => agent(one.agent)),
+    column(t('common.agent'), (one) => agent(one.agent)),
     column(t('surveys.score'), ({ score }) => <Tag>{score} / 5</Tag>, {
       sorter: (a: SurveyResponse, b: SurveyResponse) => a.score - b.score,
     }),

@@ -146,7 +146,7 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
           />
           <QuestionTable results={results} questionnaires={questionnaires} />
         </Flex>
-        <TallyTable title={t('records.agent')} tallies={agents} nameOf={(id) => agent(id)} />
+        <TallyTable title={t('common.agent')} tallies={agents} nameOf={(id) => agent(id)} />
       </div>
     </>
   );
@@ -162,7 +162,7 @@ export function Results({ questionnaires }: Pick<SummaryProps, 'questionnaires'>
   const query = useApi('GET /api/surveys/results', { query: filter });
   const choices = [
     ['department', t('surveys.department'), useDepartmentOptions()],
-    ['agent', t('records.agent'), directory.agents.map(({ id, name }) => ({ value: id, label: name }))],
+    ['agent', t('common.agent'), directory.agents.map(({ id, name }) => ({ value: id, label: name }))],
     ['channel', t('surveys.channel'), codeOptions(t, 'surveyChannel', SURVEY_CHANNELS)],
   ] as const;
   const choose = (name: string, value: string | undefined): void =>

@@ -38,7 +38,7 @@ export function OverviewPage(): ReactNode {
         <div className="overview-left">
           <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
           <Figures snapshot={snapshot} today={today} />
-          <section aria-label={t('overview.queues')}>
+          <section aria-label={t('common.queues')}>
             <ul className="queues">
               {snapshot.queues.map((queue) => (
                 <QueueCard key={queue.departmentId} queue={queue} today={today} nowMs={nowMs} />

@@ -165,7 +165,7 @@ export function EmergencyLight({
     >
       <span className="emergency-lamp" aria-hidden="true" />
       <div>
-        <h2>{t('emergency.title')}</h2>
+        <h2>{t('common.emergency')}</h2>
         <p>
           {waiting > 0
             ? t('emergency.waiting', {

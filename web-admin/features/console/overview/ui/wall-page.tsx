@@ -113,7 +113,7 @@ function WallQueues({
   const t = useTexts();
   const { shown, others } = decideWallQueues(queues);
   return (
-    <ul className="queues" aria-label={t('overview.queues')}>
+    <ul className="queues" aria-label={t('common.queues')}>
       {shown.map((queue) => (
         <QueueCard key={queue.departmentId} queue={queue} today={today} nowMs={nowMs} />
       ))}

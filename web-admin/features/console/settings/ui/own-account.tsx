@@ -50,7 +50,7 @@ function Passkeys(): ReactNode {
             {passkey.name} <span className="hint">{dateTime(passkey.addedWallMs)}</span>{' '}
             <ConfirmButton
               size="small"
-              label={t('staff.remove')}
+              label={t('common.delete')}
               question={t('settings.removePasskeySure', { name: passkey.name })}
               onConfirm={() => remove(passkey.id)}
             />

@@ -99,7 +99,7 @@ function Departments(): ReactNode {
                   {LIST}
                 </SetupField>
                 <Col>
-                  <CheckboxField name={[row, 'isEmergency']} label={t('setup.isEmergency')} />
+                  <CheckboxField name={[row, 'isEmergency']} label={t('common.emergency')} />
                 </Col>
                 <Col>
                   <CheckboxField name={[row, 'isRecorded']} label={t('setup.isRecorded')} />

@@ -90,7 +90,7 @@ function Search({ callId, isAnswered, pop, view }: CallProps): ReactNode {
         placeholder={t('patient.identifier')}
         maxLength={40}
         autoComplete="off"
-        enterButton={t('records.search')}
+        enterButton={t('common.search')}
         loading={isBusy}
         onSearch={search}
       />
@@ -181,7 +181,7 @@ export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenP
   const error = useQueryError(pop.query);
   const view = pop.query.data;
   return (
-    <WorkspacePanel title={t('patient.title')} keys="Alt+P" grow={3}>
+    <WorkspacePanel title={t('common.patient')} keys="Alt+P" grow={3}>
       {callId === undefined ? (
         <p className="hint">{t('patient.idle')}</p>
       ) : (

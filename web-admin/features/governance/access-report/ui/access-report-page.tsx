@@ -122,7 +122,7 @@ export default function AccessReportPage(): ReactNode {
         <Field name="days" label={t('accessReport.period')}>
           <OptionalDaysPicker />
         </Field>
-        <SubmitButton loading={isBusy}>{t('accessReport.search')}</SubmitButton>
+        <SubmitButton loading={isBusy}>{t('common.search')}</SubmitButton>
       </Form>
       {notice}
       {result && <Report asked={result.asked} report={result.report} />}

@@ -34,7 +34,7 @@ function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNod
       rows={rows}
       columns={[
         column(
-          t('compliance.result'),
+          t('common.result'),
           ({ check, text }) => <Badge status={BADGES[check.state]} text={text.state} />,
           { width: 120 },
         ),

@@ -148,9 +148,9 @@ function ReencryptionCard({ view, done }: Props): ReactNode {
         rowKey="nodeId"
         rows={nodes}
         columns={[
-          column(t('reencryption.node'), ({ nodeId }) => nodeId.toUpperCase()),
+          column(t('common.node'), ({ nodeId }) => nodeId.toUpperCase()),
           column(t('reencryption.newRecordings'), ({ recordingProfile: used }) =>
-            t(used === null ? 'reencryption.silent' : `cryptoProfile.${used}`),
+            t(used === null ? 'common.notResponding' : `cryptoProfile.${used}`),
           ),
           column(
             t('reencryption.attachmentsLeft'),

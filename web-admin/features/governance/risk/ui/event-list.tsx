@@ -69,21 +69,21 @@ export function EventList({ restrictions }: { readonly restrictions: number }): 
             label: t(`riskFilter.${value}`, { count: restrictions }),
           }))}
         />
-        <Button onClick={reload}>{t('risk.reload')}</Button>
+        <Button onClick={reload}>{t('common.refresh')}</Button>
       </Flex>
       <LongListResult list={list} emptyText={t('risk.noEvents')}>
         <DataTable<RiskEvent>
           rowKey="eventId"
           rows={list.found}
           columns={[
-            column(t('risk.time'), ({ wallMs }) => dateTime(wallMs)),
+            column(t('common.time'), ({ wallMs }) => dateTime(wallMs)),
             column(t('risk.rule'), ({ rule }) => rule.names[language]),
             column(t('risk.subject'), 'subject'),
             column(t('risk.found'), ({ rule, count }) =>
               t(`riskDetector.${rule.detector}`, { count, minutes: rule.windowMinutes }),
             ),
             column(t('risk.action'), ({ rule }) => <Tag>{t(`riskAction.${rule.action}`)}</Tag>),
-            column(t('risk.state'), stateOf),
+            column(t('common.state'), stateOf),
             column(
               t('risk.handle'),
               (event) =>

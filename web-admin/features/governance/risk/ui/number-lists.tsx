@@ -37,7 +37,7 @@ function AddDialog({ list, close }: { readonly list: RiskList; readonly close: (
       send={(body) => callApi('POST /api/risk/numbers', { body })}
       close={close}
     >
-      <TextField name="number" label={t('risk.number')} extra={t('risk.numberHelp')} autoComplete="off" />
+      <TextField name="number" label={t('common.number')} extra={t('risk.numberHelp')} autoComplete="off" />
       <RadioField name="list" label={t('risk.list')} options={codeOptions(t, 'riskList', RISK_LISTS)} />
       <TextField name="expiresOn" label={t('risk.lastDay')} extra={t('risk.lastDayHelp')} type="date" />
       <TextField name="note" label={t('risk.note')} extra={t('risk.noteHelp')} maxLength={200} />
@@ -66,7 +66,7 @@ function ImportDialog({ close }: { readonly close: () => void }): ReactNode {
         <FileButton
           type="primary"
           loading={result === 'busy'}
-          label={t('csv.choose')}
+          label={t('common.chooseFile')}
           accept=".csv,text/csv"
           onFile={upload}
         />
@@ -116,7 +116,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
             allowClear
             aria-label={t('risk.search')}
             placeholder={t('risk.search')}
-            enterButton={t('records.search')}
+            enterButton={t('common.search')}
             onSearch={(typed) => setNumber(typed.trim())}
           />
         </Flex>
@@ -136,7 +136,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
           rowKey="entryId"
           rows={entries.found}
           columns={[
-            column(t('risk.number'), 'number'),
+            column(t('common.number'), 'number'),
             column(t('risk.list'), (entry) => t(`riskList.${entry.list}`)),
             column(t('risk.note'), 'note'),
             column(t('risk.lastDay'), ({ expiresWallMs }) =>
@@ -148,9 +148,9 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
               ({ entryId }) => (
                 <ConfirmButton
                   size="small"
-                  label={t('risk.remove')}
+                  label={t('common.remove')}
                   question={t('risk.removeAsk')}
-                  okText={t('risk.remove')}
+                  okText={t('common.remove')}
                   onConfirm={() => remove(entryId)}
                 />
               ),

@@ -141,7 +141,7 @@ function Pack({ pack, active }: PackProps): ReactNode {
   const { publisher, expiresOn, receivedBy, shadowBy, shadowWallMs, approvedBy } = pack;
   const facts = [
     publisher === null ? t('risk.untrusted') : t('risk.signedBy', { name: publisher }),
-    t('risk.validUntil', { date: expiresOn }),
+    t('common.validUntil', { date: expiresOn }),
     receivedBy === null ? [] : t('risk.uploadedBy', { name: receivedBy }),
     shadowBy === null ? [] : t('risk.shadowBy', { name: shadowBy, time: dateTime(shadowWallMs ?? 0) }),
     approvedBy === null ? [] : t('risk.approvedBy', { name: approvedBy }),
@@ -197,7 +197,7 @@ function SourceDialog({
                 >
                   <Input />
                 </Field>
-                <Button onClick={() => remove(name)}>{t('risk.remove')}</Button>
+                <Button onClick={() => remove(name)}>{t('common.remove')}</Button>
               </Flex>
             ))}
             <Button className="gap-below" onClick={() => add({ name: '', publicKey: '' })}>

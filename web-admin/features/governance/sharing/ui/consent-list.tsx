@@ -100,7 +100,7 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
           maxLength={64}
           aria-label={t('accessReport.identifier')}
           placeholder={t('accessReport.identifier')}
-          enterButton={t('accessReport.search')}
+          enterButton={t('common.search')}
           onSearch={(text) => setIdentifier(text.trim())}
         />
         {patient === null ? <span className="hint">{t('sharing.consentsHelp')}</span> : <b>{patient}</b>}
@@ -137,7 +137,7 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
               )),
               column(t('sharing.recorded'), (one) => `${dateTime(one.givenWallMs)} · ${one.recordedByName}`),
               column(
-                t('sharing.actions'),
+                t('common.actions'),
                 (consent) =>
                   consent.withdrawnWallMs === null && (
                     <Flex gap={8}>

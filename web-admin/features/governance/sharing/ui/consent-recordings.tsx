@@ -54,7 +54,7 @@ export function ConsentRecordings(props: {
             return t('sharing.sharedUntil', { time: dateTime(expiresWallMs ?? 0) });
           }),
           column(
-            t('sharing.actions'),
+            t('common.actions'),
             ({ callId, state }) =>
               state !== 'unsigned' &&
               state !== 'pending' &&

@@ -132,13 +132,13 @@ export function PartnerList(props: {
                   )),
             ),
             column(
-              t('sharing.actions'),
+              t('common.actions'),
               (partner) => (
                 <Flex gap={8}>
-                  <SmallButton onClick={() => setEdited(partner)}>{t('sharing.edit')}</SmallButton>
+                  <SmallButton onClick={() => setEdited(partner)}>{t('common.edit')}</SmallButton>
                   <ConfirmButton
                     size="small"
-                    label={t('sharing.remove')}
+                    label={t('common.remove')}
                     question={t('sharing.removeQuestion')}
                     onConfirm={() =>
                       send(() =>

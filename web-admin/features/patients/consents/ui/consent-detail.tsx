@@ -33,9 +33,9 @@ function Content({ status: { id, state } }: StatusProps): ReactNode {
     <QueryResult query={query}>
       {({ patientName, patientId, texts, details, signature, reason }) => (
         <Card size="small" title={`${patientName} ${patientId}`}>
-          <p className="consent-text">{texts[signature?.language ?? language]}</p>
+          <p className="typed-text">{texts[signature?.language ?? language]}</p>
           {details !== '' && (
-            <p className="consent-text">
+            <p className="typed-text">
               <b>{t('consents.details')}</b> {details}
             </p>
           )}
@@ -55,7 +55,7 @@ function Content({ status: { id, state } }: StatusProps): ReactNode {
             </p>
           )}
           {reason !== '' && (
-            <p className="consent-text">
+            <p className="typed-text">
               <b>{t('consents.reason')}</b> {reason}
             </p>
           )}

@@ -93,7 +93,7 @@ export function ConsentList(): ReactNode {
           placeholder={t('consents.patientId')}
           maxLength={64}
           autoComplete="off"
-          enterButton={t('records.search')}
+          enterButton={t('common.search')}
           onSearch={(typed) => {
             setPatientId(typed.trim());
             setBefore(undefined);

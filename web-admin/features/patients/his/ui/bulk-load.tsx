@@ -42,9 +42,9 @@ function Problems({ problems }: Pick<LoadedSlice, 'problems'>): ReactNode {
         pageSize={10}
         rows={problems}
         columns={[
-          column(t('bulk.line'), 'line'),
+          column(t('common.line'), 'line'),
           column(t('bulk.outcome'), outcomeOf),
-          column(t('bulk.problem'), 'problem'),
+          column(t('common.problem'), 'problem'),
         ]}
       />
     </>
@@ -136,7 +136,7 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
             {t(total === START ? 'bulk.start' : 'bulk.continue')}
           </SubmitButton>
           <Button disabled={!isBusy} onClick={() => run.current?.abort()}>
-            {t('bulk.pause')}
+            {t('common.pause')}
           </Button>
         </Space>
       </Form>

@@ -63,7 +63,7 @@ function NodeTable({ rows }: { readonly rows: readonly Row[] }): ReactNode {
       rowKey="nodeId"
       rows={rows}
       columns={[
-        column(t('interfaces.node'), ({ nodeId }) => nodeId.toUpperCase(), { width: 70 }),
+        column(t('common.node'), ({ nodeId }) => nodeId.toUpperCase(), { width: 70 }),
         column(t('interfaces.health'), healthOf),
         column(
           t('interfaces.inbound'),
@@ -117,7 +117,7 @@ function InterfaceCard(props: {
       <SmallButton loading={isBusy} onClick={test}>
         {t('interfaces.test')}
       </SmallButton>
-      <SmallButton onClick={edit}>{t('interfaces.edit')}</SmallButton>
+      <SmallButton onClick={edit}>{t('common.edit')}</SmallButton>
       <ConfirmButton
         size="small"
         label={t(config.isEnabled ? 'interfaces.disable' : 'interfaces.enable')}
@@ -126,7 +126,7 @@ function InterfaceCard(props: {
       />
       <ConfirmButton
         size="small"
-        label={t('interfaces.delete')}
+        label={t('common.delete')}
         question={t('interfaces.deleteSure')}
         onConfirm={remove}
       />

@@ -126,7 +126,7 @@ export function MessageLog({ names }: { readonly names: InterfaceNames }): React
         <Checkbox onChange={({ target }) => setOnlyProblems(target.checked)}>
           {t('messageLog.onlyProblems')}
         </Checkbox>
-        <Button onClick={() => void list.query.refetch()}>{t('messageLog.refresh')}</Button>
+        <Button onClick={() => void list.query.refetch()}>{t('common.refresh')}</Button>
       </Space>
       <LongListResult list={list} emptyText={t('messageLog.none')}>
         <DataTable<LoggedMessage>
@@ -134,22 +134,20 @@ export function MessageLog({ names }: { readonly names: InterfaceNames }): React
           className="gap-below"
           rows={list.found}
           columns={[
-            column(t('messageLog.time'), ({ wallMs }) => dateTime(wallMs)),
+            column(t('common.time'), ({ wallMs }) => dateTime(wallMs)),
             column(t('interfaces.interface'), (one) => names.get(one.interfaceId) ?? one.interfaceId),
-            column(t('interfaces.node'), ({ nodeId }) => nodeId.toUpperCase()),
+            column(t('common.node'), ({ nodeId }) => nodeId.toUpperCase()),
             column(t('messageLog.direction'), ({ direction }) =>
               t(direction === 'in' ? 'interfaces.inbound' : 'interfaces.outbound'),
             ),
-            column(t('messageLog.type'), 'type'),
-            column(t('messageLog.outcome'), ({ outcome }) => (
+            column(t('common.type'), 'type'),
+            column(t('common.outcome'), ({ outcome }) => (
               <Badge status={BADGES[outcome]} text={t(`messageOutcome.${outcome}`)} />
             )),
             column(t('messageLog.duration'), ({ durationMs }) => durationMs && Math.round(durationMs)),
             column(
-              t('interfaces.actions'),
-              (message) => (
-                <SmallButton onClick={() => setOpened(message)}>{t('messageLog.open')}</SmallButton>
-              ),
+              t('common.actions'),
+              (message) => <SmallButton onClick={() => setOpened(message)}>{t('common.open')}</SmallButton>,
               { hidden: !hasRole(account, ...MASKED_MESSAGE_READERS) },
             ),
           ]}

@@ -75,9 +75,9 @@ export function Outbox({ names }: { readonly names: InterfaceNames }): ReactNode
         emptyText={t('outbox.none')}
         rowKey="id"
         columns={[
-          column(t('messageLog.time'), (one) => dateTime(one.createdWallMs)),
+          column(t('common.time'), (one) => dateTime(one.createdWallMs)),
           column(t('interfaces.interface'), ({ interfaceId }) => names.get(interfaceId) ?? interfaceId),
-          column(t('messageLog.type'), ({ kind }) => t(`outboxKind.${kind}`)),
+          column(t('common.type'), ({ kind }) => t(`outboxKind.${kind}`)),
           column(t('outbox.ids'), ({ callId, id }) => (
             <div className="code">
               {callId}
@@ -86,8 +86,8 @@ export function Outbox({ names }: { readonly names: InterfaceNames }): ReactNode
             </div>
           )),
           column(t('outbox.attempts'), 'attempts'),
-          column(t('outbox.state'), stateOf, { width: '30%' }),
-          column(t('interfaces.actions'), (entry) => (entry.state === 'sending' ? null : actionsOf(entry)), {
+          column(t('common.state'), stateOf, { width: '30%' }),
+          column(t('common.actions'), (entry) => (entry.state === 'sending' ? null : actionsOf(entry)), {
             hidden: !mayEdit,
           }),
         ]}

@@ -89,7 +89,7 @@ function ResolveDialog({
     <FormFrame<Decision>
       title={title}
       width={760}
-      saveText={t(entry.canReplay ? 'hisReview.store' : 'hisReview.close')}
+      saveText={t(entry.canReplay ? 'hisReview.store' : 'common.close')}
       send={resolve}
       close={close}
     >
@@ -195,11 +195,11 @@ export function ReviewList({ query, names }: Props): ReactNode {
               rowKey="id"
               rows={entries}
               columns={[
-                column(t('messageLog.time'), ({ wallMs }) => dateTime(wallMs)),
+                column(t('common.time'), ({ wallMs }) => dateTime(wallMs)),
                 column(t('interfaces.interface'), ({ interfaceId }) => names.get(interfaceId) ?? interfaceId),
-                column(t('messageLog.type'), 'type'),
-                column(t('hisReview.problem'), reasonOf, { width: '40%' }),
-                column(t('interfaces.actions'), actionsOf, { hidden: !mayReplay }),
+                column(t('common.type'), 'type'),
+                column(t('common.problem'), reasonOf, { width: '40%' }),
+                column(t('common.actions'), actionsOf, { hidden: !mayReplay }),
               ]}
             />
             {count > entries.length ? (

@@ -42,7 +42,7 @@ function OperationCard(props: {
       size="small"
       className="gap-below"
       title={t(`soapOperation.${name}`)}
-      extra={<SmallButton onClick={remove}>{t('interfaces.delete')}</SmallButton>}
+      extra={<SmallButton onClick={remove}>{t('common.delete')}</SmallButton>}
     >
       <Field hidden name={[index, 'name']}>
         <Input />

@@ -64,7 +64,7 @@ function Actions({
           }))}
         />
         <Button onClick={() => edit(article)}>
-          {t(['draft', 'review', 'published'].includes(state) ? 'article.edit' : 'article.restore')}
+          {t(['draft', 'review', 'published'].includes(state) ? 'common.edit' : 'article.restore')}
         </Button>
         {(['submit', 'approve'] as const).filter(allows).map((action) => (
           <Button
@@ -97,9 +97,7 @@ function Actions({
           showIcon
           title={t('article.hasNewer', { name: newer.author, number: newer.number })}
           action={
-            <SmallButton onClick={() => show(articleId, newer.versionId)}>
-              {t('article.openNewer')}
-            </SmallButton>
+            <SmallButton onClick={() => show(articleId, newer.versionId)}>{t('common.open')}</SmallButton>
           }
         />
       )}
@@ -150,7 +148,7 @@ export function ArticleDetail({
           category,
           t('article.savedBy', { name: author, date: dateText(savedWallMs, zone) }),
           state === 'published' && reviewer !== null && t('article.approvedBy', { name: reviewer }),
-          expiresOn !== null && t('article.validUntil', { date: expiresOn }),
+          expiresOn !== null && t('common.validUntil', { date: expiresOn }),
         ];
         return (
           <article className="article-detail">

@@ -127,7 +127,7 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
           <div className="article-fields">
             <TextField
               name="title"
-              label={t('article.title')}
+              label={t('common.title')}
               rules={required}
               maxLength={ARTICLE_LIMITS.title}
               autoFocus

@@ -53,7 +53,7 @@ export function ImportDialog({
     setBusy(false);
   };
   return (
-    <Dialog title={t('articleImport.title')} width={620} mask={{ closable: false }} close={close}>
+    <Dialog title={t('common.import')} width={620} mask={{ closable: false }} close={close}>
       <Form layout="vertical">
         <Form.Item label={t('article.category')} htmlFor="import-category">
           <AutoComplete

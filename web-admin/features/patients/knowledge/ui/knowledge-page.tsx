@@ -148,7 +148,7 @@ export default function KnowledgePage(): ReactNode {
               onChange={setList}
               options={LISTS.map((value) => ({ value, label: labelOf(value) }))}
             />
-            <Button onClick={() => setImporting(true)}>{t('articleImport.title')}</Button>
+            <Button onClick={() => setImporting(true)}>{t('common.import')}</Button>
             <Button type="primary" onClick={() => setEdit(newEdit(category))}>
               {t('article.new')}
             </Button>

@@ -60,7 +60,7 @@ export function PatientSection({ title, rows }: SectionProps): ReactNode {
     <section className="patient-section">
       <h3>{title}</h3>
       {rows.length === 0 ? (
-        <p className="hint">{t('patient.none')}</p>
+        <p className="hint">{t('common.none')}</p>
       ) : (
         <ul>{showsAll ? rows : rows.slice(0, ROWS_SHOWN)}</ul>
       )}
@@ -110,7 +110,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
   const identifiers = [
     [t('patient.id'), patient.patientId],
     [t('patient.idNumber'), patient.idNumber],
-    [t('patient.phones'), patient.phones.join(', ')],
+    [t('common.phone'), patient.phones.join(', ')],
   ].filter(([, value]) => value !== '');
   return (
     <div className="patient-card">
@@ -146,8 +146,8 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
             <time>{date ?? at(wallMs)}</time>
             <span>{title}</span>
             {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
-              <SmallButton aria-label={`${t('patient.open')} ${title}`} onClick={() => openReport(ref)}>
-                {t('patient.open')}
+              <SmallButton aria-label={`${t('common.open')} ${title}`} onClick={() => openReport(ref)}>
+                {t('common.open')}
               </SmallButton>
             )}
             <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'reportStatus', status)}</Tag>

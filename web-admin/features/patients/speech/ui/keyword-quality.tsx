@@ -125,7 +125,7 @@ export function KeywordQualityCard(): ReactNode {
   });
   const options = PERIODS_DAYS.map((value) => ({
     value,
-    label: value === 1 ? t('speech.today') : t('speech.days', { days: value }),
+    label: value === 1 ? t('common.today') : t('speech.days', { days: value }),
   }));
   return (
     <Card

@@ -82,7 +82,7 @@ function NodeCard({ nodeId, state, problem, recogniser }: SpeechNodeView): React
   return (
     <Card
       size="small"
-      title={t('speech.node', { node: nodeId.toUpperCase() })}
+      title={t('common.nodeTitle', { node: nodeId.toUpperCase() })}
       extra={
         <Tag>
           <span className={`dot dot-${DOTS[state]}`} aria-hidden="true" /> {t(`speech.state.${state}`)}
@@ -121,7 +121,7 @@ function LoadHistory({ history }: { readonly history: readonly LoadSample[] }): 
             max={100}
             categories={categories}
             series={nodeIds.map((id) => ({
-              name: t('speech.node', { node: id.toUpperCase() }),
+              name: t('common.nodeTitle', { node: id.toUpperCase() }),
               data: history.map(({ loads }) => percentOf(loads[id])),
             }))}
           />

@@ -23,7 +23,7 @@ export default function MissedCallsPage(): ReactNode {
   const { account } = useSite();
   const { notice, send } = useSubmission();
   const query = useApi('GET /api/missed-calls', { refetchInterval: REFRESH_MS });
-  const actions = column<MissedCall>(t('voicemail.actions'), ({ callId }) => (
+  const actions = column<MissedCall>(t('common.actions'), ({ callId }) => (
     <span className="row-acts">
       <CallButton
         size="small"
@@ -51,7 +51,7 @@ export default function MissedCallsPage(): ReactNode {
       </>
     )),
     column(t('calls.department'), (row) => department(row.department)),
-    column(t('missedCalls.reason'), ({ endReason }) => codeText(t, 'end', endReason)),
+    column(t('common.reason'), ({ endReason }) => codeText(t, 'end', endReason)),
     column(t('missedCalls.calls'), 'calls'),
     column(t('missedCalls.attempts'), 'attempts'),
     ...(hasRole(account, ...AGENT_ROLES) ? [actions] : []),

@@ -126,7 +126,7 @@ export function StandingGrants({ close }: { readonly close: () => void }): React
   const columns: Column<{ readonly id: string }>[] = [
     column(t('calls.department'), ({ id }) => departmentName(directory, id, language)),
     column(t('voicemail.listeners'), ({ id }) => <GrantSummary grant={grantOf(id)} />),
-    column(t('voicemail.actions'), ({ id }) => actions(id)),
+    column(t('common.actions'), ({ id }) => actions(id)),
   ];
   return (
     <Dialog width={840} title={t('voicemail.grants')} close={close}>

@@ -92,7 +92,7 @@ export default function VoicemailPage(): ReactNode {
       <Tag color={CALLBACK_COLOURS[callback]}>{t(`voicemailCallback.${callback}`)}</Tag>
     )),
     ...(list === 'handled' ? [handledBy] : []),
-    column(t('voicemail.actions'), (voicemail) => (
+    column(t('common.actions'), (voicemail) => (
       <Actions voicemail={voicemail} again={() => void query.refetch()} />
     )),
   ];

@@ -43,7 +43,7 @@ export function AccountStrips(): ReactNode {
               setSeenReset(reset.wallMs);
             }}
           >
-            {t('confirmation.dismiss')}
+            {t('common.dismiss')}
           </SmallButton>
         </div>
       )}

@@ -117,7 +117,7 @@ function AccountForm(props: {
       : { ...account, departments: [...account.departments], roles: assigned };
   return (
     <FormFrame<Values>
-      title={t(account === undefined ? 'account.add' : 'account.change')}
+      title={t(account === undefined ? 'account.add' : 'common.edit')}
       initial={initial}
       send={(values) => save(account, values).then(showCode).finally(done)}
       close={close}
@@ -274,7 +274,7 @@ function Accounts(): ReactNode {
                 column('', (account) =>
                   mayChange ? (
                     <>
-                      <SmallButton onClick={() => setShown({ account })}>{t('account.change')}</SmallButton>{' '}
+                      <SmallButton onClick={() => setShown({ account })}>{t('common.edit')}</SmallButton>{' '}
                       <ConfirmButton
                         size="small"
                         label={t('account.revoke')}

@@ -66,7 +66,7 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
       <>
         <span className="hint">{t('approval.other')}</span>{' '}
         <SmallButton disabled={isDecided} onClick={() => send('withdraw')}>
-          {t('approval.withdraw')}
+          {t('common.withdraw')}
         </SmallButton>
       </>
     );

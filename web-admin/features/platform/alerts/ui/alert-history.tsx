@@ -101,7 +101,7 @@ export function AlertHistory(): ReactNode {
           aria-label={t('alerts.search')}
           placeholder={t('alerts.search')}
         />
-        <SubmitButton>{t('records.search')}</SubmitButton>
+        <SubmitButton>{t('common.search')}</SubmitButton>
       </Form>
       <LongListResult list={list} emptyText={t('alerts.none')}>
         <AlertTable alerts={list.found} />

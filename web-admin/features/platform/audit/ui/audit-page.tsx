@@ -18,8 +18,8 @@ function AccessLookup({ callId }: { readonly callId: string }): ReactNode {
         className="input-id gap-below"
         defaultValue={callId}
         maxLength={64}
-        aria-label={t('auditPage.callId')}
-        placeholder={t('auditPage.callId')}
+        aria-label={t('common.callId')}
+        placeholder={t('common.callId')}
         enterButton={t('auditPage.lookUp')}
         onSearch={(typed) => navigate(`/audit/access/${encodeURIComponent(typed.trim())}`)}
       />

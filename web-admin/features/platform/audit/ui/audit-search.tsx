@@ -54,7 +54,7 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
           { value: 'root', label: 'root' },
         ])}
       </Field>
-      <Field name="action" label={t('auditPage.action')}>
+      <Field name="action" label={t('common.action')}>
         {select(ACTIONS.map((value) => ({ value, label: codeText(t, 'audit', value) })))}
       </Field>
       <TextField
@@ -64,12 +64,12 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
         maxLength={200}
         placeholder={t('auditPage.subjectHelp')}
       />
-      <Field name="outcome" label={t('auditPage.outcome')}>
+      <Field name="outcome" label={t('common.result')}>
         {select(
           ['done', 'refused', 'failed'].map((value) => ({ value, label: codeText(t, 'outcome', value) })),
         )}
       </Field>
-      <SubmitButton>{t('records.search')}</SubmitButton>
+      <SubmitButton>{t('common.search')}</SubmitButton>
     </Form>
   );
 }

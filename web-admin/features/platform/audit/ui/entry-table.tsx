@@ -32,7 +32,7 @@ export function EntryTable({ entries }: { readonly entries: readonly AuditEntryV
           column(t('auditPage.actor'), ({ actor, actorName, action }) =>
             actor === '' && action !== 'login' ? t('auditPage.system') : actorName,
           ),
-          column(t('auditPage.action'), ({ action, detail }) => (
+          column(t('common.action'), ({ action, detail }) => (
             <>
               {codeText(t, 'audit', action)}
               {describeAudit(detail, translator).map((line) => (
@@ -43,7 +43,7 @@ export function EntryTable({ entries }: { readonly entries: readonly AuditEntryV
             </>
           )),
           column(t('auditPage.subject'), 'subject', { className: 'wrap-anywhere' }),
-          column(t('auditPage.outcome'), ({ outcome }) => (
+          column(t('common.result'), ({ outcome }) => (
             <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
           )),
           column(

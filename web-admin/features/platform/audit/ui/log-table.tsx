@@ -47,7 +47,7 @@ export function LogTable(props: {
               <div className="hint">{logId}</div>
             </>
           )),
-          column(t('auditPage.outcome'), (log) => (
+          column(t('common.result'), (log) => (
             <>
               <Result problem={log.problem} /> {actionsOf?.(log)}
             </>

@@ -50,7 +50,7 @@ function DamageActions(props: {
       {mayAct ? (
         <ConfirmButton
           size="small"
-          label={t('auditPage.repair')}
+          label={t('common.restore')}
           question={t('auditPage.repairSure')}
           onConfirm={repair}
         />
@@ -133,12 +133,12 @@ export function Verification(): ReactNode {
         {t('auditPage.verify')}
       </Button>
       <QueryResult query={query}>{(state) => <Outcome state={state} verify={verify} />}</QueryResult>
-      <h2 className="gap-above">{t('auditPage.export')}</h2>
+      <h2 className="gap-above">{t('common.export')}</h2>
       <p>
         {t('auditPage.exportHelp')} <code>wardline audit verify FILE --ca ca.pem</code>
       </p>
       <Button href="/api/audit/export" download>
-        {t('auditPage.export')}
+        {t('common.export')}
       </Button>
     </>
   );

@@ -45,7 +45,7 @@ function Findings({
         scroll={{ x: true }}
         columns={[
           column(t('seals.time'), ({ wallMs }) => dateTime(wallMs)),
-          column(t('seals.node'), ({ node }) => node.toUpperCase()),
+          column(t('common.node'), ({ node }) => node.toUpperCase()),
           column(t('seals.table'), ({ table }) => codeText(t, 'sealedTable', table)),
           column(t('seals.id'), ({ id }) => id.replaceAll(/["[\]]/g, '')),
           column(t('seals.problem'), ({ problem }) => t(`sealProblem.${problem}`)),

@@ -150,7 +150,7 @@ export function ApprovalKeyTable({ keys, localId, done }: TableProps): ReactNode
         )),
         column(t('vault.fingerprint'), ({ fingerprint }) => <code>{fingerprint ?? '–'}</code>),
         column(t('daemon.state'), (one) => <State one={one} />),
-        column(t('vault.actions'), (one) => <Actions one={one} done={done} />),
+        column(t('common.actions'), (one) => <Actions one={one} done={done} />),
       ]}
     />
   );

@@ -118,7 +118,7 @@ export function S3Settings(): ReactNode {
           {hasRole(account, ...STORAGE_EDITORS) ? (
             <div className="row-acts gap-below">
               <Button type="primary" onClick={() => setEditing(true)}>
-                {t(settings === null ? 'storage.setUp' : 'storage.edit')}
+                {t(settings === null ? 'storage.setUp' : 'common.edit')}
               </Button>
               {settings === null ? null : (
                 <ConfirmButton

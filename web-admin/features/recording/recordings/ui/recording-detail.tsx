@@ -43,12 +43,12 @@ function Facts({ recording }: { readonly recording: RecordingView }): ReactNode 
             label: t('calls.department'),
             children: (
               <span>
-                {call.isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}{' '}
+                {call.isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}{' '}
                 {department(call.department)}
               </span>
             ),
           },
-          { label: t('records.agent'), children: agent(call.agent) },
+          { label: t('common.agent'), children: agent(call.agent) },
         ];
   const items = [
     ...ofCall,

@@ -64,7 +64,7 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
       </Field>
       <TextField
         name="number"
-        label={t('records.number')}
+        label={t('common.number')}
         rules={[{ pattern: /^\+?[\d ()./-]*$/, message: t('records.numberWrong') }]}
         allowClear
         maxLength={32}
@@ -80,7 +80,7 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
       />
       <SelectField
         name="agent"
-        label={t('records.agent')}
+        label={t('common.agent')}
         allowClear
         showSearch={{ optionFilterProp: 'label' }}
         className="select-short"
@@ -90,7 +90,7 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
       <TextField name="callId" label={t('callAudio.callId')} allowClear maxLength={64} />
       <SwitchField name="isEmergency" label={t('records.emergencies')} />
       <span className="row-acts">
-        <SubmitButton>{t('records.search')}</SubmitButton>
+        <SubmitButton>{t('common.search')}</SubmitButton>
         {children}
       </span>
     </Form>
@@ -123,11 +123,11 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
     }),
     column(t('calls.department'), ({ call }) => (
       <>
-        {call?.isEmergency === true ? <Tag color="red">{t('emergency.title')}</Tag> : null}{' '}
+        {call?.isEmergency === true ? <Tag color="red">{t('common.emergency')}</Tag> : null}{' '}
         {department(call?.department ?? null)}
       </>
     )),
-    column(t('records.agent'), ({ call }) => agent(call?.agent ?? null)),
+    column(t('common.agent'), ({ call }) => agent(call?.agent ?? null)),
     column(t('callAudio.duration'), ({ durationMs }) => durationText(durationMs)),
     column(t('callAudio.class'), ({ retentionClass }) => codeText(t, 'retentionClass', retentionClass)),
     column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),

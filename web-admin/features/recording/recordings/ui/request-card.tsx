@@ -77,7 +77,7 @@ function Decisions({ request, done }: RequestProps): ReactNode {
           loading={isBusy}
           onClick={() => send(() => callApi(DECIDE, { params, body: { decision: ending } }), done)}
         >
-          {t(ending === 'withdraw' ? 'approval.withdraw' : 'grant.revoke')}
+          {t(ending === 'withdraw' ? 'common.withdraw' : 'grant.revoke')}
         </SmallButton>
       )}
       {isRefusing ? (

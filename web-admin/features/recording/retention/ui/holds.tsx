@@ -31,7 +31,7 @@ const RELEASE_REQUEST_HOURS = 72;
 
 export function ReasonField(): ReactNode {
   const t = useTexts();
-  return <TextAreaField name="reason" label={t('retention.reason')} notBlank rows={3} maxLength={500} />;
+  return <TextAreaField name="reason" label={t('common.reason')} notBlank rows={3} maxLength={500} />;
 }
 
 /** A button that opens a dialog. */
@@ -88,7 +88,7 @@ export function HoldForm({ callId, close, done }: DialogProps & { readonly callI
             ]}
           />
           {scope === 'call' ? (
-            <TextField key="callId" name="callId" label={t('retention.callId')} notBlank maxLength={64} />
+            <TextField key="callId" name="callId" label={t('common.callId')} notBlank maxLength={64} />
           ) : (
             <Field key="days" name="days" label={t('hold.dates')} required>
               <DatePicker.RangePicker format="YYYY-MM-DD" />
@@ -160,7 +160,7 @@ export function HoldTable({
         column(t('hold.scope'), ({ callId, fromWallMs, toWallMs }) =>
           callId === null ? `${at(fromWallMs)} – ${at(toWallMs)}` : <code>{callId}</code>,
         ),
-        column(t('retention.reason'), 'reason'),
+        column(t('common.reason'), 'reason'),
         column(t('hold.placedBy'), ({ placedByName, placedWallMs }) => (
           <>
             {placedByName} <div className="hint">{at(placedWallMs)}</div>

@@ -81,7 +81,7 @@ function PendingChange({
         disabled={isBusy}
         onClick={() => send(() => callApi('DELETE /api/retention/periods/pending'), done)}
       >
-        {t('retention.discard')}
+        {t('common.discard')}
       </SmallButton>
     </Space>
   );

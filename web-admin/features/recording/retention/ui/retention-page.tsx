@@ -106,9 +106,9 @@ function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode
           column(t('retention.destruction'), (key) => dateTime(key.destroyedWallMs)),
           ...keyColumns<DestructionView>(t),
           column(t('retention.calls'), 'calls'),
-          column(t('vault.actions'), (key) => (
+          column(t('common.actions'), (key) => (
             <Dropdown menu={{ items: filesOf(key) }} trigger={['click']}>
-              <Button size="small">{t('retention.download')}</Button>
+              <Button size="small">{t('common.download')}</Button>
             </Dropdown>
           )),
         ]}
@@ -137,7 +137,7 @@ function LateErasures({ lateErasures }: Pick<Expiry, 'lateErasures'>): ReactNode
         rows={lateErasures}
         columns={[
           column(t('retention.destruction'), (one) => dateTime(one.erasedWallMs)),
-          column(t('retention.callId'), 'callId'),
+          column(t('common.callId'), 'callId'),
         ]}
       />
     </Card>

@@ -96,7 +96,7 @@ export function BackupList(props: {
     <Space>
       <ApprovalGate kind="downloadBackup" subject={backupId} label={t('backups.askDownload')}>
         <SmallButton download href={urlOf('/api/backups/:backupId/file', { params: { backupId } })}>
-          {t('backups.download')}
+          {t('common.download')}
         </SmallButton>
       </ApprovalGate>
       <SmallButton
@@ -126,7 +126,7 @@ export function BackupList(props: {
           column(t('backups.nodes'), ({ nodeIds }) => (
             <Tag>{nodeIds.toSorted().join(', ').toUpperCase()}</Tag>
           )),
-          column(t('backups.actions'), (one) => actionsOf(one), { hidden: !mayOperate }),
+          column(t('common.actions'), (one) => actionsOf(one), { hidden: !mayOperate }),
         ]}
       />
       {restoring === undefined ? null : (

@@ -52,7 +52,7 @@ function History(props: {
         column(t('report.started'), (one) => timeText(one.startedWallMs, texts.zone, true)),
         column(t('drills.operation'), link),
         column(t('report.result'), (one) => <OperationState state={one.state} />),
-        column(t('drills.duration'), ({ startedWallMs, endedWallMs }) =>
+        column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
           endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
         ),
         column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),

@@ -91,14 +91,14 @@ function Replicas({ replicas }: DrStatus): ReactNode {
         rows={replicas}
         columns={[
           column(
-            t('drStatus.node'),
+            t('common.node'),
             ({ nodeId, location }) => `${nodeId.toUpperCase()} · ${codeText(t, 'location', location)}`,
           ),
           column(t('drStatus.role'), ({ isResponding, isLeader }) =>
             isResponding ? (
               t(isLeader ? 'drStatus.leader' : 'drStatus.follower')
             ) : (
-              <span className="bad-text">{t('drStatus.silent')}</span>
+              <span className="bad-text">{t('common.notResponding')}</span>
             ),
           ),
           column(t('drStatus.answered'), ({ answeredWallMs }) =>

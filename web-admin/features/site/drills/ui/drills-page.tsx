@@ -70,7 +70,7 @@ function StartDrawer(props: {
           value={choice}
           options={choices.map(({ node = '' }, value) => ({
             value,
-            label: t('drills.node', { node: node.toUpperCase() }),
+            label: t('common.nodeTitle', { node: node.toUpperCase() }),
           }))}
           onChange={setChoice}
         />
@@ -179,7 +179,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
           column(t('report.started'), (one) => timeText(one.startedWallMs, texts.zone, true)),
           column(t('drills.operation'), (one) => show(one, describeKind(one, texts))),
           column(t('report.result'), (one) => <OperationState state={one.state} />),
-          column(t('drills.duration'), ({ startedWallMs, endedWallMs }) =>
+          column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
             endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
           ),
           column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),

@@ -39,7 +39,7 @@ export function ScheduleDialog(props: {
     <Modal
       open
       title={t('drills.scheduleOf', { drill: codeText(t, 'drill', kind) })}
-      okText={t('drills.saveSchedule')}
+      okText={t('common.save')}
       confirmLoading={isBusy}
       onOk={save}
       onCancel={onClose}

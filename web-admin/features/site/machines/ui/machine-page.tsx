@@ -138,7 +138,7 @@ function Logs({ node, machine }: MachineProps): ReactNode {
         onChange={setService}
       />
       <SmallButton disabled={service === ''} onClick={() => void query.refetch()}>
-        {t('machine.logs.refresh')}
+        {t('common.refresh')}
       </SmallButton>
     </Space>
   );
@@ -191,7 +191,7 @@ export default function MachinePage(): ReactNode {
   const reload = (): void => void query.refetch();
   return (
     <>
-      <PageHead title={t('machine.title', { node: node.toUpperCase() })}>
+      <PageHead title={t('common.nodeTitle', { node: node.toUpperCase() })}>
         <Space wrap>
           <Button href="#/nodes">{t('machine.back')}</Button>
           <BundleButton node={node} />

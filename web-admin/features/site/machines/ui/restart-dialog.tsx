@@ -30,7 +30,7 @@ export function RestartDialog({ node, scope, machine, onStarted, close }: Restar
   return (
     <FormFrame<{ acceptsRisks?: boolean }>
       title={t(`operationKind.${kind}`, { node: node.toUpperCase() })}
-      saveText={t('machine.start')}
+      saveText={t('common.start')}
       send={start}
       close={close}
     >

@@ -10,7 +10,7 @@ const DETAILS: readonly (readonly [pattern: RegExp, key: TextKey])[] = [
   [/^responding$/, 'daemonDetail.answers'],
   [/^running$/, 'daemonDetail.runs'],
   [/^process not running$|ECONNREFUSED/, 'daemonDetail.gone'],
-  [/^not responding$|^no answer /, 'daemonDetail.noAnswer'],
+  [/^not responding$|^no answer /, 'common.notResponding'],
   [/^leader, term \d+$/, 'daemonDetail.leader'],
   [/^follows (?<of>\w+), term \d+$/, 'daemonDetail.follows'],
   [/^no leader, term/, 'daemonDetail.noLeader'],

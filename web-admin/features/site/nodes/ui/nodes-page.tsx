@@ -234,7 +234,7 @@ const ServiceTable = memo(
           column(t('daemon.state'), ({ state }) => (
             <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
           )),
-          column(t('daemon.detail'), ({ detail = '' }) => daemonDetail(t, detail)),
+          column(t('common.details'), ({ detail = '' }) => daemonDetail(t, detail)),
         ]}
       />
     );
@@ -281,7 +281,7 @@ function NodeCard({
       {mayOperate && ['fresh', 'stale', 'absent'].includes(node.state) ? (
         <Space className="node-actions" wrap>
           <SmallButton type="primary" href={`#/nodes/${node.nodeId}`}>
-            {t('machine.open')}
+            {t('common.details')}
           </SmallButton>
           {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
           {node.state === 'fresh' ? <RestartButton node={node} /> : null}

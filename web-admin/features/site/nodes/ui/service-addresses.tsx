@@ -19,7 +19,7 @@ function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] 
         column(t('address.homeNodeId'), ({ homeNodeId }) => homeNodeId.toUpperCase()),
         column(t('address.holder'), ({ holder, homeNodeId }) => (
           <Tag color={holder === null ? 'red' : holder === homeNodeId ? 'cyan' : 'gold'}>
-            {holder?.toUpperCase() ?? t('address.none')}
+            {holder?.toUpperCase() ?? t('common.none')}
           </Tag>
         )),
         column(t('address.generation'), ({ generation }) => generation ?? '–'),
@@ -40,12 +40,12 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
         column(t('takeover.title'), ({ atWallMs }) => dateTime(atWallMs)),
         column(t('address.address'), 'address'),
         column(t('takeover.way'), ({ from, to }) => `${from.toUpperCase()} → ${to.toUpperCase()}`),
-        column(t('takeover.why'), ({ isPlanned }) =>
+        column(t('common.reason'), ({ isPlanned }) =>
           t(isPlanned ? 'takeover.planned' : 'takeover.unplanned'),
         ),
         column(t('takeover.kept'), 'kept'),
         column(t('takeover.lost'), ({ lost }) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>)),
-        column(t('takeover.took'), ({ tookMs }) => `${(tookMs / 1000).toFixed(1)} s`),
+        column(t('common.duration'), ({ tookMs }) => `${(tookMs / 1000).toFixed(1)} s`),
       ]}
     />
   );

@@ -63,7 +63,7 @@ export function HeldWork(): ReactNode {
               <p>{t('heldWork.expiryHelp')}</p>
               {unmergedNodes.map((node) => (
                 <div key={node} className="gap-above">
-                  {t('promotion.node', { node: node.toUpperCase() })}{' '}
+                  {t('common.nodeTitle', { node: node.toUpperCase() })}{' '}
                   <TwoPeople action="declareLost" subject={node} onDecided={reload} />
                 </div>
               ))}

@@ -57,7 +57,7 @@ function Evidence({ view }: Props): ReactNode {
   ];
   const items = [
     ...nodes.map((node) => ({
-      label: t('promotion.node', { node: node.nodeId.toUpperCase() }),
+      label: t('common.nodeTitle', { node: node.nodeId.toUpperCase() }),
       children: <PrimaryNode node={node} />,
     })),
     {

@@ -25,7 +25,7 @@ function Machines({ machines }: Pick<UpgradeView, 'machines'>): ReactNode {
   const t = useTexts();
   const kindOf = ({ role, location }: Machine) => (role === 'full' && location === 'dr' ? 'dr' : role);
   const healthOf = ({ release, faults }: Machine): ReactNode => {
-    if (release === null) return <Tag color="error">{t('upgrade.notResponding')}</Tag>;
+    if (release === null) return <Tag color="error">{t('common.notResponding')}</Tag>;
     return (
       <Tag color={faults.length === 0 ? 'success' : 'warning'}>
         {faults.join(', ') || t('upgrade.healthy')}

@@ -83,7 +83,7 @@ function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close:
     <ConfirmButton
       danger
       className="left-act"
-      label={t('staff.remove')}
+      label={t('common.delete')}
       question={t('staff.removeSure', { name })}
       onConfirm={remove}
     />
@@ -140,7 +140,7 @@ export function AgentForm(props: {
         inputMode="numeric"
         autoComplete="off"
       />
-      <TextField name="name" label={t('staff.name')} required maxLength={64} autoComplete="off" />
+      <TextField name="name" label={t('common.name')} required maxLength={64} autoComplete="off" />
       <PasswordField
         name="pin"
         label={t(isNew ? 'staff.pin' : 'staff.newPin')}

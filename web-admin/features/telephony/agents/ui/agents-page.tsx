@@ -33,7 +33,7 @@ function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
     <li className={`seat seat-${shown}`}>
       <div className="seat-head">
         <b>{extension}</b>
-        {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        {takesEmergencies ? <Tag color="red">{t('common.emergency')}</Tag> : null}
         <span className="seat-node">{node === null ? '' : node.toUpperCase()}</span>
         {edit === undefined ? null : (
           <SmallButton
@@ -145,7 +145,7 @@ export default function AgentsPage(): ReactNode {
                   <SmallButton
                     type="text"
                     icon={<EditOutlined />}
-                    aria-label={`${t('staff.edit')} ${name}`}
+                    aria-label={`${t('common.edit')} ${name}`}
                     onClick={() => setShown({ agent })}
                   />
                 ) : null}

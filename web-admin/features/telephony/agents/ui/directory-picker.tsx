@@ -84,7 +84,7 @@ export function DirectoryPicker({ onPick, actions, hasDepartments = true }: Dire
     key: 'typed',
     to: { number },
     name: number,
-    detail: t('directory.number'),
+    detail: t('common.phoneNumber'),
     presence: '',
     tone: 'unknown',
   };

@@ -49,7 +49,7 @@ function ActiveCall({ call, phase, isConsulting }: Line & { readonly isConsultin
     <div className="my-call">
       <div className="my-caller">
         <span className="my-number">{useCounterpartText(call)}</span>
-        {emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
+        {emergency === null ? null : <Tag color="red">{t('common.emergency')}</Tag>}
         <span className={`my-phase my-phase-${phase}`} role="status">
           {t(isConsulting && phase === 'talking' ? 'phone.consulting' : `linePhase.${phase}`)}
         </span>
@@ -80,7 +80,7 @@ function SecondCall({
     <div className="my-second-call">
       <b>{useCounterpartText(call)}</b>
       <span className={`my-phase my-phase-${isRinging ? 'ringing' : 'held'}`} role="status">
-        {call.emergency === null ? '' : `${t('emergency.title')} · `}
+        {call.emergency === null ? '' : `${t('common.emergency')} · `}
         {t(isRinging ? 'linePhase.ringing' : 'linePhase.held')}
       </span>
     </div>

@@ -33,7 +33,7 @@ export function useReasonText(): (call: SnapshotCall) => string {
   return ({ emergency }) => {
     if (emergency === null) return translator.t('calls.ordinary');
     return emergency.trigger === ''
-      ? translator.t('emergency.title')
+      ? translator.t('common.emergency')
       : describeCause(emergency.trigger, translator);
   };
 }

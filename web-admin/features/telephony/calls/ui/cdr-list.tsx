@@ -124,7 +124,7 @@ function Search({ first, search }: SearchProps): ReactNode {
       </Field>
       <TextField
         name="number"
-        label={t('records.number')}
+        label={t('common.number')}
         rules={[{ pattern: /^\+?[\d ()./-]*$/, message: t('records.numberWrong') }]}
         allowClear
         maxLength={32}
@@ -140,7 +140,7 @@ function Search({ first, search }: SearchProps): ReactNode {
       />
       <SwitchField name="isEmergency" label={t('records.emergencies')} />
       <span className="row-acts">
-        <SubmitButton>{t('records.search')}</SubmitButton>
+        <SubmitButton>{t('common.search')}</SubmitButton>
         <Button
           onClick={() => {
             // Export with the current form values, even without a prior search. The form shows its own validation
@@ -191,11 +191,11 @@ export function CdrWriter(): ReactNode {
     column(t('calls.dialled'), (call) => <DialledNumber call={call} />),
     column(t('calls.department'), ({ department, isEmergency }) => (
       <>
-        {isEmergency ? <Tag color="red">{t('emergency.title')}</Tag> : null}
+        {isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}
         {departmentName(directory, department, language)}
       </>
     )),
-    column(t('records.agent'), (row) => agent(row.agent)),
+    column(t('common.agent'), (row) => agent(row.agent)),
     column(t('calls.waited'), ({ waitedMs, isEndEstimated, answeredWallMs }) =>
       duration(waitedMs, isEndEstimated && answeredWallMs === null),
     ),

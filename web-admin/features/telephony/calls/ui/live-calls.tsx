@@ -77,7 +77,7 @@ export function LiveCalls(): ReactNode {
   const columns: Column<SnapshotCall>[] = [
     column(t('calls.state'), (one) => (
       <>
-        {one.emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
+        {one.emergency === null ? null : <Tag color="red">{t('common.emergency')}</Tag>}
         <StateTag call={one} />
         {one.recording === undefined || ['off', 'never'].includes(one.recording) ? null : (
           <RecordingTag status={one.recording} />

@@ -26,7 +26,7 @@ function Export(): ReactNode {
     send(() => callApi('POST /api/config-file/export', { body: withoutEmpty(values) }), save);
   };
   return (
-    <Card size="small" title={t('configFile.export')}>
+    <Card size="small" title={t('common.export')}>
       <p>{t('configFile.exportHelp')}</p>
       <Form name="export" form={form} layout="vertical" onFinish={submit}>
         <PasswordField
@@ -35,7 +35,7 @@ function Export(): ReactNode {
           extra={t('configFile.passphraseHelp')}
         />
         <SubmitButton loading={isBusy} className="gap-below">
-          {t('configFile.export')}
+          {t('common.export')}
         </SubmitButton>
         {notice}
       </Form>
@@ -65,7 +65,7 @@ function Import(): ReactNode {
     });
   };
   return (
-    <Card size="small" title={t('configFile.import')}>
+    <Card size="small" title={t('common.import')}>
       <p>{t('configFile.importHelp')}</p>
       <Form name="import" form={form} layout="vertical">
         <PasswordField
@@ -75,12 +75,12 @@ function Import(): ReactNode {
           autoComplete="off"
         />
         <div className="row-acts gap-below">
-          <FileButton label={chosen?.name ?? t('csv.choose')} accept=".json" onFile={setChosen} />
+          <FileButton label={chosen?.name ?? t('common.chooseFile')} accept=".json" onFile={setChosen} />
           <ConfirmButton
             danger
             loading={isBusy}
             disabled={chosen === undefined}
-            label={t('configFile.import')}
+            label={t('common.import')}
             question={t('configFile.importSure')}
             onConfirm={submit}
           />

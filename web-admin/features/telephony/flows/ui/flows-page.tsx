@@ -51,7 +51,7 @@ function DraftButtons(props: { readonly control: DraftControl; readonly publish:
     <>
       {control.draft === null ? null : (
         <ConfirmButton
-          label={t('flows.discard')}
+          label={t('common.discardDraft')}
           question={t('flows.discardSure')}
           onConfirm={() => control.change(null)}
         />

@@ -68,7 +68,7 @@ function StepActions({ step }: { readonly step: FlowStep }): ReactNode {
         {t('flows.duplicateStep')}
       </SmallButton>
       <SmallButton icon={<DeleteOutlined />} onClick={() => change(removeStep(flow, step.id))}>
-        {t('flows.removeStep')}
+        {t('common.delete')}
       </SmallButton>
     </div>
   );

@@ -128,7 +128,7 @@ export function SayField(props: {
           <SmallButton
             type="text"
             icon={<DeleteOutlined />}
-            aria-label={t('flowField.removePart')}
+            aria-label={t('common.remove')}
             onClick={() => change(say.toSpliced(at, 1))}
           />
         </div>

@@ -69,7 +69,7 @@ export function CredentialsDialog(props: {
             onConfirm={reset(false)}
           />
           <Button type="primary" onClick={props.onClose}>
-            {t('devices.close')}
+            {t('common.close')}
           </Button>
         </span>
       }

@@ -39,9 +39,9 @@ export function CsvProblems({ error }: { readonly error: ApiError }): ReactNode 
         rows={rows}
         pagination={{ hideOnSinglePage: true }}
         columns={[
-          column(t('csv.line'), 'line'),
+          column(t('common.line'), 'line'),
           column(t('csv.column'), 'heading'),
-          column(t('csv.problem'), 'text'),
+          column(t('common.problem'), 'text'),
         ]}
       />
     </>
@@ -112,7 +112,7 @@ export function CsvImport({ kind }: { readonly kind: keyof typeof SAMPLES }): Re
           <FileButton
             type="primary"
             loading={state === 'busy'}
-            label={t('csv.choose')}
+            label={t('common.chooseFile')}
             accept=".csv,text/csv"
             onFile={upload}
           />

@@ -35,7 +35,7 @@ function Comparison(
   };
   const button = (
     <Button type="primary" loading={isBusy} disabled={query.data === undefined} onClick={restore}>
-      {t('deviceHistory.restore')}
+      {t('common.restore')}
     </Button>
   );
   return (

@@ -103,7 +103,7 @@ function RemoveButton({
         danger
         loading={isBusy}
         className="left-act"
-        label={t('staff.remove')}
+        label={t('common.delete')}
         question={t('staff.removeSure', { name: phone.extension })}
         onConfirm={remove}
       />

@@ -39,8 +39,8 @@ function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => 
   };
   return (
     <span className="row-acts">
-      <SmallButton aria-label={`${t('staff.edit')} ${phone.extension}`} onClick={edit}>
-        {t('staff.edit')}
+      <SmallButton aria-label={`${t('common.edit')} ${phone.extension}`} onClick={edit}>
+        {t('common.edit')}
       </SmallButton>
       {(Object.keys(actions) as (keyof typeof actions)[]).map((name) => (
         <SmallButton
@@ -132,7 +132,7 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
           column(t('staff.phone'), ({ extension, label, takesEmergencies, departments }) => (
             <>
               <b>{extension}</b> {label}{' '}
-              {takesEmergencies ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+              {takesEmergencies ? <Tag color="red">{t('common.emergency')}</Tag> : null}
               <div className="hint">{departments.map(department).join(' · ')}</div>
             </>
           )),

@@ -98,7 +98,7 @@ function Change({ prompt, edit, again, fail }: ChangeProps): ReactNode {
         <ConfirmButton
           size="small"
           disabled={isBusy}
-          label={t(isCustom ? 'prompt.delete' : 'prompt.reset')}
+          label={t(isCustom ? 'common.delete' : 'prompt.reset')}
           question={t(isCustom ? 'prompt.deleteSure' : 'prompt.resetSure')}
           onConfirm={() =>
             run(

@@ -43,7 +43,7 @@ function PhraseTable(props: {
       <SmallButton
         type="text"
         icon={<EditOutlined />}
-        aria-label={`${t('staff.edit')} ${nameOf(rule)}`}
+        aria-label={`${t('common.edit')} ${nameOf(rule)}`}
         onClick={() => edit(at)}
       />
     </>
@@ -83,7 +83,7 @@ function PhraseTable(props: {
             </div>
           </>
         )),
-        column(<span className="only-heard">{t('staff.edit')}</span>, buttons, {
+        column(<span className="only-heard">{t('common.edit')}</span>, buttons, {
           width: 72,
           hidden: !mayChange,
         }),

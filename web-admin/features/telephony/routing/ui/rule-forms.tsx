@@ -321,7 +321,7 @@ export function RuleForm(props: {
       extra={
         row === undefined ? null : (
           <Button danger className="left-act" onClick={remove}>
-            {t('staff.remove')}
+            {t('common.delete')}
           </Button>
         )
       }

@@ -132,7 +132,7 @@ export function RuleTable(props: {
               <SmallButton
                 type="text"
                 icon={<EditOutlined />}
-                aria-label={`${t('staff.edit')} ${id}`}
+                aria-label={`${t('common.edit')} ${id}`}
                 onClick={() => edit(at)}
               />
             ),

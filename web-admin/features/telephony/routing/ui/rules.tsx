@@ -95,7 +95,7 @@ export function DraftBar(props: { readonly rules: DraftRules; readonly active: A
                 {t('routing.proposeSend')}
               </Button>
             )}{' '}
-            <Button onClick={drop}>{t(isKept ? 'routing.closeDraft' : 'routing.drop')}</Button>
+            <Button onClick={drop}>{t(isKept ? 'routing.closeDraft' : 'common.discardDraft')}</Button>
           </>
         }
       />

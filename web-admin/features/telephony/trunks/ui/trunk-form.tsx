@@ -87,7 +87,7 @@ function RemoveButton({ id, onClose }: { readonly id: string; readonly onClose: 
         danger
         loading={isBusy}
         className="left-act"
-        label={t('staff.remove')}
+        label={t('common.delete')}
         question={t('staff.removeSure', { name: id })}
         onConfirm={remove}
       />

@@ -112,8 +112,8 @@ function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
           {t('trunk.add')}
         </Button>
       ) : (
-        <SmallButton aria-label={`${t('staff.edit')} ${trunkId}`} onClick={edit}>
-          {t('staff.edit')}
+        <SmallButton aria-label={`${t('common.edit')} ${trunkId}`} onClick={edit}>
+          {t('common.edit')}
         </SmallButton>
       )}
       {form === undefined ? null : (
@@ -180,7 +180,7 @@ export default function TrunksPage(): ReactNode {
   const columns: Column<Trunk>[] = [
     column(t('trunk.name'), ({ id, isEmergencyTrunk, backupFor }) => (
       <>
-        <b>{id}</b> {isEmergencyTrunk ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+        <b>{id}</b> {isEmergencyTrunk ? <Tag color="red">{t('common.emergency')}</Tag> : null}
         {backupFor === undefined ? null : <Tag>{t('trunk.backupFor', { trunk: backupFor })}</Tag>}
       </>
     )),

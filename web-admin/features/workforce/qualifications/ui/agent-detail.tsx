@@ -55,13 +55,13 @@ function Queues({ agent }: DetailProps): ReactNode {
     ) : null;
   };
   const columns: Column<QueueStanding>[] = [
-    column(t('qualifications.queue'), ({ departmentId }) => department(departmentId)),
+    column(t('common.queue'), ({ departmentId }) => department(departmentId)),
     column(t('qualifications.routing'), ({ isBarred, exemption }) => (
       <Tag color={isBarred ? 'red' : exemption === null ? 'green' : 'gold'}>
         {t(isBarred ? 'qualifications.barred' : 'qualifications.eligible')}
       </Tag>
     )),
-    column(t('qualifications.why'), (queue) => {
+    column(t('common.reason'), (queue) => {
       const override = overrideOf(queue.departmentId);
       return (
         <Flex justify="space-between" gap={8}>
@@ -77,7 +77,7 @@ function Queues({ agent }: DetailProps): ReactNode {
     }),
   ];
   return (
-    <Card size="small" title={t('qualifications.queues')}>
+    <Card size="small" title={t('common.queues')}>
       <DataTable
         rowKey="departmentId"
         columns={columns}
@@ -150,14 +150,14 @@ function Attempts({ agent: { agentId, isOwn }, overview }: DetailProps): ReactNo
       t('course.title'),
       ({ courseId }) => overview.courses.find((one) => one.courseId === courseId)?.title,
     ),
-    column(t('course.result'), ({ attemptId, percent, isPassed, recordedBy }) => {
+    column(t('common.result'), ({ attemptId, percent, isPassed, recordedBy }) => {
       if (percent !== null) return t(isPassed ? 'course.passed' : 'course.failed', { percent });
       if (!isPassed) return t('course.withdrawn');
       return (
         <Flex justify="space-between" gap={8}>
           {t('course.recordedBy', { name: recordedBy })}
           {isOwn ? null : (
-            <SmallButton onClick={() => withdraw(attemptId)}>{t('course.withdraw')}</SmallButton>
+            <SmallButton onClick={() => withdraw(attemptId)}>{t('common.withdraw')}</SmallButton>
           )}
         </Flex>
       );
@@ -187,7 +187,7 @@ function Courses({ agent, overview }: DetailProps): ReactNode {
     const date = dateText(validUntilWallMs, settings.zone);
     return (
       <Tag color={isValid ? 'green' : 'red'}>
-        {t(isValid ? 'course.validUntil' : 'course.expiredOn', { date })}
+        {t(isValid ? 'common.validUntil' : 'course.expiredOn', { date })}
       </Tag>
     );
   };

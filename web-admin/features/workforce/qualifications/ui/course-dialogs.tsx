@@ -79,7 +79,7 @@ export function QuizDialog({ courseId, course, close }: CourseProps): ReactNode 
   );
   return (
     <Modal open title={title} width={720} mask={{ closable: false }} footer={footer} onCancel={close}>
-      <p className="course-material">{material}</p>
+      <p className="typed-text">{material}</p>
       <p className="hint">
         {questions.length === 0 ? t('course.noQuiz') : t('course.quizHelp', { percent: passPercent })}
       </p>

@@ -45,7 +45,7 @@ function FileField(props: { readonly value?: File; readonly onChange?: (file: Fi
     <Space>
       <FileButton
         icon={<UploadOutlined />}
-        label={t('licence.choose')}
+        label={t('common.chooseFile')}
         accept=".pdf,.jpg,.jpeg,.png"
         onFile={(file) => props.onChange?.(file)}
       />
@@ -114,7 +114,7 @@ function LicenceFacts({
   const dateOf = (wallMs: number | null): string | null =>
     wallMs === null ? null : dateText(wallMs, settings.zone);
   const facts: readonly (readonly [string, ReactNode])[] = [
-    [t('records.agent'), `${agent(agentId)} · ${agentId}`],
+    [t('common.agent'), `${agent(agentId)} · ${agentId}`],
     [t('licence.state'), <LicenceTag key="state" licence={licence} />],
     [t('licence.number'), licence.number],
     [t('licence.scope'), t(`licenceScope.${licence.scope}`)],
@@ -236,7 +236,7 @@ export function OverrideDialog({
         })}
       </p>
       <IntegerField name="hours" label={t('override.hours')} min={1} max={OVERRIDE_HOURS_MAX} />
-      <TextField name="reason" label={t('override.reason')} maxLength={500} />
+      <TextField name="reason" label={t('common.reason')} maxLength={500} />
     </FormFrame>
   );
 }

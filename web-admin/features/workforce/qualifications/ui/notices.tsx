@@ -106,7 +106,7 @@ export function QualificationStrip(): ReactNode {
         ),
       ].join(' ')}{' '}
       <SmallButton href="#/qualifications">{t('nav.qualifications')}</SmallButton>{' '}
-      {isBarred ? null : <SmallButton onClick={dismiss}>{t('qualifications.dismiss')}</SmallButton>}
+      {isBarred ? null : <SmallButton onClick={dismiss}>{t('common.dismiss')}</SmallButton>}
     </div>
   );
 }

@@ -39,7 +39,7 @@ function Agents({ overview }: TabProps): ReactNode {
   const opened = overview.agents.find(({ agentId }) => agentId === openedId);
   const matching = (name: Filter): AgentView[] => overview.agents.filter(FILTERS[name]);
   const columns: Column<AgentView>[] = [
-    column(t('records.agent'), ({ agentId }) => (
+    column(t('common.agent'), ({ agentId }) => (
       <span className="qualification-line">
         {agent(agentId)} <span className="hint">{agentId}</span>
       </span>
@@ -54,7 +54,7 @@ function Agents({ overview }: TabProps): ReactNode {
           </div>
         )),
     ),
-    column(t('qualifications.queues'), ({ queues }) => (
+    column(t('common.queues'), ({ queues }) => (
       <>
         {queues
           .filter(({ gaps }) => gaps.length === 0)
@@ -63,9 +63,9 @@ function Agents({ overview }: TabProps): ReactNode {
         <GapTags queues={queues} />
       </>
     )),
-    column(t('console.actions'), ({ agentId }) => (
-      <SmallButton aria-label={`${t('qualifications.open')} ${agentId}`} onClick={() => setOpenedId(agentId)}>
-        {t('qualifications.open')}
+    column(t('common.actions'), ({ agentId }) => (
+      <SmallButton aria-label={`${t('common.details')} ${agentId}`} onClick={() => setOpenedId(agentId)}>
+        {t('common.details')}
       </SmallButton>
     )),
   ];
@@ -109,7 +109,7 @@ function Queues({ overview }: TabProps): ReactNode {
   const mayEdit = useHasRole(...POLICY_EDITORS);
   const nameOf = ({ departmentId }: Rule): string => department(departmentId);
   const columns: Column<Rule>[] = [
-    column(t('qualifications.queue'), nameOf),
+    column(t('common.queue'), nameOf),
     column(t('licence.title'), ({ isClinical, scopes }) => {
       if (!isClinical) return <span className="hint">{t('qualifications.notRequired')}</span>;
       return scopes.length === 0
@@ -127,13 +127,13 @@ function Queues({ overview }: TabProps): ReactNode {
       );
       return `${String(members.filter(({ gaps }) => gaps.length === 0).length)} / ${String(members.length)}`;
     }),
-    column(t('console.actions'), (rule) => (
+    column(t('common.actions'), (rule) => (
       <SmallButton
         disabled={!mayEdit}
-        aria-label={`${t('qualifications.edit')} ${nameOf(rule)}`}
+        aria-label={`${t('common.edit')} ${nameOf(rule)}`}
         onClick={() => setEdited(rule)}
       >
-        {t('qualifications.edit')}
+        {t('common.edit')}
       </SmallButton>
     )),
   ];
@@ -167,12 +167,12 @@ function Courses({ overview }: TabProps): ReactNode {
           completions.some((one) => one.courseId === courseId && one.isValid),
         ).length,
     ),
-    column(t('console.actions'), ({ courseId, title }) => (
+    column(t('common.actions'), ({ courseId, title }) => (
       <SmallButton
-        aria-label={`${t('qualifications.edit')} ${title}`}
+        aria-label={`${t('common.edit')} ${title}`}
         onClick={() => setEdited({ courseId, isNew: false })}
       >
-        {t('qualifications.edit')}
+        {t('common.edit')}
       </SmallButton>
     )),
   ];

@@ -17,7 +17,7 @@ export function useCallColumns<Row extends ReviewSummary>(): Column<Row>[] {
     column(t('records.opened'), ({ callId, callWallMs }) => (
       <a href={`#/quality/${encodeURIComponent(callId)}`}>{dateTime(callWallMs)}</a>
     )),
-    column(t('records.agent'), ({ agentId }) => agent(agentId)),
+    column(t('common.agent'), ({ agentId }) => agent(agentId)),
     column(t('calls.department'), ({ departmentId }) => department(departmentId)),
     column(t('records.talked'), ({ talkedMs }) => durationText(talkedMs)),
   ];

@@ -71,7 +71,7 @@ function SampleForm({ reload }: { readonly reload: () => void }): ReactNode {
         />
         <SelectField
           name="agent"
-          label={t('records.agent')}
+          label={t('common.agent')}
           allowClear
           showSearch={{ optionFilterProp: 'label' }}
           className="select-short"
@@ -104,7 +104,7 @@ export function PendingReviews(): ReactNode {
     column(t('callAudio.access'), ({ access }) =>
       access === 'none' ? t('quality.notRequested') : codeText(t, 'grantState', access),
     ),
-    column(t('console.actions'), ({ callId, access }) => (
+    column(t('common.actions'), ({ callId, access }) => (
       <span className="row-acts">
         <SmallButton
           type={access === 'approved' ? 'primary' : 'default'}

@@ -95,7 +95,7 @@ function Sheet({ review }: { readonly review: ReviewView }): ReactNode {
           </>
         ) : (
           <>
-            <p className="quality-comment">{comment}</p>
+            <p className="typed-text">{comment}</p>
             <p className="hint">{t('quality.scoreHelp')}</p>
           </>
         )}

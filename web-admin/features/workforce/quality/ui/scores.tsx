@@ -62,7 +62,7 @@ export function Scores(): ReactNode {
     query: { ...periodOf(days, settings.zone), ...(agent === undefined ? {} : { agent }) },
   });
   const agentColumns: Column<AgentScores>[] = [
-    column(t('records.agent'), ({ agentId }) => (
+    column(t('common.agent'), ({ agentId }) => (
       <button type="button" className="plain-link" onClick={() => setAgent(agentId)}>
         {agentName(directory, agentId)}
       </button>

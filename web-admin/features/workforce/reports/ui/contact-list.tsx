@@ -125,7 +125,7 @@ export function ContactList({
           loading={query.isFetchingNextPage}
           onClick={() => void query.fetchNextPage()}
         >
-          {t('reports.more')}
+          {t('common.loadMore')}
         </Button>
       ) : null}
       {callId === undefined ? null : <CallSteps callId={callId} close={() => setCallId(undefined)} />}

@@ -113,7 +113,7 @@ export function AgentTable(props: {
     // Rows move only at login and logout, so that a button does not slip from under the pointer.
     .sort((a, b) => Number(a.seat === undefined) - Number(b.seat === undefined));
   const columns: Column<AgentRow>[] = [
-    column(t('records.agent'), ({ agent, seat }) => (
+    column(t('common.agent'), ({ agent, seat }) => (
       <span className="no-wrap">
         {agent.name} <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
       </span>
@@ -124,11 +124,11 @@ export function AgentTable(props: {
         <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
       </>
     )),
-    { ...column(t('console.state'), ({ seat }) => <State seat={seat} />), className: 'no-wrap' },
+    { ...column(t('common.state'), ({ seat }) => <State seat={seat} />), className: 'no-wrap' },
     column(t('console.call'), ({ call }) =>
       call === undefined ? null : (
         <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
-          {call.emergency === null ? '' : `${t('seat.emergencies')} `}
+          {call.emergency === null ? '' : `${t('common.emergency')} `}
           {findExternalNumber(call) ?? call.dialled}{' '}
           {call.keywordAlert === undefined ? null : <Tag color="red">{call.keywordAlert.phrase}</Tag>}
         </span>
@@ -142,7 +142,7 @@ export function AgentTable(props: {
       align: 'right',
     },
     {
-      ...column(t('console.actions'), ({ agent, seat, call }) => (
+      ...column(t('common.actions'), ({ agent, seat, call }) => (
         <span className="row-acts">
           {seat === undefined || call === undefined ? null : (
             <MonitorButtons call={call} seatId={seat.seatId} />
@@ -151,7 +151,7 @@ export function AgentTable(props: {
           <SmallButton
             type="text"
             icon={<EditOutlined />}
-            aria-label={`${t('staff.edit')} ${agent.name}`}
+            aria-label={`${t('common.edit')} ${agent.name}`}
             disabled={!mayManageAgent(account, agent.departments)}
             onClick={() => props.edit(agent)}
           />

@@ -70,10 +70,10 @@ export function QueueTable(props: {
     });
   const columns: Column<SnapshotQueue>[] = [
     {
-      ...live(t('console.queue'), ({ departmentId, emergencies }) => (
+      ...live(t('common.queue'), ({ departmentId, emergencies }) => (
         <>
           {departmentName(directory, departmentId, language)}{' '}
-          {emergencies > 0 ? <Tag color="red">{t('seat.emergencies')}</Tag> : null}
+          {emergencies > 0 ? <Tag color="red">{t('common.emergency')}</Tag> : null}
         </>
       )),
       align: 'left',
@@ -110,7 +110,7 @@ export function QueueTable(props: {
     ),
   ];
   return (
-    <section className="console-queues" aria-label={t('overview.queues')}>
+    <section className="console-queues" aria-label={t('common.queues')}>
       <DataTable rowKey="departmentId" columns={columns} rows={props.queues} />
       {edited === undefined ? null : (
         <TargetForm
