@@ -2,6 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { App, Input } from 'antd';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { maskName } from '#cluster/base/masks.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,7 +12,6 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useContact } from './use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import type { PopView } from '../api.ts';
-import { maskName } from '../model/mask-patient.ts';
 import { getDraftSaver, type Draft } from './draft-saver.ts';
 import './screen-pop.css';
 

@@ -1,6 +1,7 @@
 /** One ticket, with the actions that take it from open to closed. */
 import { Button, Drawer, Input } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { isMasked } from '#cluster/base/masks.ts';
 import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -10,7 +11,6 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import { isMasked } from '#web-admin/auth/model/mask-numbers.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TicketChange, TicketView } from '../api.ts';
 import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
