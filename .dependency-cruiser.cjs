@@ -69,7 +69,10 @@ const FEATURE_FOLDERS = readFileSync(`${__dirname}/web-admin/features/index.ts`,
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recording/recordings/';
+/** What other programs may import of the business services (docs/adr/0074). */
+const SERVICES = `${BUSINESS}(base/(model/|(alarm|context|directory|schemas)[.]ts$)|[^/]+/[^/]+/(model/|(index|schemas)[.]ts$))`;
 const PANEL_IMPORTS = [
+  SERVICES,
   '^(web-admin|ops)/',
   '^firmware-config/(defaults|flows|intent|knowledge|sms|speech)/',
   BASE,
@@ -81,7 +84,7 @@ const PANEL_IMPORTS = [
   '^cluster/store/(cdr/call-numbers|department-settings|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/(jobs/|store/changes[.]ts$)',
-  '^cluster/(conversations|files|outbound|pdf|qualifications|risk|tabular|tickets)/',
+  '^cluster/(conversations|files|outbound|pdf|qualifications|risk|tabular)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
@@ -132,17 +135,17 @@ const PACKAGE_ROOMS = [
   {
     package: 'pinyin-pro',
     names: 'pinyin-pro',
-    room: '^(ops/prompts/dictionary|web-admin/features/patients/knowledge/article-store)[.]ts$',
+    room: '^(ops/prompts/dictionary|appliance/business/patients/knowledge/article-store)[.]ts$',
   },
   {
     package: 'sanitize-html',
     names: 'sanitize-html',
-    room: '^web-admin/features/patients/knowledge/sanitise[.]ts$',
+    room: '^appliance/business/patients/knowledge/sanitise[.]ts$',
   },
   {
     package: 'document-converters',
     names: 'mammoth|marked',
-    room: '^web-admin/features/patients/knowledge/convert-article-main[.]ts$',
+    room: '^appliance/business/patients/knowledge/convert-article-main[.]ts$',
   },
   { package: 'nodemailer', names: 'nodemailer', room: '^cluster/outbound/mail[.]ts$' },
   {
@@ -266,6 +269,17 @@ module.exports = {
         pathNot: `${BUSINESS}((${BUSINESS_FOLDERS.slice(0, index + 1).join('|')})/|errors[.]ts$)`,
       },
     })),
+    {
+      name: 'service-stands-alone',
+      comment:
+        'Admin bundles whatever a service reaches, so that must not include a manifest, a gateway or a HIS adapter.',
+      severity: 'error',
+      from: { path: `${BUSINESS}[^/]+/[^/]+/index[.]ts$` },
+      to: {
+        path: `${BUSINESS}[^/]+/[^/]+/(feature[.]ts$|(gateways|signer|fhir|hl7|soap)/)`,
+        reachable: true,
+      },
+    },
     ...CALL_CONTROL_FOLDERS.map(folderOrderRule),
     {
       name: 'call-control-unlisted-folder',
@@ -356,7 +370,7 @@ module.exports = {
     },
     roomRule(
       'web-admin-imports',
-      'The panel imports only ops, the read ports of cluster, the configuration schema and contracts.',
+      'The panel imports only ops, the business services, the read ports of cluster, the configuration schema and contracts.',
       { path: '^web-admin/', pathNot: [MAIN, RECORDINGS] },
       PANEL_IMPORTS,
     ),

@@ -27,7 +27,7 @@ const PROGRAMS = {
   host: 'ops/host/main',
   shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
-  'convert-article-main': 'web-admin/features/patients/knowledge/convert-article-main',
+  'convert-article-main': 'appliance/business/patients/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
 };
 

@@ -25,6 +25,7 @@ import type { SettingsView } from './features/console/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
 import { panelErrors } from './errors.js';
+import { serviceContextOf } from './http/service-context.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import { RouteRegistry, type PanelDependencies, type RouteParts } from './http/route-registry.js';
@@ -233,6 +234,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     const routes = new RouteRegistry(scope, CONTRACT);
     const parts: RouteParts = {
       ...deps,
+      context: serviceContextOf(deps, options.settings.zone),
       settings: options.settings,
       listenAddress: options.listenAddress,
       tls: options.tls,

@@ -426,7 +426,7 @@ const SCREEN_POP = [
   'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
 ];
 
-/** A note is open while it is in its author's notes box (web-admin/features/patients/screen-pop/note-drafts.ts). */
+/** A note is open while it is in its author's notes box (appliance/business/patients/screen-pop/note-drafts.ts). */
 const NOTE_DRAFTS = [
   'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
   'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',

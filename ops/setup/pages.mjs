@@ -15,6 +15,7 @@ const FOLDERS = [
   'web-admin/auth/model',
   'web-admin/http/model',
   'web-admin/site-state/model',
+  'appliance/business',
   'firmware-config',
   'cluster/base',
 ];

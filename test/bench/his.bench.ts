@@ -3,6 +3,7 @@
  * call setup while the HIS is hung.
  */
 import { writeFile } from 'node:fs/promises';
+import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import { encodeText } from '#cluster/hl7/charset.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
@@ -10,7 +11,6 @@ import { linkDemoAgent } from '#ops/lab/demo-login.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
-import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital } from '#test/support/box/bench-hospital.js';
 import { rings } from '#test/support/box/call-lab.js';

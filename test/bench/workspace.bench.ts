@@ -2,12 +2,12 @@
  * Measures the agent workspace from a browser, on a lab site with 100,000 tickets and 5,000 articles. The mixer is
  * measured afterwards, on loopback.
  */
+import { ArticleStore } from '#appliance/business/patients/knowledge/index.js';
 import { seededRng } from '#cluster/base/rng.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import type { Box } from '#ops/lab/box.js';
-import { ArticleStore } from '#web-admin/features/patients/knowledge/article-store.js';
 import { isOver, rings } from '#test/support/box/call-lab.js';
 import { clock, requestStore } from '#test/support/box/test-box.js';
 import {

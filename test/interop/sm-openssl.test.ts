@@ -19,7 +19,7 @@ import {
 } from '#cluster/sm/sm2.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { encryptFile } from '#web-admin/features/patients/tickets/attachment-cipher.js';
+import { encryptFile } from '#appliance/business/patients/tickets/attachment-cipher.js';
 import { AuditSite } from '#test/support/audit/audit-site.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { startSmRecorder } from '#test/support/recording/sm-recorder.js';

@@ -7,7 +7,7 @@ import type { Rng } from '#cluster/base/rng.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { IdentityCache } from './identity-cache.js';
 import type { Session } from './identity.js';
-import { isApiClient } from './model/roles.js';
+import { isApiClient } from '#appliance/business/base/model/roles.js';
 import { assignedRolesOf } from '#cluster/store/identity/account-trust.js';
 
 /** Lets secret scanners recognise a leaked key. */

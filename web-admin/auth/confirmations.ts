@@ -15,7 +15,7 @@ import { hasSecondFactor } from './account-changes.js';
 import { assertSecondPerson } from './approvals.js';
 import { isDemoAccount } from './demo-accounts.js';
 import type { Identity } from './identity.js';
-import { CONFIRMER_ROLES } from './model/roles.js';
+import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
 
 const VOTES_NEEDED = 2;
 

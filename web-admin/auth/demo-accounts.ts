@@ -6,7 +6,7 @@ import { DEMO_AGENT } from '#cluster/contracts/demo-login.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import type { Identity } from './identity.js';
-import { DEMO_ROLES, type DemoRole } from './model/roles.js';
+import { DEMO_ROLES, type DemoRole } from '#appliance/business/base/model/roles.js';
 import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 
 interface DemoAccount {

@@ -32,7 +32,7 @@ import {
   type LoginAttempts,
 } from './login-attempts.js';
 import type { PasskeysPort, RelyingParty } from './passkeys.js';
-import { isWallBoard, type DemoRole } from './model/roles.js';
+import { isWallBoard, type DemoRole } from '#appliance/business/base/model/roles.js';
 import { PasswordStrength } from './password-strength.js';
 import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';

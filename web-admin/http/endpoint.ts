@@ -44,8 +44,6 @@ export type PartOf<
 /** Size limit of a configuration upload. The routing or settings of a large hospital need about a tenth of it. */
 export const CONFIG_BYTES_MAX = 512 * 1024;
 
-export const strict = { additionalProperties: false } as const;
-
 /** All staff roles. */
 export const VIEWERS = [
   'operations',
@@ -67,30 +65,7 @@ export const VIEWERS_AND_API_CLIENTS = [...VIEWERS, 'integration'] as const sati
 /** Roles that may read the live site state. */
 export const LIVE_VIEWERS = [...VIEWERS_AND_API_CLIENTS, 'wallBoard'] as const satisfies readonly Role[];
 
-export const text = (lengthMax: number, description: string, lengthMin = 1) =>
-  Type.String({ minLength: lengthMin, maxLength: lengthMax, description });
-
-/** Text that is not only white space. */
-export const filled = (lengthMax: number, description: string) =>
-  Type.String({ pattern: '\\S', maxLength: lengthMax, description });
-
-export const flag = Type.Boolean({ description: 'Use true or false.' });
-
 export const IdParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
-
-export const nullable = <T extends TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
-
-/** Deeply read-only version of a type, used for responses. */
-export type Frozen<T> = T extends readonly (infer One)[]
-  ? readonly Frozen<One>[]
-  : T extends object
-    ? { readonly [Key in keyof T]: Frozen<T[Key]> }
-    : T;
-
-export const frozen = <S extends TSchema>(schema: S) => Type.Unsafe<Frozen<Static<S>>>(schema);
-
-/** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
-export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
 
 export const Done = Type.Object({ done: Type.Boolean() });
 

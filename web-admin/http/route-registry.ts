@@ -1,6 +1,7 @@
 /** Registers the contract's routes on the server, each with its schemas, access rule and handler. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
+import type { ServiceContext } from '#appliance/business/base/context.js';
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
@@ -77,6 +78,8 @@ export interface PanelDependencies {
 
 /** The dependencies of route handlers. */
 export interface RouteParts extends PanelDependencies {
+  /** For the services in appliance/business. */
+  readonly context: ServiceContext;
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;

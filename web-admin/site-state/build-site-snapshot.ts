@@ -1,4 +1,5 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
+import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -11,10 +12,10 @@ import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.js';
 import { approvalStateOf } from '../auth/approval-state.js';
-import { isInScope, type CallerScope } from '../auth/model/roles.js';
+import { isInScope, type CallerScope } from '#appliance/business/base/model/roles.js';
 import type { DaemonStatus } from './status-source.js';
-import type { Directory } from './directory.js';
-import { handlersOf, isAtSeat } from './model/own-seat.js';
+import type { Directory } from '#appliance/business/base/directory.js';
+import { isAtSeat } from './model/own-seat.js';
 import { servingNodesOf } from './model/serving-site.js';
 import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
 import type { NodeSnapshot } from './node-snapshot.js';

@@ -1,9 +1,9 @@
 /** The panel's cluster certificate. The panel runs without it, and finds it as soon as it has been installed. */
 import { X509Certificate } from 'node:crypto';
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { FeatureAlarm } from './service-alarms.js';
 
 const WARNING_MS = 30 * DAY_MS;
 

@@ -1,5 +1,5 @@
 /** Alarms about this node's copy of the site data key. Pure. */
-import type { FeatureAlarm } from './service-alarms.js';
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 
 /**
  * @param problem Why the key could not be loaded.

@@ -1,7 +1,7 @@
 /** Polls this node's host service, and raises the alarms for what it has found. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { HostStatus } from '#cluster/contracts/host.js';
-import type { FeatureAlarm } from './service-alarms.js';
 
 export interface HostMonitorOptions {
   readonly node: string;

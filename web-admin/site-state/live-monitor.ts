@@ -2,21 +2,24 @@
  * Polls this node's call control and status report, and the panels of the other nodes. Polling cannot slow down calls:
  * each node gets one request at a time, with a deadline, and less often while no page is open.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ControlSnapshot, ControlStatus } from '#cluster/contracts/call-control-status.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
+import { callerScopeOf, isWallBoard, AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
-import { maskLiveCalls, seesFullNumbers } from '../auth/model/mask-numbers.js';
+import { maskLiveCalls } from '../auth/model/mask-numbers.js';
 import { WorkspacePresence } from './workspace-presence.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import { HelpRequests } from './help-requests.js';
-import { supervises } from '../auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
-import type { Directory } from './directory.js';
-import { findAgent, findOwnSeat } from './model/own-seat.js';
+import type { Directory } from '#appliance/business/base/directory.js';
+import { findOwnSeat } from './model/own-seat.js';
 import {
   approvalsFor,
   describeSite,
@@ -27,7 +30,7 @@ import {
 import type { MachineMonitor } from './host-facts.js';
 import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
 import type { NodeSnapshot } from './node-snapshot.js';
-import type { FeatureAlarm, WatchedService } from './service-alarms.js';
+import type { WatchedService } from './service-alarms.js';
 import type { SiteSnapshot } from './site-snapshot.js';
 import { mayMonitor, withoutListeners } from './model/call-guests.js';
 

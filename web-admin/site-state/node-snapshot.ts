@@ -1,9 +1,9 @@
 /** The snapshot of one node, as its own panel builds it and sends it to the other panels. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { ControlSnapshot } from '#cluster/contracts/call-control-status.js';
 import type { ApprovalRecord, Revocation } from '#cluster/store/identity/identity-port.js';
 import type { NodeStatus } from './status-source.js';
 import type { MachineStatus } from './host-facts.js';
-import type { FeatureAlarm } from './service-alarms.js';
 import type { SnapshotHelpRequest } from './site-snapshot.js';
 
 export interface NodeSnapshot {

@@ -1,6 +1,6 @@
 /** Builds the node status that status-page.ts shows and /api/status returns. Pure. */
 import Type, { type Static } from 'typebox';
-import { frozen, type Frozen } from '../http/endpoint.js';
+import { frozen, type Frozen } from '#appliance/business/base/schemas.js';
 import { DaemonView, ServiceAddressView } from './site-snapshot.js';
 import type { NodeStatus } from './status-source.js';
 

@@ -1,19 +1,9 @@
 /** Turns the problems that other processes and panel features report into alarms. Pure. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { Archives, ServiceState, Vaults } from './service-group.js';
 import type { Alarm } from './site-snapshot.js';
 import type { DaemonStatus } from './status-source.js';
-
-/**
- * An alarm raised by a panel feature. Its texts are `alarm.<code>` and `alarm.<code>.next`, which can use the
- * parameters. A parameter named `detail` is shown below them as it is. Every user, including a wallboard, sees alarms.
- */
-export interface FeatureAlarm {
-  readonly code: string;
-  readonly severity: Alarm['severity'];
-  readonly params?: Readonly<Record<string, string>>;
-  readonly sinceWallMs?: number;
-}
 
 export interface WatchedService extends ServiceState<{ readonly alarms: readonly ServiceAlarm[] }> {
   readonly name: 'recorder' | 'vault';

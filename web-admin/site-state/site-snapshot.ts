@@ -3,7 +3,7 @@
  * builds it.
  */
 import Type, { type Static } from 'typebox';
-import { frozen, nullable, type Frozen } from '../http/endpoint.js';
+import { frozen, nullable, type Frozen } from '#appliance/business/base/schemas.js';
 
 const id = (description: string) => Type.String({ description });
 const text = (description: string) => Type.String({ description });

@@ -1,7 +1,7 @@
 /** The manifest of a panel feature in the browser. features.ts lists them. */
 import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
-import { OPERATOR_ROLES } from '../auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { FeatureMessages, TextKey } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
 

@@ -3,7 +3,7 @@ import { LogoutOutlined, MoonOutlined, SunOutlined } from '@ant-design/icons';
 import { Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { isWallBoard } from '../auth/model/roles.ts';
+import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';

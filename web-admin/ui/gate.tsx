@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
 import type { SessionView } from '../features/platform/login/api.ts';
-import { isWallBoard } from '../auth/model/roles.ts';
+import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError, type ApiError } from './api.ts';
 import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
 import { ErrorNotice } from './notice.tsx';

@@ -1,6 +1,6 @@
 /** A banner shown while the connection to the site is lost or after it has recently failed over. */
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '../auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { timeText } from './clock.ts';
 import { useTexts } from './i18n.tsx';
 import { useLive } from './live.ts';

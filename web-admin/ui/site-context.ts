@@ -2,7 +2,7 @@
 import { createContext, useContext } from 'react';
 import type { AccountView, SessionView } from '../features/platform/login/api.ts';
 import type { SettingsView } from '../features/console/settings/api.ts';
-import type { Directory } from '../site-state/directory.ts';
+import type { Directory } from '#appliance/business/base/directory.ts';
 import type { Language } from './i18n.tsx';
 
 export interface SiteContext {

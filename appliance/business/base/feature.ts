@@ -1,29 +1,20 @@
 /** What the business process gives each of its features, and what it expects of them. */
-import type { Clock } from '#cluster/base/clock.js';
 import { implement, type Contract, type Handlers } from '#cluster/base/contract.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
-import type { Log } from '#cluster/base/log.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { Job } from '#cluster/jobs/job.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Store } from '#cluster/store/store.js';
 import { businessErrors } from '../errors.js';
+import type { DataContext } from './context.js';
 
-export interface FeatureContext {
+export interface FeatureContext extends DataContext {
   readonly nodeId: string;
-  /** The hospital's IANA time zone. */
-  readonly timeZone: string;
-  readonly store: Store;
-  readonly dataKey: DataKeyPort;
   /**
    * False at a DR site that is on standby or in a drill, and on an isolated or fenced node. A feature must then neither
    * write nor contact another system on its own. It changes while the process runs.
    */
   readonly isServing: () => boolean;
   readonly connector: Connector;
-  readonly clock: Clock;
-  readonly log: Log;
 }
 
 /** A feature's methods on the sockets for the panel, call control and the public listener. See `serve`. */

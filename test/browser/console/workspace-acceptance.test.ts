@@ -3,7 +3,7 @@
  * that has the call, the conference and the page is killed.
  */
 import type { Page } from 'playwright-core';
-import type { TicketSummary, TicketView } from '#web-admin/features/patients/tickets/api.js';
+import type { TicketSummary, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { CARRIER_HZ, isOver, rings, type Party } from '#test/support/box/call-lab.js';
 import { untilHeardTogether } from '#test/support/box/hearing.js';
 import { clock, isEverythingInSync } from '#test/support/box/test-box.js';

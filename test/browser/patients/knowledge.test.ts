@@ -1,10 +1,10 @@
 /** The knowledge base, the notes and the history in a browser, against an in-memory panel and a real rqlited. */
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
+import type { ArticleView } from '#appliance/business/patients/knowledge/schemas.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { clusterErrors } from '#cluster/errors.js';
-import type { ArticleView } from '#web-admin/features/patients/knowledge/api.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { findViolations, type Violation } from '#test/support/browser/find-violations.js';

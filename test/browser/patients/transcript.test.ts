@@ -1,9 +1,9 @@
 /** The live transcript, the keyword alert, the Speech page and the stored transcript in a browser, without a lab site. */
+import type { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
 import { encodeALaw } from '#cluster/base/tone.js';
 import type { TranscriptLine } from '#cluster/contracts/transcript.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { KeywordQuality } from '#web-admin/features/patients/speech/api.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from '#test/support/browser/example-snapshot.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

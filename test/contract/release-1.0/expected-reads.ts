@@ -1,5 +1,5 @@
 /** What the panel's API must show of the 1.0 data set. */
-import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import type { DemoRole } from '#appliance/business/base/model/roles.js';
 
 export interface Read {
   /** Below /api/. */

@@ -1,5 +1,5 @@
 /** A typed prompt and a voicemail on a lab site: from the panel to the caller, and from the caller to the panel. */
-import type { VoicemailView } from '#web-admin/features/patients/voicemail/api.js';
+import type { VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
 import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
 import {
   clock,

@@ -2,6 +2,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
+import type {
+  ArticleSummary,
+  ArticleView,
+  Overview,
+} from '#appliance/business/patients/knowledge/schemas.js';
+import type { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
@@ -10,8 +16,6 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { backupPlan, restorePlan } from '#ops/backup/backup-plans.js';
 import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
-import type { ArticleSummary, ArticleView, Overview } from '#web-admin/features/patients/knowledge/api.js';
-import type { ContactView, NoteDraft, NoteView } from '#web-admin/features/patients/screen-pop/api.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';

@@ -1,11 +1,11 @@
 /** Tickets through the panel's API and the business process, on a real store. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import type { TicketSummary, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { TicketSummary, TicketView } from '#web-admin/features/patients/tickets/api.js';
-import { planSearch } from '#web-admin/features/patients/tickets/search-tickets.js';
+import { planSearch } from '#appliance/business/patients/tickets/search-tickets.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';

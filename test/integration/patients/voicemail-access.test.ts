@@ -1,8 +1,8 @@
 /** Standing grants, voicemail tickets and missed calls, on a real store with real vaults. */
+import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
+import type { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { signManifest } from '#cluster/recording/manifest.js';
-import type { TicketView } from '#web-admin/features/patients/tickets/api.js';
-import type { MissedCall, VoicemailView } from '#web-admin/features/patients/voicemail/api.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
 import { channelsOf } from '#test/support/panel/recording-client.js';
 import {

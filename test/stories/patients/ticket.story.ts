@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { TicketView } from '#web-admin/features/patients/tickets/api.js';
+import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { story } from '#test/support/site/story.js';
 import { assert, assertRejects } from '#test/support/spec.js';
 

@@ -1,5 +1,5 @@
 /** A site snapshot of a hospital in normal operation, for testing pages without a lab site. */
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import type { Alarm, SiteSnapshot, SnapshotNode, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
 
 const DEPARTMENTS = [

@@ -1,6 +1,6 @@
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import { parseExampleCalls } from '../example-calls.js';
 

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
 import { encodeALaw, findTone, SAMPLES } from '#cluster/base/tone.js';
 import type { Box } from '#ops/lab/box.js';
-import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import type {
   PlaybackView,
   RecordingView,

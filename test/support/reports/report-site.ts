@@ -4,7 +4,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { WALL_MS, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { planStep } from '../panel/supervision-site.js';

@@ -1,5 +1,5 @@
 import type { Box } from '#ops/lab/box.js';
-import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import { RecordingClient } from '../panel/recording-client.js';
 
 /**

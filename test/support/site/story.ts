@@ -2,7 +2,7 @@
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
 import type { Box } from '#ops/lab/box.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
-import type { DemoRole } from '#web-admin/auth/model/roles.js';
+import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import { isConnectedAt } from '#web-admin/features/telephony/conference/model/conference-rules.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';

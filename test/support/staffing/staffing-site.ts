@@ -5,7 +5,7 @@ import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 

@@ -1,7 +1,7 @@
 /** Fills a store with invented tickets, for tests and benchmarks. */
+import type { TicketFilter } from '#appliance/business/patients/tickets/schemas.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { TicketFilter } from '#web-admin/features/patients/tickets/api.js';
 
 const BATCH = 10_000;
 const DEADLINE_MS = 120_000;

@@ -63,10 +63,16 @@ spec('UI text', (it) => {
     const files = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
       .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
       .map((path) => `web-admin/${path}`);
+    const services = readdirSync(join(projectRoot, 'appliance/business'), {
+      recursive: true,
+      encoding: 'utf8',
+    })
+      .filter((path) => path.endsWith('.ts'))
+      .flatMap((path) => [...read(`appliance/business/${path}`).matchAll(/\baudit\([\w.\s]+,\s*'(\w+)'/g)]);
     const actions = files.flatMap((file) => [
       ...read(file).matchAll(/(?:audit\([^']*|commandOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
     ]);
-    hasTexts('audit', [...new Set(actions.map(([, word = '']) => word))]);
+    hasTexts('audit', [...new Set([...actions, ...services].map(([, word = '']) => word))]);
   });
 });
 

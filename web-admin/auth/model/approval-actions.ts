@@ -3,7 +3,7 @@
  * notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
 import type { TextKey } from '../../ui/messages.js';
-import { OPERATOR_ROLES } from './roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const DECIDERS = [
   'operations',

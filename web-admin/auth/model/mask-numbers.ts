@@ -2,12 +2,9 @@
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Role } from '#firmware-config/schema/roles.js';
-import { AGENT_ROLES } from './roles.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import type { SnapshotCall, SnapshotParty } from '../../site-state/site-snapshot.js';
 import { mapGuestParties } from '../../site-state/model/call-guests.js';
-
-/** Roles that see full numbers in lists and exports. */
-const UNMASKED_ROLES: readonly Role[] = ['dutyManager', 'complianceOfficer'];
 
 /** Roles that may reveal the number of one call. An agent may do so only for a live call or a callback request. */
 export const REVEALER_ROLES = [
@@ -17,10 +14,6 @@ export const REVEALER_ROLES = [
   'agent',
   'integration',
 ] as const satisfies readonly Role[];
-
-export function seesFullNumbers(roles: readonly string[]): boolean {
-  return UNMASKED_ROLES.some((role) => roles.includes(role));
-}
 
 export function mayRevealPastCalls(roles: readonly string[]): boolean {
   return REVEALER_ROLES.some((role) => role !== 'agent' && roles.includes(role));

@@ -1,6 +1,6 @@
 /** What an account sees of a call's guests. Pure. */
 import type { SnapshotCall, SnapshotParty } from '../site-snapshot.js';
-import { SUPERVISOR_ROLES } from '../../auth/model/supervised.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 
 export function mayMonitor(roles: readonly string[]): boolean {
   return SUPERVISOR_ROLES.some((role) => roles.includes(role));

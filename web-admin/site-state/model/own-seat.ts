@@ -1,20 +1,7 @@
 /** Links panel accounts to agents and seats. Pure. */
-import type { CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
-import { isInScope, type CallerScope } from '../../auth/model/roles.js';
-import type { Directory } from '../directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
-
-type Agent = Directory['agents'][number];
-
-/**
- * Finds the agent linked to an account.
- * @param account The account name, which is always lower case.
- * @returns Undefined if the account is not linked to an agent.
- */
-export function findAgent({ agents }: Directory, account: string): Agent | undefined {
-  // The telephony configuration stores the name as it was typed.
-  return agents.find((one) => one.account?.toLowerCase() === account);
-}
 
 export function findOwnSeat(
   directory: Directory,
@@ -25,16 +12,6 @@ export function findOwnSeat(
   const taken = seats.filter(({ agentId }) => agentId === own?.id);
   // The agent may log in at another phone before the call at a failed phone has ended.
   return taken.find(({ isLeaving }) => !isLeaving) ?? taken[0];
-}
-
-/**
- * Returns the agents and seats of the departments in scope. Calls that they dial pass through no queue and so have no
- * department.
- */
-export function handlersOf({ agents, seats }: Directory, scope: CallerScope): CallHandlers {
-  const areOf = (all: Directory['agents'] | Directory['seats']): readonly string[] =>
-    all.filter(({ departments }) => departments.some((id) => isInScope(scope, id))).map(({ id }) => id);
-  return { agents: areOf(agents), seats: areOf(seats) };
 }
 
 /** Returns true if another agent is taking calls at the seat, or will again after wrap-up. */
@@ -55,4 +32,16 @@ export function isAtSeat(
 ): boolean {
   if (seatId === undefined) return false;
   return caller.seatId === seatId || other?.seatId === seatId || ringingSeatIds.includes(seatId);
+}
+
+/** An agent may log in at another phone before the call at a failed phone has ended. The new seat is returned. */
+export function findSeatOf(seats: readonly SnapshotSeat[], agentId: string): SnapshotSeat | undefined {
+  const taken = seats.filter((seat) => seat.agentId === agentId);
+  return taken.find(({ isLeaving }) => !isLeaving) ?? taken[0];
+}
+
+/** Returns the call in which the seat is a party, preferring a conversation to a call that it has put on hold. */
+export function findSeatCall(calls: readonly SnapshotCall[], seatId: string): SnapshotCall | undefined {
+  const own = calls.filter(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
+  return own.find(({ state }) => state === 'talking') ?? own[0];
 }

@@ -10,8 +10,8 @@ import {
 import { CALLBACK_MESSAGE_ID, noticeOf, UNANSWERED_WALL_MS } from '#cluster/conversations/queue-rows.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
-import { loadSla } from '#cluster/tickets/sla.js';
+import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
+import { loadSla } from '../../patients/tickets/sla.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 
@@ -40,15 +40,16 @@ function timeoutWallMsOf(conversation: Conversation, isOwed: boolean): number {
 }
 
 async function planTicket(
-  { store, dataKey, timeZone, clock }: FeatureContext,
+  context: FeatureContext,
   conversations: Conversations,
   { id, channel, department, patientRef, phone, emergencyWallMs }: Conversation,
 ): Promise<readonly Statement[]> {
+  const { dataKey, clock } = context;
   const written = (await conversations.readMessages(id)).filter(({ sender }) => sender === 'patient');
   const number = phone ?? written.find((message) => message.id === CALLBACK_MESSAGE_ID)?.text ?? '';
   // An anonymous patient cannot be reached, but an emergency must still be reviewed.
   if (number === '' && emergencyWallMs === null) return [];
-  const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+  const findDueTimes = await loadSla(context);
   const ticket = planOpenTicket(dataKey, findDueTimes, {
     ticketId: `unanswered-${id}`,
     type: 'enquiry',

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket, type NewTicket } from '#cluster/tickets/open-ticket.js';
-import { loadSla } from '#cluster/tickets/sla.js';
+import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
+import { loadSla } from '../../patients/tickets/sla.js';
 import { surveyTicketId, type SurveyChannel } from '#firmware-config/schema/survey-types.js';
 import type { Question, Questionnaire, SurveySettings } from '#firmware-config/schema/surveys.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -140,13 +140,13 @@ export class SurveyResponses {
 
   /** Opens a ticket for each low score. */
   async openTickets(): Promise<void> {
-    const { store, dataKey, timeZone } = this.#context;
+    const { store, dataKey } = this.#context;
     const rows = await store.readReplica([
       `SELECT * FROM survey_responses WHERE ticket = 'due' LIMIT ?`,
       BATCH,
     ]);
     if (rows.length === 0) return;
-    const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+    const findDueTimes = await loadSla(this.#context);
     await store.write(
       rows.flatMap((row): Statement[] => [
         planOpenTicket(dataKey, findDueTimes, this.#ticketOf(row)),

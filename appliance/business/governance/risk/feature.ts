@@ -9,8 +9,8 @@ import { detect, type DetectionSource, type Hit } from '#cluster/risk/detect.js'
 import { readAppliedPacks, type AppliedPack } from '#cluster/risk/packs.js';
 import { numberKeys, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
-import { loadSla } from '#cluster/tickets/sla.js';
+import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
+import { loadSla } from '../../patients/tickets/sla.js';
 import { RISK_DEPARTMENT, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
@@ -180,10 +180,10 @@ export class RiskFeature implements Feature {
   }
 
   async #openCases(nowWallMs: number): Promise<void> {
-    const { store, dataKey, timeZone } = this.#context;
+    const { store, dataKey } = this.#context;
     const events = await store.read([CASES, BATCH, nowWallMs - DAY_MS]);
     if (events.length === 0) return;
-    const findDueTimes = await loadSla(this.#read, timeZone);
+    const findDueTimes = await loadSla(this.#context);
     const statements = events.map((row) => {
       const { names, windowMinutes } = JSON.parse(String(row['rule'])) as RiskRule;
       const { number, account, subject } = row;

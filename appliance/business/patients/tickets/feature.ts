@@ -6,8 +6,8 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { IDLE, type Job } from '#cluster/jobs/job.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
-import { loadSla } from '#cluster/tickets/sla.js';
+import { planOpenTicket } from './open-ticket.js';
+import { loadSla } from './sla.js';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 
@@ -83,7 +83,7 @@ export class TicketsFeature implements Feature {
   }
 
   async #openVoicemailTickets(): Promise<void> {
-    const { store, dataKey, timeZone, clock } = this.#context;
+    const { store, dataKey, clock } = this.#context;
     if (!dataKey.isLoaded) return;
     const nowWallMs = Math.floor(clock.wallMs());
     const messages = await store.readReplica([
@@ -92,7 +92,7 @@ export class TicketsFeature implements Feature {
       nowWallMs - VOICEMAIL_OPEN_MS,
     ]);
     if (messages.length === 0) return;
-    const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
+    const findDueTimes = await loadSla(this.#context);
     const statements = messages.map((row): Statement =>
       planOpenTicket(dataKey, findDueTimes, {
         ticketId: voicemailTicketId(String(row['call_id'])),

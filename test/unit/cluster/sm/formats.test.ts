@@ -9,7 +9,7 @@ import { envelopeKeyOf, findInnerKeyPacket } from '#cluster/sm/recording-envelop
 import { isSm2Signature } from '#cluster/sm/sm2.js';
 import { openSm4Object } from '#cluster/sm/sm4.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { encryptFile } from '#web-admin/features/patients/tickets/attachment-cipher.js';
+import { encryptFile } from '#appliance/business/patients/tickets/attachment-cipher.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const bytes = (base64: string): Buffer => Buffer.from(base64, 'base64');

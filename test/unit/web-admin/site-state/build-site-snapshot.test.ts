@@ -1,7 +1,7 @@
 import type { ControlEntry, ControlSnapshot, ControlTrunk } from '#cluster/contracts/call-control-status.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { decideReadOnly } from '#web-admin/site-state/model/decide-read-only.js';
 import { EventStream } from '#web-admin/http/event-stream.js';
 import { describeSite, snapshotFor, type SeenNode } from '#web-admin/site-state/build-site-snapshot.js';

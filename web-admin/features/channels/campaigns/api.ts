@@ -1,5 +1,6 @@
 /** API contract for reminders, broadcasts and the agents' call lists. The business process does the work. */
 import Type from 'typebox';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
   AGENT_RESULTS,
@@ -10,8 +11,8 @@ import {
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
 } from '#firmware-config/schema/campaign-states.js';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, IdParams, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from './model/roles.js';
 
 /** A file of 2 MiB. */

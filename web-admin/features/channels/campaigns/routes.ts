@@ -1,6 +1,7 @@
 /** Routes for reminders, broadcasts and the agents' call lists. */
 import Type from 'typebox';
 import { buffer } from 'node:stream/consumers';
+import { checkDepartment, seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { decodeText } from '#cluster/base/decode-text.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
@@ -15,10 +16,8 @@ import { openSheet, timeCell, type Column, type Pages } from '#cluster/tabular/s
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { checkDepartment } from '#web-admin/http/check-department.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { managersOf } from './model/roles.js';

@@ -1,17 +1,10 @@
 /** API contract for web chats and SMS conversations, as agents and supervisors handle them. */
 import Type, { type Static } from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../../telephony/calls/api.js';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 import { CANNED_REPLIES_MAX, LIMIT_MAX, REPLY_LENGTH_MAX } from './model/limits.js';
 
 export const TARGET_FIX = 'Choose a department or an agent.';

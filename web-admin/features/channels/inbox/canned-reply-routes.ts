@@ -2,7 +2,7 @@
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import { SCOPE_FIX, type CannedReply } from './api.js';
 
 /** The hospital's list until it is edited. */

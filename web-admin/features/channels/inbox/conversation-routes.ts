@@ -1,4 +1,6 @@
 /** Routes for one conversation. Audit entries name it by its ID and never contain its text. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { CallPatients, findEarlierConversations } from '#appliance/business/patients/screen-pop/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
@@ -13,12 +15,9 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent } from '#web-admin/site-state/model/own-seat.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { getServedCall } from '../../patients/screen-pop/call-access.js';
-import { CallPatients } from '../../patients/screen-pop/call-patients.js';
-import { findEarlierConversations } from '../../patients/screen-pop/contacts.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import { DISPOSITION_FIX, TARGET_FIX, type InboxAgent, type MessageView } from './api.js';
 import { findConversation, isHandledBy, isUnmoved, planAssign, planRequeue } from './conversation-store.js';
 import { findPatientNumber } from './dispatcher.js';
@@ -149,8 +148,8 @@ function addReadRoutes(routes: RouteRegistry, parts: InboxParts): void {
   });
   routes.add('GET /api/calls/:callId/contacts/:conversationId', async ({ params, session: { account } }) => {
     const call = await getServedCall(parts, account, params.callId);
-    const { selected } = await new CallPatients(parts).find(call);
-    const earlier = await findEarlierConversations(parts, call, selected);
+    const { selected } = await new CallPatients(parts.context).find(call);
+    const earlier = await findEarlierConversations(parts.context, call, selected);
     const contact = earlier.find(({ callId }) => callId === params.conversationId);
     if (contact === undefined || contact.channel === 'call') throw inboxErrors.CONVERSATION_NOT_FOUND();
     parts.identity.audit(account.accountId, 'conversationViewed', contact.callId, 'done', {});

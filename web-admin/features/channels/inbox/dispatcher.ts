@@ -3,13 +3,13 @@
  * callbacks to call control. One panel of the serving site does this. Every write is conditional, so a second does no
  * harm.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import { planAddMessage, readMessage } from '#cluster/conversations/conversation-rows.js';
 import { CALLBACK_MESSAGE_ID, noticeOf } from '#cluster/conversations/queue-rows.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { planAssign, planRequeue, type TrackedConversation } from './conversation-store.js';
 import type { DemoAgents } from './demo-agents.js';
 import type { InboxMonitor } from './inbox-monitor.js';

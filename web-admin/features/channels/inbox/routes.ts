@@ -1,12 +1,13 @@
 /** Routes of the agent's inbox and the supervisor's list, and the task that dispatches conversations. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
+import { findOwnSeat, findSeatOf } from '#web-admin/site-state/model/own-seat.js';
 import type { ConversationSummary, InboxAgent, InboxView } from './api.js';
 import { addCannedReplyRoutes } from './canned-reply-routes.js';
 import { addConversationRoutes, isSupervisedBy, type InboxParts } from './conversation-routes.js';

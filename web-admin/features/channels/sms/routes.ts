@@ -1,9 +1,9 @@
 /** Routes for the SMS settings, messages and opt-outs. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';

@@ -1,10 +1,11 @@
 /** API contract for surge handling. The business process does the work. */
 import Type from 'typebox';
+import { nullable, strict } from '#appliance/business/base/schemas.js';
 import type { SurgeStatus } from '#cluster/contracts/surge.js';
 import { count } from '#firmware-config/schema/fields.js';
 import { SurgePlanSchema } from '#firmware-config/schema/surge.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { CONFIG_BYTES_MAX, Done, nullable, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SURGE_MANAGERS } from './model/roles.js';
 
 const LOAD = {

@@ -1,7 +1,7 @@
 /** Routes for the surge plan. */
 import { maskNumber } from '#cluster/base/masks.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { badField } from '#cluster/base/request-errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
 export function addSurgeRoutes(routes: RouteRegistry, { commands, identity, live }: RouteParts): void {
@@ -18,7 +18,7 @@ export function addSurgeRoutes(routes: RouteRegistry, { commands, identity, live
     const backups = live.directory.trunks.filter(({ backupFor }) => backupFor !== undefined);
     if (!plan.trunkIds.every((trunkId) => backups.some(({ id }) => id === trunkId))) {
       const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
-      throw requestErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'trunkIds', problem, fix }] });
+      throw badField('trunkIds', problem, fix);
     }
     await commands.ask('business', 'putSurgePlan', { plan, version, by: account.name });
     identity.audit(account.accountId, 'surgePlanSaved', String(version + 1), 'done', {

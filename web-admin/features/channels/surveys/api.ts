@@ -1,17 +1,11 @@
 /** API contract for satisfaction surveys. The business process keeps the settings. */
 import Type, { type Static } from 'typebox';
+import { frozen, nullable, strict, type Frozen } from '#appliance/business/base/schemas.js';
 import { id } from '#firmware-config/schema/fields.js';
 import { SURVEY_CHANNELS } from '#firmware-config/schema/survey-types.js';
 import { SurveySettingsSchema } from '#firmware-config/schema/surveys.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  CONFIG_BYTES_MAX,
-  frozen,
-  nullable,
-  strict,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RESULT_READERS, SURVEY_VIEWERS } from './model/roles.js';
 
 const wallMs = Type.Integer({ minimum: 0 });

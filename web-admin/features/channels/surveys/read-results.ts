@@ -1,7 +1,7 @@
 /** Reads survey results from the local replica. A survey belongs to the period in which it was offered. */
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { surveyTicketId, type SurveyChannel } from '#firmware-config/schema/survey-types.js';
-import type { CallerScope } from '#web-admin/auth/model/roles.js';
+import type { CallerScope } from '#appliance/business/base/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { SurveyFilter, SurveyResponse, SurveyResults, Tally } from './api.js';
 

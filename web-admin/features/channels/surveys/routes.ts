@@ -1,5 +1,5 @@
 /** Routes for the survey settings and results. */
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { ensureDemoSurveys } from './demo-surveys.js';

@@ -1,6 +1,7 @@
 /** API contract for two-person approvals. */
 import Type from 'typebox';
-import { strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import {
   APPROVAL_READERS,
   APPROVAL_ROLES,

@@ -1,7 +1,8 @@
 /** API contract for the patient access report. */
 import Type, { type Static } from 'typebox';
-import { AUDIT_READERS } from '#web-admin/auth/model/roles.js';
-import { frozen, strict, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
+import { AUDIT_READERS } from '#appliance/business/base/model/roles.js';
+import { frozen, strict, type Frozen } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { Identifier } from '../sharing/api.js';
 
 const time = Type.Optional(

@@ -1,6 +1,7 @@
 /** API contract for the technical compliance checks. */
 import Type from 'typebox';
-import { frozen, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { frozen, strict } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { COMPLIANCE_READERS } from './model/roles.js';
 
 const params = Type.Record(Type.String(), Type.String());

@@ -4,7 +4,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
 import type { Operation } from '#ops/runner/plan.js';
-import { isApiClient } from '#web-admin/auth/model/roles.js';
+import { isApiClient } from '#appliance/business/base/model/roles.js';
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 import { isShorter, type Years } from '../../recording/retention/model/retention-rules.js';
 import type { SharingFact } from '../sharing/api.js';

@@ -1,8 +1,9 @@
 /** API contract for the site's cryptography profile. */
 import Type, { type Static } from 'typebox';
+import { frozen, nullable, strict, type Frozen } from '#appliance/business/base/schemas.js';
 import { CRYPTO_PROFILES } from '#cluster/contracts/crypto-profiles.js';
-import { Done, frozen, nullable, strict, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
 import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const profile = Type.Enum([...CRYPTO_PROFILES], { description: `Use ${CRYPTO_PROFILES.join(', ')}.` });
 

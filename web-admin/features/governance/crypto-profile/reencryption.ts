@@ -1,4 +1,5 @@
 /** Re-encrypts stored data after a switch. The progress is in the store, so any node can continue. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
@@ -6,7 +7,6 @@ import { planReencryption, startReencryption } from '#cluster/store/reencrypt-fi
 import type { Statement } from '#cluster/store/store-port.js';
 import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
 import { findSetting, type Setting } from './setting.js';
 

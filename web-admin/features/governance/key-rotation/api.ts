@@ -1,6 +1,7 @@
 /** API contract for the site's keys. A rotation is requested as an approval of the kind `keyRotation`. */
 import Type, { type Static } from 'typebox';
-import { frozen, nullable, type Endpoint } from '#web-admin/http/endpoint.js';
+import { frozen, nullable } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { ROTATION_ROLES } from './model/roles.js';
 
 const SiteKeysView = frozen(

@@ -1,5 +1,6 @@
 /** API contract for the fraud and risk rules. Numbers are masked by role, and are sent in bodies to keep them out of URLs. */
 import Type, { type Static } from 'typebox';
+import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { name } from '#firmware-config/schema/fields.js';
 import {
   DETECTORS,
@@ -8,16 +9,7 @@ import {
   RISK_LISTS,
   type Detector,
 } from '#firmware-config/schema/risk.js';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { EXPIRY_FIX, NUMBER_FIX, URL_FIX } from './model/fixes-zh.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
 

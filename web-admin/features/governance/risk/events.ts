@@ -1,4 +1,5 @@
 /** The events that the rules have raised, their trend and their alarms. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { dayOf, lastDays, listDays, utcDayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
@@ -11,7 +12,6 @@ import type { Row } from '#cluster/store/store-port.js';
 import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#firmware-config/schema/risk.js';
 import type { ApiResponse, Query } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { RiskEvent } from './api.js';
 import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
 

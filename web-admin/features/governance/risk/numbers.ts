@@ -1,4 +1,5 @@
 /** The block, watch and allow lists, and the warning that an agent sees. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { endOfDay, isDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { batchesOf } from '#cluster/base/lists.js';
@@ -18,7 +19,6 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { RiskWarning } from '../../patients/screen-pop/api.js';
 import { CsvEntry, type ListedNumber } from './api.js';

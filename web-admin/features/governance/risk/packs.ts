@@ -1,4 +1,5 @@
 /** Receives rule packs from an upload or the feed, and lists them. */
+import { planOpenTicket } from '#appliance/business/patients/tickets/index.js';
 import { endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
@@ -7,7 +8,6 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import { isSuccess, sendHttp } from '#cluster/outbound/http.js';
 import { ACTIVE_PACK_ID } from '#cluster/risk/packs.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket } from '#cluster/tickets/open-ticket.js';
 import {
   BUILT_IN_PACK,
   BUILT_IN_PACK_ID,

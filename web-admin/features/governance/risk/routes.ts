@@ -1,10 +1,10 @@
 /** Routes and scheduled tasks of the fraud and risk rules. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { AGAIN } from '#cluster/jobs/job.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { liftEvent, listEvents, readAlarms, readOverview } from './events.js';
 import { URL_FIX } from './model/fixes-zh.js';
 import { addNumberRoutes } from './numbers.js';

@@ -1,14 +1,7 @@
 /** API contract for partners, data-sharing agreements and consents. The partner API is in partner-api.ts. */
 import Type, { type Static } from 'typebox';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REQUEST_STATES } from '../../recording/recordings/model/access-request.js';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS, SHARING_READERS } from './model/roles.js';
 import { AGREEMENT_STATES, CONSENT_METHODS, DATA_KINDS, PURPOSES } from './model/terms.js';

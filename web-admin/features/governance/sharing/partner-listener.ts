@@ -8,11 +8,11 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { createServer, TLSSocket, type Server } from 'node:tls';
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { RateLimit } from '#cluster/base/rate-limit.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { sharingErrors } from './errors.js';
 import { buildOutcome, RECORDING_TYPE } from './fhir.js';
 import { servePartner, type PartnerRequest } from './partner-api.js';

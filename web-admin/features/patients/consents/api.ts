@@ -1,6 +1,19 @@
 /** API contract for consent forms. The business process keeps the forms and the settings. */
 import Type, { type Static } from 'typebox';
 import {
+  frozen,
+  nullable,
+  opaqueObject,
+  strict,
+  text,
+  type Frozen,
+} from '#appliance/business/base/schemas.js';
+import {
+  ConsentDraft,
+  ConsentTemplate,
+  TemplateChange,
+} from '#appliance/business/patients/consents/schemas.js';
+import {
   CONSENT_EVENTS,
   CONSENT_STATES,
   DOCUMENT_KINDS,
@@ -8,26 +21,16 @@ import {
   VERIFICATION_RESULTS,
   VERIFIED_BYTES_MAX,
 } from '#firmware-config/schema/consent-types.js';
-import { ConsentSettingsSchema, ConsentTextSchema } from '#firmware-config/schema/consents.js';
-import { id } from '#firmware-config/schema/fields.js';
-import { AGENT_ROLES, OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  CONFIG_BYTES_MAX,
-  frozen,
-  nullable,
-  opaqueObject,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { ConsentSettingsSchema } from '#firmware-config/schema/consents.js';
+import { AGENT_ROLES, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import {
   CONSENT_OFFICERS,
   CONSENT_SENDERS,
   CONSENT_USERS,
   CONSENT_VIEWERS,
   SIGNING_VIEWERS,
-} from './model/roles.js';
+} from '#appliance/business/patients/consents/model/roles.js';
 
 const CONTENT_READERS = [...CONSENT_OFFICERS, 'clinician'] as const;
 const BASE64_LENGTH_MAX = 4 * Math.ceil(VERIFIED_BYTES_MAX / 3);
@@ -50,37 +53,6 @@ const Reason = Type.Object(
   },
   strict,
 );
-
-const TemplateChange = Type.Object(
-  {
-    id: id('the template'),
-    version: Type.Integer({
-      minimum: 0,
-      description: 'Give the version that you have edited, or 0 for a new template.',
-    }),
-    isEnabled: Type.Boolean({ description: 'Choose whether the template can be sent.' }),
-    ...ConsentTextSchema.properties,
-  },
-  strict,
-);
-export type TemplateChange = Static<typeof TemplateChange>;
-
-const Template = Type.Object({
-  ...TemplateChange.properties,
-  changedBy: Type.String(),
-  changedWallMs: Type.Number(),
-});
-export type ConsentTemplate = Frozen<Static<typeof Template>>;
-
-const Draft = Type.Object(
-  {
-    templateId: text(64, 'Choose an enabled template.'),
-    clinicianId: text(200, 'Choose the clinician who countersigns.'),
-    details: Type.Optional(text(2000, 'Enter details of at most 2,000 characters.', 0)),
-  },
-  strict,
-);
-export type ConsentDraft = Static<typeof Draft>;
 
 const Summary = Type.Object({
   id: Type.String(),
@@ -174,20 +146,20 @@ export const CONSENTS_API = {
   'GET /api/consent-templates': {
     summary: 'List the current version of each template, and the clinicians who can countersign',
     access: CONSENT_VIEWERS,
-    response: frozen(Type.Object({ templates: Type.Array(Template), clinicians: Type.Array(Staff) })),
+    response: frozen(Type.Object({ templates: Type.Array(ConsentTemplate), clinicians: Type.Array(Staff) })),
   },
   'GET /api/consent-templates/:id': {
     summary: 'List the versions of a template, newest first',
     access: CONSENT_VIEWERS,
     params: ById,
-    response: frozen(Type.Array(Template)),
+    response: frozen(Type.Array(ConsentTemplate)),
   },
   'POST /api/consent-templates': {
     summary: 'Add a version of a template; forms that have been sent keep theirs',
     access: CONSENT_OFFICERS,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: TemplateChange,
-    response: frozen(Template),
+    response: frozen(ConsentTemplate),
   },
   'POST /api/consents/search': {
     summary: 'List up to 100 of the forms that you may see, newest first',
@@ -209,7 +181,7 @@ export const CONSENTS_API = {
     access: CONSENT_SENDERS,
     body: Type.Object(
       {
-        ...Draft.properties,
+        ...ConsentDraft.properties,
         patientId,
         patientName: text(100, "Enter the patient's name as the HIS has it."),
       },
@@ -227,7 +199,7 @@ export const CONSENTS_API = {
     summary: 'Send a form to the patient whom you are serving, and link it to the call',
     access: AGENT_ROLES,
     params: OfCall,
-    body: Draft,
+    body: ConsentDraft,
     response: frozen(Summary),
   },
   'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw': {

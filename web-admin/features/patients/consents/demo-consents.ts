@@ -1,9 +1,13 @@
 /** Gives the demo hospital the sample templates, and sends each of them to the patient of the sample website. */
+import {
+  listClinicians,
+  listTemplates,
+  saveTemplate,
+  sendConsent,
+} from '#appliance/business/patients/consents/index.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { SAMPLE_TEMPLATES } from './model/sample-templates.js';
-import { listClinicians, sendConsent } from './send-consent.js';
-import { listTemplates, saveTemplate } from './templates.js';
 
 const DETAILS: Readonly<Record<string, string>> = {
   'informed-consent': '无痛胃镜检查 Gastroscopy under sedation',
@@ -12,21 +16,21 @@ const DETAILS: Readonly<Record<string, string>> = {
 
 async function addDemoData(parts: RouteParts): Promise<void> {
   const { commands } = parts;
-  const known = await listTemplates(parts);
+  const known = await listTemplates(parts.context);
   for (const [id, sample] of Object.entries(SAMPLE_TEMPLATES))
     if (known.every((one) => one.id !== id))
-      await saveTemplate(parts, { ...sample, id, version: 0, isEnabled: true }, 'demo');
+      await saveTemplate(parts.context, { ...sample, id, version: 0, isEnabled: true }, 'demo');
   if ((await commands.ask('business', 'consents')).consents.length > 0) return;
   const [number = ''] = demoPatient(0).phones;
   const {
     cards: [card],
   } = await commands.ask('business', 'patientCards', { number, refresh: true });
-  const [clinician] = listClinicians(parts);
+  const [clinician] = listClinicians(parts.context);
   if (card === undefined || clinician === undefined)
     throw new Error('the demo HIS or the demo accounts are not ready');
   for (const [templateId, details] of Object.entries(DETAILS))
     await sendConsent(
-      parts,
+      parts.context,
       clinician,
       { templateId, clinicianId: clinician.accountId, details },
       { patientRef: card.ref },

@@ -1,20 +1,19 @@
 /** Routes for one consent form: its state, its content, the countersignature and the downloads. */
 import type { FastifyReply } from 'fastify';
+import {
+  buildEvidence,
+  consentErrors,
+  getConsent,
+  staffOf,
+} from '#appliance/business/patients/consents/index.js';
 import { maskName } from '#cluster/base/masks.js';
-import type { ConsentsContract, ConsentSummary } from '#cluster/contracts/consents.js';
-import type { ResultOf } from '#cluster/base/contract.js';
+import type { ConsentSummary } from '#cluster/contracts/consents.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { findCookie } from '#web-admin/http/access.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { clientOf, relyingPartyOf, respondWithStep } from '../../platform/login/routes.js';
 import type { ConsentRow } from './api.js';
-import { consentRouteErrors } from './errors.js';
-import { buildEvidence } from './evidence-bundle.js';
-import { CONSENT_OFFICERS } from './model/roles.js';
-import { staffOf } from './send-consent.js';
-
-type Right = 'follow' | 'read' | 'countersign';
 
 const AUDIT_ACTIONS = {
   resent: 'consentResent',
@@ -22,9 +21,6 @@ const AUDIT_ACTIONS = {
   cancelled: 'consentCancelled',
   withdrawn: 'consentWithdrawn',
 } as const;
-
-export const isOfficer = ({ roles }: AccountRecord): boolean =>
-  CONSENT_OFFICERS.some((role) => roles.includes(role));
 
 /** The response schema leaves out the other fields. */
 export const rowOf = (consent: ConsentSummary): ConsentRow => ({
@@ -59,27 +55,10 @@ export async function changeConsent(
 }
 
 export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
-
-  /** @throws CONSENT_NOT_YOURS, CONSENT_NOT_FOUND */
-  const open = async (
-    { account }: Session,
-    id: string,
-    right: Right,
-  ): Promise<ResultOf<ConsentsContract['consent']>> => {
-    const found = await commands.ask('business', 'consent', { id });
-    const { clinician, sender } = found.consent;
-    const isAllowed =
-      account.accountId === clinician.accountId ||
-      (right !== 'countersign' && isOfficer(account)) ||
-      (right === 'follow' && account.accountId === sender.accountId);
-    if (isAllowed) return found;
-    identity.audit(account.accountId, 'consentDenied', id, 'refused', {});
-    throw consentRouteErrors.CONSENT_NOT_YOURS();
-  };
+  const { context, commands, identity, audit, settings } = parts;
 
   routes.add('GET /api/consents/:id', async ({ params, session }) => {
-    const { consent, documents } = await open(session, params.id, 'follow');
+    const { consent, documents } = await getConsent(context, session.account, params.id, 'follow');
     const events = consent.events.map(({ kind, wallMs, staff }) => ({
       kind,
       wallMs,
@@ -90,7 +69,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('GET /api/consents/:id/content', async ({ params, session }) => {
     const { id, patientRef, patientName, patient, texts, details, signature, events } = (
-      await open(session, params.id, 'read')
+      await getConsent(context, session.account, params.id, 'read')
     ).consent;
     identity.audit(session.account.accountId, 'consentViewed', id, 'done', { patient: patientRef });
     const reason = events.findLast((event) => event.reason !== undefined)?.reason ?? '';
@@ -98,7 +77,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 
   routes.add('POST /api/consents/:id/resend', async ({ params: { id }, session }) => {
-    await open(session, id, 'follow');
+    await getConsent(context, session.account, id, 'follow');
     return changeConsent(parts, session.account, { id, kind: 'resent' });
   });
 
@@ -107,7 +86,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
     ['withdraw', 'withdrawn'],
   ] as const)
     routes.add(`POST /api/consents/:id/${path}`, async ({ params: { id }, body: { reason }, session }) => {
-      await open(session, id, 'follow');
+      await getConsent(context, session.account, id, 'follow');
       return changeConsent(parts, session.account, { id, kind, reason });
     });
 
@@ -122,7 +101,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
     'POST /api/consents/:id/countersign',
     async ({ params: { id }, body: { code = '', passkey }, session, request }) => {
       const { account } = session;
-      const { consent } = await open(session, id, 'countersign');
+      const { consent } = await getConsent(context, session.account, id, 'countersign');
       const hasNoFactor = account.totpKey === undefined && account.passkeys.length === 0;
       if (hasNoFactor && identity.options.hasDemoLogin === true && consent.isDemo)
         return changeConsent(parts, account, { id, kind: 'countersigned', factor: 'demo' });
@@ -138,20 +117,20 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
       )
         return changeConsent(parts, account, { id, kind: 'countersigned', factor });
       identity.audit(account.accountId, 'consentCountersigned', id, 'refused', { factor });
-      throw consentRouteErrors.CONSENT_WRONG_FACTOR();
+      throw consentErrors.CONSENT_WRONG_FACTOR();
     },
   );
 
   routes.add('GET /api/consents/:id/documents/:kind', async ({ params, session, reply }) => {
-    const { id, patientRef } = (await open(session, params.id, 'read')).consent;
+    const { id, patientRef } = (await getConsent(context, session.account, params.id, 'read')).consent;
     const { pdf } = await commands.ask('business', 'consentPdf', params);
     identity.audit(session.account.accountId, 'consentDownloaded', id, 'done', { patient: patientRef });
     return sendFile(reply, 'application/pdf', `${params.kind}-${id}.pdf`, Buffer.from(pdf, 'base64'));
   });
 
   routes.add('GET /api/consents/:id/evidence', async ({ params, session, reply }) => {
-    const { consent, documents } = await open(session, params.id, 'read');
-    const bundle = await buildEvidence(parts, consent, documents);
+    const { consent, documents } = await getConsent(context, session.account, params.id, 'read');
+    const bundle = await buildEvidence(context, { siteId: settings.siteId, audit }, consent, documents);
     identity.audit(session.account.accountId, 'consentEvidenceExported', consent.id, 'done', {
       patient: consent.patientRef,
     });

@@ -1,15 +1,22 @@
 /** Routes for consent forms: settings, templates, sending, searching and verification. */
+import {
+  consentErrors,
+  isOfficer,
+  listClinicians,
+  listTemplates,
+  listVersions,
+  saveTemplate,
+  sendConsent,
+  staffOf,
+} from '#appliance/business/patients/consents/index.js';
+import { CallPatients, notServed } from '#appliance/business/patients/screen-pop/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { getAnsweredCall, notServed } from '../screen-pop/call-access.js';
-import { CallPatients } from '../screen-pop/call-patients.js';
+import { getAnsweredCall } from '../screen-pop/call-access.js';
 import { ensureDemoConsents } from './demo-consents.js';
-import { consentRouteErrors } from './errors.js';
-import { addFormRoutes, changeConsent, isOfficer, rowOf } from './form-routes.js';
-import { listClinicians, sendConsent, staffOf } from './send-consent.js';
-import { listTemplates, listVersions, saveTemplate } from './templates.js';
+import { addFormRoutes, changeConsent, rowOf } from './form-routes.js';
 
 const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerCase();
 
@@ -39,11 +46,11 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
   routes.add('GET /api/consent-templates', async () => {
     await ensureDemoConsents(parts);
-    return { templates: await listTemplates(parts), clinicians: listClinicians(parts) };
+    return { templates: await listTemplates(parts.context), clinicians: listClinicians(parts.context) };
   });
-  routes.add('GET /api/consent-templates/:id', ({ params }) => listVersions(parts, params.id));
+  routes.add('GET /api/consent-templates/:id', ({ params }) => listVersions(parts.context, params.id));
   routes.add('POST /api/consent-templates', async ({ body, session: { account } }) => {
-    const saved = await saveTemplate(parts, body, account.displayName);
+    const saved = await saveTemplate(parts.context, body, account.displayName);
     identity.audit(
       account.accountId,
       'consentTemplateSaved',
@@ -58,7 +65,7 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
 /** An agent has these rights for the patient of a call, even if another user sent the form. */
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
-  const patients = new CallPatients(parts);
+  const patients = new CallPatients(parts.context);
   const serve = async (
     { account }: Session,
     { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>,
@@ -73,14 +80,15 @@ function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return consents.map(rowOf);
   });
   routes.add('POST /api/calls/:callId/patients/:patientRef/consents', async ({ params, body, session }) =>
-    rowOf(await sendConsent(parts, staffOf(session.account), body, await serve(session, params))),
+    rowOf(await sendConsent(parts.context, staffOf(session.account), body, await serve(session, params))),
   );
   routes.add(
     'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw',
     async ({ params, body, session }) => {
       const { callId, patientRef } = await serve(session, params);
       const { consents } = await commands.ask('business', 'consents', { patientRef });
-      if (consents.every(({ id }) => id !== params.id)) throw notServed(parts, session.account, callId);
+      if (consents.every(({ id }) => id !== params.id))
+        throw notServed(parts.context, session.account, callId);
       return changeConsent(parts, session.account, {
         id: params.id,
         kind: 'withdrawn',
@@ -117,9 +125,9 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
     const card = await findPatient(body.patientId);
     if (card === undefined || comparable(card.patient.name ?? '') !== comparable(body.patientName)) {
       identity.audit(account.accountId, 'consentSent', '', 'refused', {});
-      throw consentRouteErrors.CONSENT_NO_PATIENT();
+      throw consentErrors.CONSENT_NO_PATIENT();
     }
-    return rowOf(await sendConsent(parts, staffOf(account), body, { patientRef: card.ref }));
+    return rowOf(await sendConsent(parts.context, staffOf(account), body, { patientRef: card.ref }));
   });
 
   routes.add('POST /api/consents/verify', async ({ body, session: { account } }) => {

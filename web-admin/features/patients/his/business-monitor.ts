@@ -1,6 +1,6 @@
 /** Polls this node's business process, for alarms and metrics. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 
 /** Alarms outlast a restart of the process. The node service reports one that stays down. */
 const MISSED_POLLS_MAX = 3;

@@ -1,6 +1,7 @@
 /** API contract for the review list, and for the counts of what the interfaces have received. */
 import Type from 'typebox';
-import { Done, frozen, IdParams, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
 
 const Entry = Type.Object({

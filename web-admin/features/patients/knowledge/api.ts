@@ -1,16 +1,22 @@
 /** API contract of the knowledge base. */
-import Type, { type Static } from 'typebox';
-import { filled, flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import Type from 'typebox';
+import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  ArticleContent,
+  ArticleSummary,
+  ArticleView,
+  category,
+  Overview,
+  SearchRequest,
+} from '#appliance/business/patients/knowledge/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import {
   ACTIONS,
   ARTICLE_EDITORS,
   ARTICLE_LIMITS,
   ARTICLE_READERS,
-  LISTS,
-  STATES,
-} from './model/articles.js';
+} from '#appliance/business/patients/knowledge/model/articles.js';
 
-const category = filled(ARTICLE_LIMITS.category, 'Enter a category of at most 40 characters.');
 const versionId = Type.Integer({
   minimum: 1,
   maximum: Number.MAX_SAFE_INTEGER,
@@ -21,79 +27,6 @@ const articleId = Type.String({
   description: 'Use an article ID of at most 40 characters from a-z, 0-9 and "-".',
 });
 const articleParams = Type.Object({ articleId }, strict);
-
-const content = {
-  title: filled(ARTICLE_LIMITS.title, 'Enter a title of at most 120 characters.'),
-  category,
-  keywords: text(ARTICLE_LIMITS.keywords, 'Enter keywords of at most 200 characters in total.', 0),
-  html: text(ARTICLE_LIMITS.html, 'Enter the text of the article, and split it if it is very long.'),
-  isMedication: flag,
-  isPublic: Type.Optional(flag),
-  expiresOn: Type.Optional(
-    Type.String({
-      pattern: '^\\d{4}-\\d\\d-\\d\\d$',
-      description: 'Enter a date from today onwards, or leave it empty.',
-    }),
-  ),
-};
-export const ArticleContent = Type.Object(content, strict);
-export type ArticleContent = Static<typeof ArticleContent>;
-
-const version = {
-  articleId: Type.String(),
-  versionId: Type.Integer(),
-  number: Type.Integer(),
-  state: Type.Enum([...STATES]),
-  title: Type.String(),
-  category: Type.String(),
-  isMedication: Type.Boolean(),
-  isPublic: Type.Boolean({ description: 'Whether the chat bot shows the article to anyone who asks.' }),
-  expiresOn: nullable(Type.String({ description: 'The last day on which agents see the article.' })),
-  isExpired: Type.Boolean(),
-  authorId: Type.String(),
-  author: Type.String(),
-  reviewer: nullable(Type.String({ description: 'Who approved or rejected the version.' })),
-  comment: Type.String({ description: 'The reason for a rejection.' }),
-  savedWallMs: Type.Number(),
-};
-const VersionView = frozen(Type.Object(version));
-export type VersionView = Static<typeof VersionView>;
-
-const ArticleSummary = frozen(Type.Object({ ...version, excerpt: Type.String() }));
-export type ArticleSummary = Static<typeof ArticleSummary>;
-
-const ArticleView = frozen(
-  Type.Object({
-    ...version,
-    keywords: Type.String(),
-    html: Type.String({ description: 'Sanitised HTML.' }),
-    versions: Type.Array(VersionView, {
-      description: 'The latest 100, newest first. Empty except for editors.',
-    }),
-  }),
-);
-export type ArticleView = Static<typeof ArticleView>;
-
-const SearchRequest = Type.Object(
-  {
-    text: Type.Optional(text(100, 'Enter at most 100 characters to search for.', 0)),
-    category: Type.Optional(category),
-    list: Type.Optional(Type.Enum([...LISTS], { description: 'Choose one of the article lists.' })),
-    page: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000, description: 'Enter a page number.' })),
-  },
-  strict,
-);
-export type SearchRequest = Static<typeof SearchRequest>;
-
-const Overview = frozen(
-  Type.Object({
-    categories: Type.Array(Type.Object({ name: Type.String(), published: Type.Integer() })),
-    review: Type.Integer(),
-    draft: Type.Integer(),
-    expiring: Type.Integer({ description: 'Published articles that have expired or will within 30 days.' }),
-  }),
-);
-export type Overview = Static<typeof Overview>;
 
 export const KNOWLEDGE_API = {
   'GET /api/articles': {
@@ -150,7 +83,11 @@ export const KNOWLEDGE_API = {
     params: articleParams,
     bodyBytesMax: 8 * ARTICLE_LIMITS.html,
     body: Type.Object(
-      { ...content, latestVersionId: Type.Optional(versionId), submit: Type.Optional(flag) },
+      {
+        ...ArticleContent.properties,
+        latestVersionId: Type.Optional(versionId),
+        submit: Type.Optional(flag),
+      },
       strict,
     ),
     response: ArticleView,

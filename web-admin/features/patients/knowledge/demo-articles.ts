@@ -1,5 +1,5 @@
 /** Sample articles of the demo hospital. They are invented, and are not medical advice. */
-import type { ArticleStore, NewVersion } from './article-store.js';
+import type { ArticleStore, NewVersion } from '#appliance/business/patients/knowledge/index.js';
 
 type Sample = Pick<NewVersion, 'title' | 'category' | 'keywords' | 'html'> & Partial<NewVersion>;
 

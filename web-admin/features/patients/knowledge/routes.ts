@@ -1,12 +1,19 @@
 /** Routes of the knowledge base. */
-import { isDay } from '#cluster/base/calendar.js';
-import { sha256Of } from '#cluster/base/sha256.js';
+import {
+  applyAction,
+  articleErrors,
+  ArticleStore,
+  convertFile,
+  importArticles,
+  saveVersion,
+} from '#appliance/business/patients/knowledge/index.js';
+import type { VersionView } from '#appliance/business/patients/knowledge/schemas.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { ArticleContent } from './api.js';
-import { ArticleStore } from './article-store.js';
-import { articleErrors } from './errors.js';
-import { convertFile } from './import-file.js';
-import { findApprovalObstacle, isEditor, TRANSITIONS, type ArticleAction } from './model/articles.js';
+import {
+  findApprovalObstacle,
+  isEditor,
+  type ArticleAction,
+} from '#appliance/business/patients/knowledge/model/articles.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 
 const AUDIT_ACTIONS: Readonly<Record<ArticleAction, string>> = {
@@ -48,9 +55,7 @@ function addSamplesForChat({ schedule, store }: RouteParts, open: () => Promise<
   });
 }
 
-function hasValidExpiry({ expiresOn }: ArticleContent, today: string): boolean {
-  return expiresOn === undefined || (isDay(expiresOn) && expiresOn >= today);
-}
+const detailOf = ({ articleId, number }: VersionView) => ({ articleId, articleVersion: String(number) });
 
 function addImportRoute(
   routes: RouteRegistry,
@@ -67,25 +72,7 @@ function addImportRoute(
         isConverting = false;
       },
     );
-    const articles = await open();
-    const problems = found
-      .filter((article) => !hasValidExpiry(article, articles.dateIn(0)))
-      .map(({ title }) => ({
-        path: `${title} expiresOn`,
-        problem: 'is invalid or in the past',
-        fix: 'Enter a date from today onwards, or leave it empty.',
-      }));
-    if (problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems });
-    const fileId = sha256Of(content).slice(0, 24);
-    const versions = found.map((article, index) => ({
-      ...article,
-      articleId: `${fileId}-${String(index)}`,
-      state: body.submit === true ? ('review' as const) : ('draft' as const),
-      author: account.accountId,
-    }));
-    const existing = await articles.countExisting(versions.map(({ articleId }) => articleId));
-    await articles.add(versions);
-    const added = versions.length - existing;
+    const { added, existing } = await importArticles(await open(), account, { content, found }, body.submit);
     identity.audit(account.accountId, 'articlesImported', body.name, 'done', { articleCount: String(added) });
     return { added, existing, imagesRemoved };
   });
@@ -95,12 +82,7 @@ export function addKnowledgeRoutes(routes: RouteRegistry, parts: RouteParts): vo
   const { identity } = parts;
   const open = openArticles(parts);
   if (identity.options.hasDemoLogin === true) addSamplesForChat(parts, open);
-  routes.add('GET /api/articles', async ({ session: { account } }) => {
-    const overview = await (await open()).overview();
-    if (isEditor(account.roles)) return overview;
-    const categories = overview.categories.filter(({ published }) => published > 0);
-    return { categories, review: 0, draft: 0, expiring: 0 };
-  });
+  routes.add('GET /api/articles', async ({ session }) => (await open()).overview(session.account));
   routes.add('POST /api/articles/search', async ({ body, session: { account } }) =>
     (await open()).search(isEditor(account.roles) ? body : { ...body, list: 'published' }),
   );
@@ -119,43 +101,18 @@ export function addKnowledgeRoutes(routes: RouteRegistry, parts: RouteParts): vo
   routes.add(
     'POST /api/articles/:articleId/versions',
     async ({ params: { articleId }, body, session: { account } }) => {
-      const articles = await open();
-      const { submit = false, ...content } = body;
-      if (!hasValidExpiry(content, articles.dateIn(0))) throw articleErrors.ARTICLE_EXPIRED();
-      // Only a pharmacist may decide that an article is no longer medication advice.
-      const earlier = await articles.listVersions(articleId);
-      const wasMedication = earlier.some(
-        (one, index) => one.isMedication && (index === 0 || one.state === 'published'),
-      );
-      const versionId = await articles.save({
-        ...content,
-        articleId,
-        isMedication: content.isMedication || (wasMedication && !account.roles.includes('pharmacist')),
-        state: submit ? 'review' : 'draft',
-        author: account.accountId,
-      });
-      const saved = await articles.getVersion(articleId, versionId);
-      const detail = { articleId, articleVersion: String(saved.number) };
-      identity.audit(
-        account.accountId,
-        submit ? 'articleSubmitted' : 'articleSaved',
-        saved.title,
-        'done',
-        detail,
-      );
+      const saved = await saveVersion(await open(), account, articleId, body);
+      const action = body.submit === true ? 'articleSubmitted' : 'articleSaved';
+      identity.audit(account.accountId, action, saved.title, 'done', detailOf(saved));
       return saved;
     },
   );
   routes.add(
     'POST /api/articles/:articleId/versions/:versionId',
-    async ({ params: { articleId, versionId }, body, session: { account } }) => {
-      const articles = await open();
-      const { action, comment = '' } = body;
-      const { from, to } = TRANSITIONS[action];
-      const version = await articles.getVersion(articleId, versionId);
-      if (!from.includes(version.state)) throw articleErrors.ARTICLE_CONFLICT();
-      const detail = { articleId, articleVersion: String(version.number) };
-      if (action === 'approve')
+    async ({ params, body, session: { account } }) => {
+      const action = AUDIT_ACTIONS[body.action];
+      const changed = await applyAction(await open(), account, { ...params, ...body }, (version) => {
+        const detail = detailOf(version);
         assertSecondPerson(identity, {
           decision: 'article',
           ownError: articleErrors.ARTICLE_OWN_VERSION,
@@ -164,15 +121,12 @@ export function addKnowledgeRoutes(routes: RouteRegistry, parts: RouteParts): vo
           subject: version.title,
           detail,
         });
-      const obstacle = action === 'approve' ? findApprovalObstacle(version, account) : undefined;
-      if (obstacle !== undefined) {
-        identity.audit(account.accountId, AUDIT_ACTIONS[action], version.title, 'refused', detail);
+        const obstacle = findApprovalObstacle(version, account);
+        if (obstacle === undefined) return;
+        identity.audit(account.accountId, action, version.title, 'refused', detail);
         throw articleErrors[obstacle]();
-      }
-      await articles.change(version, action, account.accountId, comment);
-      const changed = await articles.getVersion(articleId, versionId);
-      if (changed.state !== to) throw articleErrors.ARTICLE_CONFLICT();
-      identity.audit(account.accountId, AUDIT_ACTIONS[action], version.title, 'done', detail);
+      });
+      identity.audit(account.accountId, action, changed.title, 'done', detailOf(changed));
       return changed;
     },
   );

@@ -1,16 +1,9 @@
 /** API contract for the screen pop. Every route is limited to a call or conversation that the agent is serving. */
 import Type, { type Static } from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RISK_LISTS } from '#firmware-config/schema/risk.js';
 import { callParams } from '../../telephony/calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
@@ -86,41 +79,6 @@ const PopView = frozen(
   }),
 );
 export type PopView = Static<typeof PopView>;
-
-const NoteView = Type.Object({
-  noteId: Type.String(),
-  author: Type.String(),
-  wallMs: Type.Number(),
-  text: Type.String(),
-  delivery: nullable(
-    Type.String({
-      description:
-        'State in the write-back outbox, unsent, or noInterface if no HIS takes call notes; null for earlier calls and if unknown.',
-    }),
-  ),
-});
-export type NoteView = Frozen<Static<typeof NoteView>>;
-
-const NoteDraft = Type.Object({
-  draftId: Type.String(),
-  callId: Type.String(),
-  patientRef: Type.String({ description: 'Empty if the caller is unidentified.' }),
-  maskedName: Type.String(),
-  text: Type.String(),
-});
-export type NoteDraft = Frozen<Static<typeof NoteDraft>>;
-
-const ContactView = Type.Object({
-  callId: Type.String({ description: 'The ID of the call or conversation.' }),
-  channel: Type.Enum(['call', 'chat', 'sms']),
-  wallMs: Type.Number(),
-  direction: Type.String(),
-  department: nullable(Type.String()),
-  agent: nullable(Type.String()),
-  disposition: nullable(Type.String()),
-  notes: Type.Array(NoteView),
-});
-export type ContactView = Frozen<Static<typeof ContactView>>;
 
 export const SCREEN_POP_API = {
   'GET /api/calls/:callId/patient': {

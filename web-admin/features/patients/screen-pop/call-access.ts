@@ -1,35 +1,12 @@
 /** Decides whose call an agent may see patient data for. Every refusal is audited. */
-import type { Conversation } from '#cluster/contracts/conversations.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { LATE_NOTE_MS, notServed, type AgentCall } from '#appliance/business/patients/screen-pop/index.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
+import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
-import { screenPopErrors } from './errors.js';
 import { findServedCall } from './model/served-call.js';
-
-/** An agent who is still typing when wrap-up ends can send the note for this long after the call. */
-export const LATE_NOTE_MS = 3_600_000;
-
-export interface AgentCall {
-  readonly account: AccountRecord;
-  readonly callId: string;
-  /** The external party's full number; empty if withheld or unknown. */
-  readonly number: string;
-  readonly openedWallMs: number;
-  readonly isAnswered: boolean;
-  /** False if the agent dialled the number, rather than a patient calling or asking for a callback. */
-  readonly isFromPatient: boolean;
-  readonly isRecorded: boolean;
-  /** Present if the contact is a chat or an SMS conversation, whose ID then takes the place of the call ID. */
-  readonly conversation?: Conversation;
-}
-
-/** Audits a refusal and returns its error. */
-export function notServed({ identity }: RouteParts, account: AccountRecord, callId: string): Error {
-  identity.audit(account.accountId, 'patientDenied', callId, 'refused', {});
-  return screenPopErrors.PATIENT_NOT_SERVED();
-}
 
 function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
   const isFromPatient =
@@ -104,7 +81,7 @@ export async function getServedCall(
   callId: string,
 ): Promise<AgentCall> {
   const call = await findServed(parts, account, callId);
-  if (call === undefined) throw notServed(parts, account, callId);
+  if (call === undefined) throw notServed(parts.context, account, callId);
   return call;
 }
 
@@ -115,7 +92,7 @@ export async function getAnsweredCall(
   callId: string,
 ): Promise<AgentCall> {
   const call = await getServedCall(parts, account, callId);
-  if (!call.isAnswered) throw notServed(parts, account, callId);
+  if (!call.isAnswered) throw notServed(parts.context, account, callId);
   return call;
 }
 
@@ -130,12 +107,12 @@ export async function getCallToNote(
   if (served?.isAnswered === true) return served;
   const agent = findAgent(live.directory, account.name);
   const history = await records.findCall(callId);
-  if (agent === undefined || history === undefined) throw notServed(parts, account, callId);
+  if (agent === undefined || history === undefined) throw notServed(parts.context, account, callId);
   const { call, steps } = history;
   const hasHandled =
     call.agent === agent.id ||
     steps.some(({ kind, detail }) => kind === 'answered' && detail['agent'] === agent.id);
   const isRecent = call.endedWallMs === null || clock.wallMs() - call.endedWallMs < LATE_NOTE_MS;
-  if (!hasHandled || !isRecent) throw notServed(parts, account, callId);
+  if (!hasHandled || !isRecent) throw notServed(parts.context, account, callId);
   return agentCallOf(account, call);
 }

@@ -1,11 +1,11 @@
 /** Routes that request access to a patient's reports and medical record, and open them. */
+import type { Actor } from '#appliance/business/base/model/actor.js';
+import { screenPopErrors, type CallPatients } from '#appliance/business/patients/screen-pop/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { KINDS } from '../../recording/recordings/model/access-request.js';
 import { getAnsweredCall } from './call-access.js';
-import type { CallPatients } from './call-patients.js';
-import { screenPopErrors } from './errors.js';
 import { decideAccess, GRANT_MS, RECORD_REQUEST_KIND, type RecordAccess } from './model/record-grants.js';
 import { RECORD_APPROVALS } from './model/approvals.js';
 
@@ -14,11 +14,7 @@ interface PatientParams {
   readonly patientRef: string;
 }
 
-export function accessOf(
-  { identity, clock }: RouteParts,
-  account: AccountRecord,
-  patientRef: string,
-): RecordAccess {
+export function accessOf({ identity, clock }: RouteParts, account: Actor, patientRef: string): RecordAccess {
   return decideAccess(identity.options.cache.approvals, account.accountId, patientRef, clock.wallMs());
 }
 

@@ -1,33 +1,23 @@
 /** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
+import {
+  CallPatients,
+  findContacts,
+  listDrafts,
+  notServed,
+  saveDraft,
+  saveNote,
+  screenPopErrors,
+  SEARCHES_MAX,
+  SearchLimit,
+  type AgentCall,
+} from '#appliance/business/patients/screen-pop/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
-import { HOUR_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { CardView, PatientSummary, PopView } from './api.js';
-import { getAnsweredCall, getCallToNote, getServedCall, notServed, type AgentCall } from './call-access.js';
-import { CallPatients } from './call-patients.js';
-import { findContacts, saveNote } from './contacts.js';
-import { screenPopErrors } from './errors.js';
+import { getAnsweredCall, getCallToNote, getServedCall } from './call-access.js';
 import { summaryOf } from './model/mask-patient.js';
-import { addNoteDraftRoutes } from './note-drafts.js';
 import { accessOf, addRecordRoutes } from './record-routes.js';
-
-const SEARCHES_MAX = { perCall: 3, perHour: 20 } as const;
-
-/** Limits each account's searches. Like login attempts, they are counted on each node. */
-class SearchLimit {
-  #recent: readonly { readonly accountId: string; readonly callId: string; readonly atMs: number }[] = [];
-
-  /** Counts a search, unless it would exceed a limit. */
-  take({ account: { accountId }, callId }: AgentCall, nowMs: number): boolean {
-    this.#recent = this.#recent.filter(({ atMs }) => nowMs - atMs < HOUR_MS);
-    const own = this.#recent.filter((one) => one.accountId === accountId);
-    const ofCall = own.filter((one) => one.callId === callId);
-    if (own.length >= SEARCHES_MAX.perHour || ofCall.length >= SEARCHES_MAX.perCall) return false;
-    this.#recent = [...this.#recent, { accountId, callId, atMs: nowMs }];
-    return true;
-  }
-}
 
 function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
   return {
@@ -45,9 +35,23 @@ function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView
   };
 }
 
+function addNoteDraftRoutes(routes: RouteRegistry, parts: RouteParts, patients: CallPatients): void {
+  const { context, identity } = parts;
+  routes.add('GET /api/note-drafts', async ({ session }) => ({
+    drafts: await listDrafts(context, session.account),
+  }));
+  routes.add('PUT /api/calls/:callId/note-drafts/:draftId', async ({ params, body, session }) => {
+    const call = await getCallToNote(parts, session.account, params.callId);
+    const isStarted = await saveDraft(context, patients, call, { ...body, draftId: params.draftId });
+    const detail = body.patientRef === '' ? {} : { patient: body.patientRef };
+    if (isStarted) identity.audit(session.account.accountId, 'callNoteStarted', call.callId, 'done', detail);
+    return { done: true };
+  });
+}
+
 export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, commands, clock, settings } = parts;
-  const patients = new CallPatients(parts);
+  const patients = new CallPatients(parts.context);
   const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
   const searches = new SearchLimit();
   /** Builds the screen pop, and audits each patient that it shows. */
@@ -94,7 +98,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
     'POST /api/calls/:callId/patient/search',
     async ({ params: { callId }, body, session: { account } }) => {
       const call = await getAnsweredCall(parts, account, callId);
-      if (!call.isFromPatient) throw notServed(parts, account, callId);
+      if (!call.isFromPatient) throw notServed(parts.context, account, callId);
       if (!searches.take(call, clock.monotonicMs())) {
         identity.audit(account.accountId, 'patientSearched', callId, 'refused', { why: 'searchLimit' });
         throw screenPopErrors.PATIENT_SEARCH_LIMIT(SEARCHES_MAX);
@@ -115,7 +119,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
     const { selected } = await patients.find(call);
-    const contacts = await findContacts(parts, call, selected);
+    const contacts = await findContacts(parts.context, parts.records, call, selected);
     if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
       identity.audit(
         account.accountId,
@@ -132,7 +136,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       const { account } = session;
       const call = await getCallToNote(parts, account, params.callId);
       const { ref } = await patients.get(call, params.patientRef);
-      const note = await saveNote(parts, call, {
+      const note = await saveNote(parts.context, call, {
         patientRef: ref,
         text: body.text,
         panelUrl: `https://${request.host}`,

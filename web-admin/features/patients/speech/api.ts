@@ -1,7 +1,9 @@
 /** API contract for live transcripts, and for the state and quality of speech recognition. */
 import Type, { type Static } from 'typebox';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
 import { SPEECH_PRIORITIES } from '#cluster/contracts/speech.js';
-import { frozen, nullable, strict, text, type Endpoint, type Frozen } from '#web-admin/http/endpoint.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
 import { TranscriptLineView } from '../../recording/recordings/api.js';
 
@@ -57,28 +59,6 @@ const LoadSample = Type.Object({
   ),
 });
 export type LoadSample = Frozen<Static<typeof LoadSample>>;
-
-const FIGURES = {
-  hits: count('Emergency keywords that raised a call, raised an alert, or came too late for either.'),
-  falseAlarms: count('Those that a user marked as false.'),
-  tooLate: count('Those that were recognised after the call had ended.'),
-  answered: count('Those that made the call an emergency, which an agent then answered.'),
-  answerMedianMs: nullable(count('From the keyword to that answer.')),
-  answerP95Ms: nullable(Type.Number()),
-};
-
-const KeywordQuality = Type.Object({
-  total: Type.Object(FIGURES),
-  days: Type.Array(Type.Object({ day: Type.String(), ...FIGURES })),
-  places: Type.Array(
-    Type.Object({ place: Type.String({ description: 'ivr, queue or conversation' }), ...FIGURES }),
-  ),
-  phrases: Type.Array(Type.Object({ phrase: Type.String(), ...FIGURES }), {
-    description: 'Most hits first.',
-  }),
-  routed: count('Calls that speech sent to an ordinary department.'),
-});
-export type KeywordQuality = Frozen<Static<typeof KeywordQuality>>;
 
 export const SPEECH_API = {
   'GET /api/calls/:callId/transcript': {

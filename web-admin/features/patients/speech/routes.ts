@@ -1,4 +1,6 @@
 /** Routes for the live transcript and the Speech page. The stored transcript is served with its recording. */
+import type { AgentCall } from '#appliance/business/patients/screen-pop/index.js';
+import { readKeywordQuality } from '#appliance/business/patients/speech/index.js';
 import type { LiveTranscript } from '#cluster/contracts/transcript.js';
 import { mayBeHeldBySponsor } from '#cluster/store/identity/account-trust.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -6,9 +8,8 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
 import { sendCallCommand } from '../../telephony/calls/routes.js';
-import { getAnsweredCall, type AgentCall } from '../screen-pop/call-access.js';
+import { getAnsweredCall } from '../screen-pop/call-access.js';
 import type { LiveTranscriptView } from './api.js';
-import { readKeywordQuality } from './keyword-hits.js';
 import { SpeechMonitor } from './speech-monitor.js';
 
 /** The number of recent views that are remembered, so that each is audited once. */
@@ -77,5 +78,5 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
     },
   );
   routes.add('GET /api/speech', () => ({ nodes: monitor.describeNodes(), history: monitor.history }));
-  routes.add('GET /api/speech/keywords', ({ query }) => readKeywordQuality(parts, query.days));
+  routes.add('GET /api/speech/keywords', ({ query }) => readKeywordQuality(parts.context, query.days));
 }

@@ -1,7 +1,7 @@
 /** Follows the speech recognition of all nodes, from the status that the panel polls anyway. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { SPEECH_PRIORITIES, type SpeechPriority, type SpeechStatus } from '#cluster/contracts/speech.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { LoadSample, SpeechNodeView } from './api.js';
 
 const SAMPLE_MS = 10 * 60_000;

@@ -6,14 +6,14 @@
  * older backups of the store still match it.
  */
 import { open } from 'node:fs/promises';
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { convertProfile, listFiles, summariseFiles } from '#appliance/business/patients/tickets/index.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
 import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { toOtherProfile } from './attachment-cipher.js';
 
 /** An upload does not wait longer than this for the other nodes. */
 const PUSH_TIMEOUT_MS = 4000;
@@ -72,7 +72,7 @@ export class AttachmentFiles {
   async findLocal(sha256: string): Promise<Buffer | undefined> {
     const content = await this.#folder.find(sha256);
     if (content === undefined || sha256Of(content) === sha256) return content;
-    const original = await this.#toOtherProfile(sha256, content).catch(() => undefined);
+    const original = await convertProfile(this.#parts.context, sha256, content).catch(() => undefined);
     return original !== undefined && sha256Of(original) === sha256 ? original : undefined;
   }
 
@@ -81,12 +81,11 @@ export class AttachmentFiles {
    * @returns The number of files that are still in the other profile, missing or unreadable.
    */
   async reencrypt(profile: CryptoProfile, durationMs: number): Promise<number> {
-    const { store, clock } = this.#parts;
-    const sql = 'SELECT sha256 FROM ticket_attachments WHERE removed_wall_ms IS NULL';
+    const { context, clock } = this.#parts;
     const endMs = clock.monotonicMs() + durationMs;
     let left = 0;
-    for (const row of await store.readReplica([sql])) {
-      const sha256 = String(row['sha256']);
+    for (const { sha256, removed_wall_ms: removedWallMs } of await listFiles(context)) {
+      if (removedWallMs !== null) continue;
       if ((await this.#readProfile(sha256).catch(() => undefined)) === profile) continue;
       const isDone =
         clock.monotonicMs() < endMs && (await this.#reencrypt(sha256, profile).catch(() => false));
@@ -103,19 +102,16 @@ export class AttachmentFiles {
 
   /** Fetches the files that this node lacks, and deletes those that have been removed. */
   async sync(): Promise<void> {
-    const { store, clock } = this.#parts;
-    const query = (sql: string) => store.readReplica([sql]);
-    const state = JSON.stringify(
-      await query('SELECT COUNT(*), COUNT(removed_wall_ms) FROM ticket_attachments'),
-    );
+    const { context, clock } = this.#parts;
+    const state = await summariseFiles(context);
     if (state === this.#synced) return;
     const here = await this.#folder.list();
     const missingSince = new Map<string, number>();
     const obsolete: string[] = [];
-    for (const row of await query('SELECT sha256, wall_ms, removed_wall_ms FROM ticket_attachments')) {
-      const sha256 = String(row['sha256']);
-      const isWanted = row['removed_wall_ms'] === null;
-      if (isWanted && !here.has(sha256)) missingSince.set(sha256, Number(row['wall_ms']));
+    for (const row of await listFiles(context)) {
+      const { sha256 } = row;
+      const isWanted = row.removed_wall_ms === null;
+      if (isWanted && !here.has(sha256)) missingSince.set(sha256, row.wall_ms);
       if (!isWanted && here.has(sha256)) obsolete.push(sha256);
     }
     const failures = await syncFiles(this.#files, { missing: [...missingSince.keys()], obsolete });
@@ -138,19 +134,10 @@ export class AttachmentFiles {
   async #reencrypt(sha256: string, profile: CryptoProfile): Promise<boolean> {
     const original = await this.find(sha256);
     if (original === undefined) return false;
-    const other = await this.#toOtherProfile(sha256, original);
-    if (!original.equals(await this.#toOtherProfile(sha256, other))) return false;
+    const other = await convertProfile(this.#parts.context, sha256, original);
+    if (!original.equals(await convertProfile(this.#parts.context, sha256, other))) return false;
     await this.#folder.put(sha256, isSm4Object(original) === (profile === 'sm') ? original : other);
     return true;
-  }
-
-  /** @throws Error if the file is damaged, or its key cannot be read. */
-  async #toOtherProfile(sha256: string, file: Buffer): Promise<Buffer> {
-    const { store, dataKey } = this.#parts;
-    const sql = 'SELECT sealed FROM ticket_attachments WHERE sha256 = ?';
-    const [row] = await store.readReplica([sql, sha256]);
-    const json = dataKey.decrypt('ticket_attachments.sealed', String(row?.['sealed']));
-    return toOtherProfile(Buffer.from((JSON.parse(json) as { key: string }).key, 'base64'), file);
   }
 
   #peerIds(): readonly string[] {

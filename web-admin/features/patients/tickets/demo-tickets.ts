@@ -1,10 +1,13 @@
 /** The sample tickets of the lab's demo hospital. The patients and events are invented. */
-import { planOpenTicket, type NewTicket } from '#cluster/tickets/open-ticket.js';
-import { loadSla } from '#cluster/tickets/sla.js';
+import type { DataContext } from '#appliance/business/base/context.js';
+import {
+  loadSla,
+  planEvent,
+  planOpenTicket,
+  type NewTicket,
+} from '#appliance/business/patients/tickets/index.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { TicketStatus } from '#firmware-config/schema/tickets.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { planEvent } from './ticket-store.js';
 
 interface Sample extends Pick<NewTicket, 'type' | 'priority' | 'department' | 'subject' | 'description'> {
   readonly ageMinutes: number;
@@ -95,13 +98,13 @@ const BACKDATE = `UPDATE ticket_events SET wall_ms = responded_wall_ms FROM tick
   WHERE event_id = 'demo' AND tickets.ticket_id = ticket_events.ticket_id`;
 
 /** Adds the samples once. Safe to run on several nodes at once. */
-export async function addDemoTickets(parts: RouteParts): Promise<void> {
-  const { dataKey, settings, clock } = parts;
+export async function addDemoTickets(context: DataContext): Promise<void> {
+  const { dataKey, clock } = context;
   if (
-    (await parts.store.readLatest(["SELECT 1 AS found FROM tickets WHERE ticket_id = 'demo-1'"])).length > 0
+    (await context.store.readLatest(["SELECT 1 AS found FROM tickets WHERE ticket_id = 'demo-1'"])).length > 0
   )
     return;
-  const findDueTimes = await loadSla((statement) => parts.store.readLatest(statement), settings.zone);
+  const findDueTimes = await loadSla(context, 'readLatest');
   const statements = SAMPLES.flatMap(({ ageMinutes, status, comment, ...sample }, index): Statement[] => {
     const ticketId = `demo-${String(index + 1)}`;
     const actor = sample.department === 'reception' ? AGENT : SUPERVISOR;
@@ -116,7 +119,7 @@ export async function addDemoTickets(parts: RouteParts): Promise<void> {
     });
     if (status === 'open') return [open];
     const event = { eventId: 'demo', actor, kind: 'comment', text: comment } as const;
-    return [open, [PROGRESS, status, ticketId], planEvent(parts, ticketId, event)];
+    return [open, [PROGRESS, status, ticketId], planEvent(context, ticketId, event)];
   });
-  await parts.store.write([...statements, [BACKDATE]]);
+  await context.store.write([...statements, [BACKDATE]]);
 }

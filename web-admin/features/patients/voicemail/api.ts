@@ -1,39 +1,13 @@
 /** API contract for voicemail and missed calls. */
-import Type, { type Static } from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RequestView } from '../../recording/recordings/api.js';
 import { DialResult } from '../tickets/api.js';
 import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
 import { RENEWAL_REASONS } from './model/standing-grant.js';
-
-const VoicemailView = Type.Object({
-  /** Also identifies the recording. */
-  callId: Type.String(),
-  wallMs: Type.Number(),
-  department: Type.String(),
-  /** Masked according to the account's roles; empty if withheld. */
-  caller: Type.String(),
-  /** Null if no audio has been stored. */
-  durationMs: nullable(Type.Number()),
-  /** `none` if no callback was requested, for example because the number is withheld. */
-  callback: Type.Enum(['none', 'waiting', 'calling', 'done', 'givenUp']),
-  handled: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number() })),
-});
-export type VoicemailView = Static<typeof VoicemailView>;
-
-const MissedCall = Type.Object({
-  /** The latest of the caller's missed calls. */
-  callId: Type.String(),
-  wallMs: Type.Number(),
-  department: Type.String(),
-  /** Masked according to the account's roles. */
-  caller: Type.String(),
-  endReason: Type.String(),
-  calls: Type.Integer(),
-  attempts: Type.Integer({ description: 'Unanswered calls to this number since then.' }),
-});
-export type MissedCall = Static<typeof MissedCall>;
 
 const params = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
 const listed = text(64, 'Choose one of the listed values.');

@@ -3,9 +3,10 @@
  * audit entry, and releases keys only for that department's voicemail.
  */
 import { buffer } from 'node:stream/consumers';
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { checkKnownDepartment } from '#appliance/business/base/model/directory-lookups.js';
+import { getVoicemail } from '#appliance/business/patients/voicemail/index.js';
+import { badField } from '#cluster/base/request-errors.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { requestViewer } from '../../recording/recordings/access-rules.js';
 import { saveRequest } from '../../recording/recordings/decide-request.js';
@@ -14,7 +15,6 @@ import { readParts, SegmentSource } from '../../recording/recordings/playback/st
 import { VaultAccess, type AccessTerms } from '../../recording/recordings/playback/vault-access.js';
 import { streamWav } from '../../recording/recordings/playback/wav-stream.js';
 import { findRecordings } from '../../recording/recordings/recording-index.js';
-import { checkDepartment } from '../tickets/change-ticket.js';
 import { voicemailErrors } from './errors.js';
 import { readStandingGrants, revokeStandingGrant } from './grant-store.js';
 import {
@@ -25,7 +25,6 @@ import {
   planGrantRequest,
   type StandingGrant,
 } from './model/standing-grant.js';
-import { findVoicemail } from './voicemail-store.js';
 
 /** Returns the message as a WAV file, with the caller on both channels. */
 async function readMessage(parts: RouteParts, terms: AccessTerms): Promise<Buffer> {
@@ -74,13 +73,12 @@ function addRenewalAlarm(parts: RouteParts): void {
 }
 
 function addAudioRoute(routes: RouteRegistry, parts: RouteParts): void {
-  const { store, identity } = parts;
+  const { context, identity } = parts;
   routes.add(
     'POST /api/voicemails/:callId/audio',
     async ({ params: { callId }, session: { account }, reply }) => {
       const listenerId = account.accountId;
-      const message = await findVoicemail(store, callerScopeOf(account), callId);
-      if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
+      const message = await getVoicemail(context, account, callId);
       const standing = (await readStandingGrants(parts)).find(
         (one) => one.grant.mailbox === message.department && mayPlay(account, one),
       );
@@ -129,7 +127,7 @@ export function addGrantRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { department: mailbox } = params;
     const { listenerIds } = body;
     const requesterId = session.account.accountId;
-    checkDepartment(parts, mailbox);
+    checkKnownDepartment(parts.live.directory, mailbox);
     const memberIds = new Set(membersOf(mailbox).map(({ accountId }) => accountId));
     if (!listenerIds.every((id) => memberIds.has(id)))
       throw badField(

@@ -1,10 +1,11 @@
 /** API contract for accounts and their confirmation. */
 import Type, { type Static } from 'typebox';
+import { flag, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
-import { Done, flag, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
-import { CONFIRMER_ROLES } from '#web-admin/auth/model/roles.js';
+import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
 
 const accountFields = {
   displayName: text(64, 'Enter a display name of at most 64 characters.'),

@@ -1,4 +1,5 @@
 /** Routes, console commands and alarms for the confirmation of accounts. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { ACCOUNTS_CONTRACT } from '#cluster/contracts/accounts.js';
 import { findSoleFounder, trustOf } from '#cluster/store/identity/account-trust.js';
@@ -17,8 +18,7 @@ import { issueCode, planReset } from '#web-admin/auth/enrolment.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { viewAccount } from '../login/routes.js';
 import type { WaitingAccount } from './api.js';
 import { listOpenOverrides, overrideAtConsole } from './console-overrides.js';

@@ -7,7 +7,7 @@ import { OVERRIDE_ID_PREFIX, type ApprovalRecord } from '#cluster/store/identity
 import { planRequest, saveApproval } from '#web-admin/auth/approvals.js';
 import { listConfirmers } from '#web-admin/auth/confirmations.js';
 import type { Identity } from '#web-admin/auth/identity.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 
 /** A review does not expire in practice. */
 const OPEN_HOURS = 100 * 365 * 24;

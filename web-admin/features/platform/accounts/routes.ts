@@ -7,7 +7,7 @@ import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { describeChange } from '#web-admin/auth/account-changes.js';
 import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';
-import { isApiClient, isWallBoard } from '#web-admin/auth/model/roles.js';
+import { isApiClient, isWallBoard } from '#appliance/business/base/model/roles.js';
 import { viewAccount } from '../login/routes.js';
 import {
   assignedRolesOf,

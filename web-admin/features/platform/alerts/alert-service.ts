@@ -2,6 +2,7 @@
  * Raises, clears and delivers alerts. The panels copy each other's recent alerts, and the first panel that answers,
  * primary site first, is the sender. This needs no quorum: a DR node that hears no other panel sends by itself.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
@@ -10,7 +11,6 @@ import type { Store } from '#cluster/store/store.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import type { LiveMonitor } from '#web-admin/site-state/live-monitor.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { AlertHistory } from './alert-history.js';
 import type { Alert, Delivery, DeliveryProblem, PeerAlerts } from './api.js';
 import { Channels, type Channel } from './channels.js';

@@ -1,15 +1,8 @@
 /** API contract for alerts: their history, acknowledgement and delivery channels. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  VIEWERS_AND_API_CLIENTS,
-  type Endpoint,
-} from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, VIEWERS_AND_API_CLIENTS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { ALERT_ACKNOWLEDGERS, CHANNEL_VIEWERS } from './model/roles.js';
 
 const Severity = Type.Enum(['critical', 'warning'], { description: 'Choose critical or warning.' });

@@ -1,6 +1,6 @@
 /** Words alert messages in a channel's language. */
 import { localeTimeText } from '#cluster/base/calendar.js';
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import type { Translations } from '#web-admin/ui/messages.js';
 import type { Alert, ChannelInput, Delivery } from './api.js';
 import { describeAlarm } from './model/alarm-text.js';

@@ -1,16 +1,15 @@
 /** API contract for searching, verifying and exporting the audit log. */
 import Type, { type Static } from 'typebox';
-import { AUDIT_READERS } from '#web-admin/auth/model/roles.js';
+import { AUDIT_READERS } from '#appliance/business/base/model/roles.js';
 import {
-  Done,
   frozen,
   nullable,
   opaqueObject,
   strict,
   text,
-  type Endpoint,
   type Frozen,
-} from '#web-admin/http/endpoint.js';
+} from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const outcome = Type.Enum(['done', 'refused', 'failed'], { description: 'Use done, refused, failed.' });
 const time = Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' });

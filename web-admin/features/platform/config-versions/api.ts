@@ -2,7 +2,7 @@
  * Shared schemas for configurations that are edited at run time. Each has numbered versions, one of which is active.
  */
 import Type, { type Static, type TSchema } from 'typebox';
-import { frozen, nullable, strict } from '#web-admin/http/endpoint.js';
+import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
 
 export const version = Type.Integer({
   minimum: 1,

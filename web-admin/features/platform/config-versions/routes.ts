@@ -1,11 +1,11 @@
 /** Routes for the versioned routing and settings, which call control validates and applies. */
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ControlConfig, ControlDryRun, ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 

@@ -1,7 +1,8 @@
 /** API contract for login, logout, 2FA and the user's own credentials. */
 import Type, { type Static } from 'typebox';
-import { DEMO_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, strict, text, opaqueObject, type Endpoint } from '#web-admin/http/endpoint.js';
+import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
+import { opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const name = Type.String({
   pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',

@@ -9,7 +9,7 @@ import type { AccountView, SessionView } from './api.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '#web-admin/auth/identity.js';
 import type { RelyingParty } from '#web-admin/auth/passkeys.js';
-import { DEMO_ROLES, isWallBoard } from '#web-admin/auth/model/roles.js';
+import { DEMO_ROLES, isWallBoard } from '#appliance/business/base/model/roles.js';
 import { IDLE_MS, RENEW_AFTER_MS } from '#web-admin/auth/session-tokens.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { trustOf } from '#cluster/store/identity/account-trust.js';

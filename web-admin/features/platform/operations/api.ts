@@ -1,8 +1,9 @@
 /** API contract for operations of every kind. Each kind is started through its own feature. */
 import Type from 'typebox';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import type { Operation } from '#ops/runner/plan.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from './model/roles.js';
 
 const wallMs = Type.Number({ description: 'Unix time in milliseconds.' });

@@ -1,7 +1,7 @@
 /** Routes and local commands for following and aborting operations. */
 import { OPERATIONS_CONTRACT } from '#ops/runner/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { describeKind, describeStep } from './model/describe-operation.js';
 import { getReport } from './reports.js';
 import { textsOf } from './texts.js';

@@ -1,6 +1,7 @@
 /** API contract for sealed rows: what the panels have found in the store, and clearing it. */
 import Type, { type Static } from 'typebox';
-import { Done, frozen, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { frozen, strict } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SEAL_READERS } from './model/roles.js';
 
 const NodeSeals = Type.Object({

@@ -1,4 +1,5 @@
 /** Checks the sealed rows regularly, raises the alarms, and ends the open phase after an upgrade from release 1.0. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
@@ -13,7 +14,6 @@ import { isSealedTable } from '#cluster/store/seals/sealed-tables.js';
 import { ifDropped } from '#cluster/store/seals/seals.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { NodeSealsView } from './api.js';
 
 type PeerMessage = Body<'POST /api/peer/seals'>;

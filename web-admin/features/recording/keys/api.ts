@@ -1,15 +1,8 @@
 /** API contract for the key vaults and approval keys. */
 import Type, { type Static } from 'typebox';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { ENDORSER_ROLES, KEY_HOLDER_ROLES, KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
 
 const SIGN = 'Sign with an approval key.';

@@ -2,13 +2,13 @@
  * Gives every vault a key packet for every recording. One is missing if the recorder did not know the vault's
  * certificate at the time, or if the vault's token has been replaced.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { VaultKey } from '#cluster/contracts/key-vault.js';
 import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 
 type Vault = Vaults['all'][number];

@@ -1,6 +1,7 @@
 /** API contract for the storage of call recordings: disk usage, replication and S3. */
 import Type, { type Static } from 'typebox';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { STORAGE_EDITORS, STORAGE_VIEWERS } from './model/roles.js';
 
 const matching = (pattern: string, maxLength: number, description: string) =>

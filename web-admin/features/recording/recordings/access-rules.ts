@@ -1,10 +1,10 @@
 /** Lookups and permission checks that the routes of this feature share. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { handlersOf } from '#web-admin/site-state/model/own-seat.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
 import { digitsToFind } from '../../telephony/calls/number-search.js';
 import type { RequestView } from './api.js';
 import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';

@@ -1,15 +1,7 @@
 /** API contract for finding, requesting, playing and exporting call recordings. */
 import Type, { type Static } from 'typebox';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { MARK_KINDS } from '#cluster/contracts/transcript.js';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { APPROVER_ROLES, REQUEST_READER_ROLES, REQUEST_STATES } from './model/access-request.js';

@@ -12,10 +12,9 @@ import { APPROVER_ROLES, KINDS, requestsIn, reviewIdOf } from './model/access-re
 import { trustOf } from '#cluster/store/identity/account-trust.js';
 import { assertSecondPerson, findRefusal, refuseRoles } from '#web-admin/auth/approvals.js';
 import type { Identity } from '#web-admin/auth/identity.js';
+import { readBreakGlassRecords } from './request-store.js';
 
 const PURPOSE = 'break-glass review';
-const QUERY_TIMEOUT_MS = 5000;
-const RECORDS = "SELECT * FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
 
 type Access = Omit<BreakGlassView, 'requesterName' | 'mayReview'>;
 
@@ -37,14 +36,7 @@ class BreakGlassMonitor {
     const { seals, credentials, log } = this.#parts;
     try {
       const { ca } = await credentials();
-      const rows = await seals
-        .readWithHistory(
-          'approvals',
-          [RECORDS, KINDS.breakGlass, KINDS.recordBreakGlass, KINDS.review],
-          QUERY_TIMEOUT_MS,
-        )
-        .finally(() => (this.#ca = ca));
-      this.#note(rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord));
+      this.#note(await readBreakGlassRecords(seals).finally(() => (this.#ca = ca)));
     } catch (error) {
       log.debug({ err: error }, 'cannot read the break-glass reviews');
     }

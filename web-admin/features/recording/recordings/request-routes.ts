@@ -3,21 +3,14 @@ import { HOUR_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
-import type { Body, Query } from '#web-admin/http/contract.js';
+import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
 import { decideRequest, saveRequest } from './decide-request.js';
-import {
-  covers,
-  KINDS,
-  REQUEST_READER_ROLES,
-  requestsIn,
-  type AccessRequest,
-} from './model/access-request.js';
+import { covers, KINDS } from './model/access-request.js';
 import type { Recording } from './recording-index.js';
+import { listRequests } from './request-store.js';
 
-const QUERY_TIMEOUT_MS = 5000;
 /** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
 const LISTED_CALLS_MAX = 500;
 /** How often each vault opens a recording under one grant. */
@@ -141,42 +134,6 @@ function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, sco
     decidedWallMs: null,
     decisionNote: null,
   };
-}
-
-/** An approved voicemail request is left out, because the Voicemail page lists it as a standing grant. */
-async function listRequests(
-  { seals, identity }: RouteParts,
-  account: AccountRecord,
-  { whose, before, limit }: Query<'GET /api/recording-requests'>,
-): Promise<readonly AccessRequest[]> {
-  const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
-  const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;
-  const sql = `SELECT * FROM approvals WHERE requested_wall_ms < ?
-    AND (json_extract(json, '$.kind') IN (?, ?)
-      OR (json_extract(json, '$.kind') = ? AND json_extract(json, '$.state') <> 'approved'))
-    AND (? OR json_extract(json, '$.requestedBy') = ?) ORDER BY requested_wall_ms DESC LIMIT ?`;
-  const values = [
-    beforeWallMs,
-    KINDS.request,
-    KINDS.breakGlass,
-    KINDS.voicemail,
-    Number(isAll),
-    account.accountId,
-    limit,
-  ];
-  const rows = await seals
-    .readWithHistory('approvals', [sql, ...values], QUERY_TIMEOUT_MS)
-    .catch((error: unknown) => {
-      // The cache has the recent requests, so the first page works without the store.
-      if (before !== undefined) throw error;
-      return [];
-    });
-  const stored = rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord);
-  return requestsIn(mergeApprovals(identity.options.cache.approvals, stored))
-    .filter(({ record }) => record.requestedWallMs < beforeWallMs)
-    .filter(({ record }) => isAll || record.requestedBy === account.accountId)
-    .filter(({ record }) => record.kind !== KINDS.voicemail || record.state !== 'approved')
-    .slice(0, limit);
 }
 
 export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void {

@@ -1,14 +1,7 @@
 /** API contract for retention periods, legal holds and destruction certificates. */
 import Type, { type Static } from 'typebox';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { ApprovalField, RetentionClassField } from '../keys/api.js';
 import { CERTIFICATE_FILES, RETENTION_READER_ROLES } from './model/retention-rules.js';

@@ -8,13 +8,13 @@
  *     4. destroy   destroy the keys, and store the certificates
  *     5. erase     delete the condemned recordings on every node
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { KeyPacket, RetentionClass, StoredPart } from '#cluster/contracts/recorder.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { Archives, Vaults } from '#web-admin/site-state/service-group.js';
 import { planIndexUpdate } from '../keys/key-packets.js';
 import { retentionErrors } from './errors.js';

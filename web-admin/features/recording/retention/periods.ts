@@ -2,13 +2,13 @@
  * Changes of the retention periods, which the vaults hold and enforce. The store collects the two signatures that a
  * shorter period needs, and keeps the last change for a vault that was unreachable.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Approval, RetentionChange } from '#cluster/contracts/key-vault.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 import { requireOwnKey } from '../keys/approval-keys.js';
 import { keyErrors } from '../keys/errors.js';

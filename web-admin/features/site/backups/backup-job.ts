@@ -1,4 +1,5 @@
 /** Keeps the backup schedule in the store, starts due backups on one node, and raises the alarms on every node. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, type Job } from '#cluster/jobs/job.js';
 import type { BackupCopies } from '#ops/backup/backup-copies.js';
@@ -6,7 +7,6 @@ import type { Retention } from '#ops/backup/decide-kept.js';
 import type { Keyring, OwnKeyState } from '#ops/backup/keyring.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { decideStanding, type DrillStanding } from '../drills/model/drill-schedule.js';
 import type { BackupSchedule } from './api.js';
 

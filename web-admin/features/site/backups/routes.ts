@@ -13,7 +13,7 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { BackupJob } from './backup-job.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 
 function openServices(parts: RouteParts): [BackupServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;

@@ -1,14 +1,8 @@
 /** API contract for the DR page: replication lag, the current RPO and the comparison of replicas. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  VIEWERS_AND_API_CLIENTS,
-  type Endpoint,
-} from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
+import { Done, VIEWERS_AND_API_CLIENTS, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const RPO_FIELDS = {
   storeMs: nullable(Type.Number({ description: 'Age of the oldest record that the DR site lacks.' })),

@@ -1,7 +1,7 @@
 /** Runs the replica check, keeps its last result in the store, and raises its alarms. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { ReplicaCheck } from './api.js';
 import { compareReplicas, findSampleDigest } from './compare-replicas.js';
 

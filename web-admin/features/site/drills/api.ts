@@ -1,7 +1,8 @@
 /** API contract for drills. Their progress, history and reports are in features/operations. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 import { PERIODS } from './model/drill-schedule.js';
 

@@ -1,10 +1,10 @@
 /** Keeps the drill schedule in the store, starts due drills on one node, and raises the alarms on every node. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { DRILLS, type Drill } from './drills.js';
 import {
   decideStanding,

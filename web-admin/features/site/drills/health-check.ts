@@ -1,4 +1,5 @@
 /** The health check: independent checks that change nothing and disturb no call. */
+import type { Store } from '#cluster/store/store.js';
 import type { Findings, Step, StepContext } from '#ops/runner/plan.js';
 import { assertHealthy, placeSelfTest, retryFor, type DrillSite } from './drill-site.js';
 import { drillErrors } from './errors.js';
@@ -30,6 +31,12 @@ async function checkCertificates(site: DrillSite): Promise<Findings> {
   );
   const all = [...cluster, ...nodes.flatMap(({ certificates }) => certificates)];
   return { certificates: all.length, firstExpiryWallMs: Math.min(...all.map((one) => one.expiresWallMs)) };
+}
+
+/** Returns the marker of `checkStore` as this node's replica has it. */
+export async function readMarker(store: Store): Promise<{ marker: string }> {
+  const [row] = await store.readReplica<{ marker: string }>(['SELECT marker FROM drill_marker']);
+  return row ?? { marker: '' };
 }
 
 /** Measures from the start of a write until the node's own replica returns it, which is an upper bound of the lag. */

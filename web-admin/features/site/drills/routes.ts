@@ -4,13 +4,14 @@ import { expiresWallMsOf } from '#cluster/pki/credentials.js';
 import { DRILLS_CONTRACT, type SiteStatus } from '#ops/drill/contract.js';
 import type { Params } from '#ops/runner/plan.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { describeKind, describeStep } from '../../platform/operations/model/describe-operation.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import type { DrillSite } from './drill-site.js';
 import { DRILLS, planOf, type Drill } from './drills.js';
 import { drillErrors } from './errors.js';
 import { DrillJob } from './drill-job.js';
+import { readMarker } from './health-check.js';
 
 /** Two of the polls that the panel makes while it has a listener. */
 const POLL_MS = 700;
@@ -124,10 +125,7 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
     },
     panelInstance: () => ({ instanceId }),
     clusterCertificate: async () => ({ expiresWallMs: expiresWallMsOf(await credentials()) }),
-    readMarker: async () => {
-      const [row] = await store.readReplica(['SELECT marker FROM drill_marker']);
-      return { marker: row === undefined ? '' : String(row['marker']) };
-    },
+    readMarker: () => readMarker(store),
   });
 }
 

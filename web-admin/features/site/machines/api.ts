@@ -1,16 +1,8 @@
 /** API contract for the page of one node, and for automatic failback. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  VIEWERS,
-  type Endpoint,
-} from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RESOURCES } from './model/forecast.js';
 
 const wallMs = Type.Number({ description: 'Unix time in milliseconds.' });

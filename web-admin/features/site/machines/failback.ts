@@ -2,17 +2,13 @@
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findFaults } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
+import { readFailbackMinutes, saveFailbackMinutes } from './failback-store.js';
 import { decideFailback, NO_FAILBACK } from './model/decide-failback.js';
 
 export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
   const { live, store, operations, peers, identity, settings, schedule, clock, log } = parts;
   const { node } = settings;
   let state = NO_FAILBACK;
-
-  const readMinutes = async (): Promise<number> => {
-    const [row] = await store.readReplica(['SELECT after_minutes FROM failback_setting']);
-    return Number(row?.['after_minutes'] ?? 0);
-  };
 
   const check = async (): Promise<void> => {
     const snapshot = live.siteSnapshot();
@@ -30,7 +26,7 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
       isReady: isHealthy && (isAddressHome || (await operations.findUnfinished()).length === 0),
       isAddressHome,
       wasTakenOver: snapshot.takeovers.find(({ homeNodeId }) => homeNodeId === node)?.isPlanned === false,
-      afterMinutes: isAddressHome ? 0 : await readMinutes().catch(() => 0),
+      afterMinutes: isAddressHome ? 0 : await readFailbackMinutes(store).catch(() => 0),
       nowMs: clock.monotonicMs(),
     });
     state = decided.state;
@@ -45,10 +41,9 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
   };
   schedule({ name: 'failback', cron: '*/5 * * * * *', run: check });
 
-  routes.add('GET /api/failback', async () => ({ afterMinutes: await readMinutes() }));
+  routes.add('GET /api/failback', async () => ({ afterMinutes: await readFailbackMinutes(store) }));
   routes.add('PUT /api/failback', async ({ body: { afterMinutes }, session }) => {
-    const save = 'INSERT OR REPLACE INTO failback_setting (id, after_minutes) VALUES (1, ?)';
-    await store.writeOnce([[save, afterMinutes]]);
+    await saveFailbackMinutes(store, afterMinutes);
     identity.audit(session.account.accountId, 'failbackChanged', settings.siteId, 'done', {
       afterMinutes: String(afterMinutes),
     });

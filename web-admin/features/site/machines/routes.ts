@@ -1,6 +1,6 @@
 /** Routes and scheduled tasks for the page of one node. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import type { DrillSite } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
 import { openDrillSite } from '../drills/routes.js';

@@ -1,9 +1,10 @@
 /** API contract for adding and replacing machines. A token is known only to the node that created it. */
 import Type, { type Static } from 'typebox';
+import { flag, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { INVITATION_KINDS } from '#cluster/contracts/membership.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, flag, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const HostView = Type.Object({
   id: Type.String(),

@@ -1,20 +1,12 @@
 /** API contract for the live site state and for node commands. */
 import Type from 'typebox';
+import { flag, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
-import { DirectoryView } from '#web-admin/site-state/directory.js';
+import { DirectoryView } from '#appliance/business/base/directory.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
 import { SiteSnapshotView } from '#web-admin/site-state/site-snapshot.js';
 import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
-import {
-  CONFIG_BYTES_MAX,
-  Done,
-  flag,
-  LIVE_VIEWERS,
-  opaqueObject,
-  strict,
-  text,
-  type Endpoint,
-} from '#web-admin/http/endpoint.js';
+import { CONFIG_BYTES_MAX, Done, LIVE_VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 
 export const SITE_API = {
   'GET /api/status': {

@@ -1,8 +1,9 @@
 /** API contract for DR promotion and failback. Both are started by approvals (auth/model/approval-actions.ts). */
 import Type, { type Static } from 'typebox';
+import { nullable, strict } from '#appliance/business/base/schemas.js';
 import { HELD_KINDS } from '#cluster/dr/held-work.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, nullable, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 
 const PrimaryNodeView = Type.Object({

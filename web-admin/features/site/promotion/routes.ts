@@ -14,9 +14,10 @@ import { failbackPlan } from '#ops/dr/failback-plan.js';
 import { fullSitePlan, type FullSiteServices } from '#ops/dr/full-site-plan.js';
 import { automaticPromotionPlan, promotionPlan } from '#ops/dr/promotion-plan.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#web-admin/auth/model/roles.js';
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { assertHealthy } from '../drills/drill-site.js';
 import type { PromotionView } from './api.js';
+import { countCdrs } from './count-cdrs.js';
 import { addHeldRoutes } from './held-routes.js';
 import { checkForwarded } from './check-forwarded.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
@@ -181,12 +182,7 @@ function servicesOf({ commands, peers, live, store, settings, clock }: RoutePart
       const counts = await Promise.all(nodes.map(({ nodeId }) => countOpened(nodeId)));
       return counts.reduce((sum, count) => sum + count, 0);
     },
-    countCdrs: async (sinceWallMs) => {
-      const sql = `SELECT COUNT(*) AS calls, COUNT(CASE WHEN end_reason IN ('siteLost', 'processDied') THEN 1 END) AS cut_off
-        FROM calls WHERE opened_wall_ms >= ?`;
-      const [row] = await store.readOnce([sql, sinceWallMs]);
-      return { all: Number(row?.['calls']), cutOff: Number(row?.['cut_off']) };
-    },
+    countCdrs: (sinceWallMs) => countCdrs(store, sinceWallMs),
     clock,
   };
 }

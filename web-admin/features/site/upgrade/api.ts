@@ -1,8 +1,9 @@
 /** API contract for rolling upgrades. An override is requested as an approval of the kind `upgradeOverride`. */
 import Type, { type Static } from 'typebox';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const UpgradeView = frozen(
   Type.Object({

@@ -1,9 +1,10 @@
 /** API contract for agents, seat assignments and the logged-in user's own seat. */
 import Type from 'typebox';
+import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { AgentSchema } from '#firmware-config/schema/telephony.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, flag, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
-import { AGENT_MANAGERS } from '#web-admin/auth/model/supervised.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { AGENT_MANAGERS } from '#appliance/business/base/model/supervised.js';
 
 const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
 

@@ -1,10 +1,10 @@
 /** Limits a supervisor's changes to the agents of the supervisor's own departments. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { isOperator, mayManageAgent } from '#web-admin/auth/model/supervised.js';
+import { isOperator, mayManageAgent } from '#appliance/business/base/model/supervised.js';
 
 interface AgentChange {
   readonly departments: readonly string[];

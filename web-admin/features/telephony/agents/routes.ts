@@ -1,9 +1,10 @@
 /** Routes for agents, seats and the logged-in user's own seat. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { findAgent, findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
+import { findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
 import type { Body } from '#web-admin/http/contract.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';

@@ -1,7 +1,8 @@
 /** API contract for CDRs and for commands on active calls. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { flag, frozen, nullable, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.js';
 
 const CALL_ROLES = [

@@ -1,4 +1,6 @@
 /** Routes for CDRs and for commands on active calls. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
@@ -8,9 +10,8 @@ import {
   type CallHistory,
   type Cdr,
 } from '#cluster/store/cdr/cdr-read-port.js';
-import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { handlersOf } from '#web-admin/site-state/model/own-seat.js';
 import { CSV_ROWS_MAX, exportCalls } from './calls-csv.js';
 import {
   findExternalNumber,
@@ -18,7 +19,6 @@ import {
   maskCdr,
   maskHistory,
   mayRevealPastCalls,
-  seesFullNumbers,
 } from '#web-admin/auth/model/mask-numbers.js';
 import { digitsToFind } from './number-search.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';

@@ -1,9 +1,10 @@
 /** API contract for conferences and call monitoring. The guests of a call are in the site snapshot. */
 import Type from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../calls/api.js';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 import { MONITOR_MODES } from './model/conference-rules.js';
 
 const Ringing = Type.Object({ guestId: Type.String() });

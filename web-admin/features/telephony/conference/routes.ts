@@ -1,10 +1,11 @@
 /** Routes for conferences and call monitoring. The node that has the call executes the commands. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent, findOwnSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
+import { findOwnSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
 import { sendCallCommand } from '../calls/routes.js';
 import { monitorErrors } from './errors.js';

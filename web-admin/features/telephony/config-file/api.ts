@@ -1,7 +1,8 @@
 /** API contract for the export and import of the site's configuration as one file. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { opaqueObject, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { opaqueObject, strict } from '#appliance/business/base/schemas.js';
+import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { Applied } from '../phones/api.js';
 
 /** A hospital with the maximum number of phones and agents needs about half of it. */

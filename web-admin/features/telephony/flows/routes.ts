@@ -1,38 +1,23 @@
 /** Routes for IVR flows. Call control validates and applies versions; the panel keeps the drafts. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Store } from '#cluster/store/store.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { audited, readConfig } from '../../platform/config-versions/routes.js';
-import type { FlowsDraft } from './api.js';
 import { countCalls } from './count-calls.js';
-
-function addDrafts(routes: RouteRegistry, store: Store): void {
-  routes.add('GET /api/flows/draft', async ({ session }) => {
-    const [row] = await store.readLatest<{ readonly json: string }>([
-      'SELECT json FROM flow_drafts WHERE account_id = ?',
-      session.account.accountId,
-    ]);
-    return { draft: row === undefined ? null : (JSON.parse(row.json) as FlowsDraft) };
-  });
-  routes.add('POST /api/flows/draft', async ({ body, session }) => {
-    await store.writeOnce([
-      [
-        'INSERT OR REPLACE INTO flow_drafts (account_id, json) VALUES (?, ?)',
-        session.account.accountId,
-        JSON.stringify(body),
-      ],
-    ]);
-    return { done: true };
-  });
-  routes.add('DELETE /api/flows/draft', async ({ session }) => {
-    await store.writeOnce([['DELETE FROM flow_drafts WHERE account_id = ?', session.account.accountId]]);
-    return { done: true };
-  });
-}
+import { deleteDraft, readDraft, saveDraft } from './draft-store.js';
 
 export function addFlowRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, clock, store } = parts;
-  addDrafts(routes, store);
+  routes.add('GET /api/flows/draft', async ({ session }) => ({
+    draft: await readDraft(store, session.account.accountId),
+  }));
+  routes.add('POST /api/flows/draft', async ({ body, session }) => {
+    await saveDraft(store, session.account.accountId, body);
+    return { done: true };
+  });
+  routes.add('DELETE /api/flows/draft', async ({ session }) => {
+    await deleteDraft(store, session.account.accountId);
+    return { done: true };
+  });
   routes.add('GET /api/flows', () =>
     readConfig(async () => {
       const [status, versions] = await Promise.all([

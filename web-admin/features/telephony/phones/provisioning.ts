@@ -9,7 +9,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { DeviceRequest } from './api.js';
 import { deviceErrors } from './errors.js';
 import { findMac, renderPhoneFile, type Phone } from './model/phone-files.js';
@@ -35,6 +35,9 @@ const END_APPROVALS = `UPDATE ${TABLE} SET approved_until_wall_ms = 0 WHERE mac 
 const FORGET_OTHER_ADDRESSES = `DELETE FROM ${TABLE} WHERE mac = ? AND address <> ? AND is_served = 1`;
 const PRUNE = `DELETE FROM ${TABLE} WHERE is_served = 0 AND approved_until_wall_ms < ? AND (seen_wall_ms < ? OR rowid NOT IN
   (SELECT rowid FROM ${TABLE} WHERE is_served = 0 ORDER BY seen_wall_ms DESC LIMIT ${String(WAITING_MAX)}))`;
+const LIST = `SELECT mac, address, user_agent AS userAgent, seen_wall_ms AS seenWallMs,
+    CASE WHEN is_served = 1 THEN 'provisioned' WHEN approved_until_wall_ms > ? THEN 'approved' ELSE 'waiting' END AS state
+  FROM ${TABLE} ORDER BY seen_wall_ms DESC`;
 const IS_APPROVED = `SELECT 1 FROM ${TABLE}
   WHERE mac = ? AND address = ? AND approved_key = ? AND approved_until_wall_ms > ?`;
 
@@ -47,7 +50,7 @@ function isProvisioned(phone: PhoneSecrets): phone is Phone {
   return [phone.mac, phone.vendor, phone.password, phone.provisioningKey].every((one) => one !== undefined);
 }
 
-class Provisioning {
+export class Provisioning {
   readonly #parts: RouteParts;
   /** The requests of the current second. */
   #counted = { second: 0, all: 0, notes: 0, byAddress: new Map<string, number>() };
@@ -94,6 +97,34 @@ class Provisioning {
       await this.#write([note(1), [FORGET_OTHER_ADDRESSES, mac, address], ...ended]);
     }
     return reply.type(`${file.type}; charset=utf-8`).send(file.content);
+  }
+
+  /**
+   * Lets the device at this address fetch the phone's files without its key, for a limited time.
+   * @returns The phone's MAC address.
+   */
+  async approve(id: string, address: string): Promise<string> {
+    const { commands, store, seals, clock } = this.#parts;
+    const phone = await commands.ask('calls', 'phoneSecrets', { id });
+    if (!isProvisioned(phone)) throw deviceErrors.DEVICE_NOT_PROVISIONED({ extension: phone.extension });
+    const { mac } = phone;
+    const nowMs = Math.floor(clock.wallMs());
+    await seals.put('phone_approvals', {
+      mac,
+      address,
+      key_id: keyIdOf(phone),
+      until_wall_ms: nowMs + APPROVAL_MS,
+    });
+    await store.writeOnce([
+      [END_APPROVALS, mac],
+      [APPROVE, mac, address, nowMs, keyIdOf(phone), nowMs + APPROVAL_MS],
+    ]);
+    return mac;
+  }
+
+  async listRequests(): Promise<DeviceRequest[]> {
+    const { store, clock } = this.#parts;
+    return [...(await store.readLatest<DeviceRequest>([LIST, clock.wallMs()]))];
   }
 
   #count(address: string): void {
@@ -158,47 +189,4 @@ class Provisioning {
       log.warn({ err: error }, 'cannot record a provisioning request');
     });
   }
-}
-
-export function addProvisioningRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, store, seals, clock } = parts;
-  const provisioning = new Provisioning(parts);
-  routes.add('GET /provision/:file', ({ params, request, reply }) =>
-    provisioning.serve(request, reply, params.file),
-  );
-  routes.add('GET /provision/:key/:file', ({ params, request, reply }) =>
-    provisioning.serve(request, reply, params.file, params.key),
-  );
-  routes.add('POST /api/phones/:id/approve', async ({ params: { id }, body: { address }, session }) => {
-    const phone = await commands.ask('calls', 'phoneSecrets', { id });
-    if (!isProvisioned(phone)) throw deviceErrors.DEVICE_NOT_PROVISIONED({ extension: phone.extension });
-    const { mac } = phone;
-    const nowMs = Math.floor(clock.wallMs());
-    await seals.put('phone_approvals', {
-      mac,
-      address,
-      key_id: keyIdOf(phone),
-      until_wall_ms: nowMs + APPROVAL_MS,
-    });
-    await store.writeOnce([
-      [END_APPROVALS, mac],
-      [APPROVE, mac, address, nowMs, keyIdOf(phone), nowMs + APPROVAL_MS],
-    ]);
-    identity.audit(session.account.accountId, 'phoneApproved', id, 'done', { mac, deviceAddress: address });
-    return { done: true };
-  });
-  routes.add('GET /api/provisioning/requests', async () => {
-    const query: Statement = [`SELECT * FROM ${TABLE} ORDER BY seen_wall_ms DESC`];
-    const rows = await store.readLatest(query);
-    return rows.map((row): DeviceRequest => {
-      const isApproved = Number(row['approved_until_wall_ms']) > clock.wallMs();
-      return {
-        mac: String(row['mac']),
-        address: String(row['address']),
-        userAgent: String(row['user_agent']),
-        seenWallMs: Number(row['seen_wall_ms']),
-        state: row['is_served'] === 1 ? 'provisioned' : isApproved ? 'approved' : 'waiting',
-      };
-    });
-  });
 }

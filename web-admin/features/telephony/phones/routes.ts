@@ -10,8 +10,8 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import type { Answers, Applied, Credentials } from './api.js';
 import { deviceErrors } from './errors.js';
 import { provisioningPathOf } from './model/phone-files.js';
-import { addProvisioningRoutes } from './provisioning.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
+import { addProvisioningRoutes } from './provisioning-routes.js';
 import { askNode, callNodesOf, followMediaNetworks, rollOut } from './rollout.js';
 
 type Changed = Applied & { readonly phones: readonly Credentials[] };

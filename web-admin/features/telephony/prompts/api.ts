@@ -1,7 +1,8 @@
 /** API contract for audio prompts: the built-in ones, and those that the hospital types or uploads. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, nullable, strict, text, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SPOKEN_LANGUAGES, TEXT_LENGTH_MAX } from './model/custom-prompt.js';
 
 export const PromptView = Type.Object({

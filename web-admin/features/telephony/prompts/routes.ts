@@ -1,10 +1,10 @@
 /** Routes for prompts and custom recordings. */
-import { requestErrors } from '#cluster/base/request-errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { findSpokenLanguage, isCustomPrompt } from './model/custom-prompt.js';
 
 function badText(problem: string, fix: string): Error {
-  return requestErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'text', problem, fix }] });
+  return badField('text', problem, fix);
 }
 
 const nothingToSay = (): Error =>

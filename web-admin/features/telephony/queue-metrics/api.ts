@@ -1,15 +1,8 @@
 /** API contract for today's queue metrics. model/queue-metrics.ts defines them. */
 import Type, { type Static } from 'typebox';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  frozen,
-  LIVE_VIEWERS,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, LIVE_VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const count = (description: string) => Type.Integer({ description });
 

@@ -1,9 +1,9 @@
 /** Routes for today's queue metrics and the service level targets. */
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { DepartmentSetting } from '#cluster/store/department-settings.js';
-import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import { sumCounts, type ServiceTarget } from './model/queue-metrics.js';
 import { Today } from './today.js';
 

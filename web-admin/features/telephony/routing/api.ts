@@ -1,8 +1,9 @@
 /** API contract for the versioned routing configuration. */
 import Type, { type Static } from 'typebox';
+import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
 import { RoutingConfigSchema } from '#firmware-config/schema/routing.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
-import { CONFIG_BYTES_MAX, frozen, nullable, strict, type Endpoint } from '#web-admin/http/endpoint.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';
 
 /** A routing configuration. Call control validates its content and reports the path and fix of each problem. */

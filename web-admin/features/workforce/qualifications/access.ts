@@ -1,11 +1,12 @@
 /** Decides whose qualifications an account may see, and guards changes that would stop calls. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { listBarredQueues, type Qualifications, type Queue } from '#cluster/qualifications/eligibility.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findAgent } from '#web-admin/site-state/model/own-seat.js';
-import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
+import { findSeatOf } from '#web-admin/site-state/model/own-seat.js';
 import { qualificationErrors } from './errors.js';
 import { readFacts } from './qualification-store.js';
 

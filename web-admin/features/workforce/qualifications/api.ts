@@ -1,5 +1,6 @@
 /** API contract of licences and training. */
 import Type, { type Static } from 'typebox';
+import { filled, flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   GAP_REASONS,
   LICENCE_SCOPES,
@@ -7,19 +8,10 @@ import {
   OVERRIDE_HOURS_MAX,
   REGISTRY_RESULTS,
 } from '#firmware-config/schema/qualifications.js';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  filled,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-} from '#web-admin/http/endpoint.js';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
-import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-types.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
+import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
 import { DATE_FIX, FILE_FIX } from './model/fixes-zh.js';
 import { POLICY_EDITORS, QUALIFICATION_READERS, VERIFIERS } from './model/roles.js';
 

@@ -1,4 +1,5 @@
 /** Routes for courses, quizzes and completion records. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -8,7 +9,6 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { QUIZ_ATTEMPTS_PER_DAY } from '#firmware-config/schema/qualifications.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent } from '#web-admin/site-state/model/own-seat.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';
 import type { CourseView } from './api.js';
 import { qualificationErrors } from './errors.js';

@@ -1,4 +1,5 @@
 /** Routes for licences. Audit entries name the agent and the licence's ID, never its number. */
+import { openAttachment, readAttachments, ticketErrors } from '#appliance/business/patients/tickets/index.js';
 import { endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
@@ -8,9 +9,8 @@ import type { LicenceState } from '#firmware-config/schema/qualifications.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { openAttachment, readAttachments } from '../../patients/tickets/attachment-routes.js';
-import { ticketErrors } from '../../patients/tickets/errors.js';
-import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-types.js';
+import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
+import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
 import { getAgent, listVisibleAgents, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
 import { qualificationErrors } from './errors.js';
@@ -134,9 +134,9 @@ export function addLicenceRoutes(routes: RouteRegistry, parts: RouteParts): void
     'GET /api/licences/:licenceId/file',
     async ({ params: { licenceId }, session: { account }, reply }) => {
       const { licence } = await getLicence(parts, account, licenceId);
-      const [attachment] = await readAttachments(parts, fileOwnerOf(licenceId));
+      const [attachment] = await readAttachments(parts.context, fileOwnerOf(licenceId));
       if (attachment === undefined) throw ticketErrors.TICKET_ATTACHMENT_UNAVAILABLE();
-      const file = await openAttachment(parts, attachment);
+      const file = await openAttachment(new AttachmentFiles(parts), attachment);
       identity.audit(account.accountId, 'licenceViewed', licence.agent_id, 'done', { licence: licenceId });
       return reply
         .type(detailsOf(parts, licence).fileType)

@@ -1,4 +1,5 @@
 /** Reads and writes the tables of licences and training. */
+import { storeAttachment } from '#appliance/business/patients/tickets/index.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -11,7 +12,7 @@ import { readQualifications } from '#cluster/qualifications/read-qualifications.
 import type { Statement } from '#cluster/store/store-port.js';
 import type { LicenceScope, LicenceState, RegistryResult } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { storeAttachment } from '../../patients/tickets/attachment-routes.js';
+import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
 import type { CertificateType } from './certificate-file.js';
 
 export interface LicenceRow {
@@ -130,7 +131,13 @@ export async function prepareLicence(parts: RouteParts, licence: NewLicence): Pr
     licence;
   const sealed = parts.dataKey.encrypt('licences.sealed', JSON.stringify({ number, mobile, fileType }));
   const name = `licence-${agentId}.${fileType.replace(/.*\//, '')}`;
-  const { add } = await storeAttachment(parts, fileOwnerOf(licenceId), uploadedBy, name, licence.file);
+  const { add } = await storeAttachment(
+    parts.context,
+    new AttachmentFiles(parts),
+    fileOwnerOf(licenceId),
+    uploadedBy,
+    { name, content: licence.file },
+  );
   const unverified = "agent_id = ?2 AND scope = ?3 AND licence_id <> ?4 AND state IN ('pending', 'rejected')";
   const insert = `INSERT INTO licences (uploaded_wall_ms, changed_wall_ms, state, licence_id, agent_id, scope, expires_on,
     expires_wall_ms, uploaded_by, sealed) VALUES (?1, ?1, 'pending', ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT DO NOTHING`;

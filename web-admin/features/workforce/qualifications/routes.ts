@@ -6,7 +6,7 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
 import { decideEligibility, type Queue } from '#cluster/qualifications/eligibility.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { checkImpact, getAgent, refuseSelfApproval } from './access.js';

@@ -2,6 +2,7 @@
  * The scheduled work: starting the transition period, expiry notices and registry checks. It runs in the panel because
  * each step is audited. Every panel derives the same alarms from the store, so each is alerted once.
  */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { dayOf, daysLeftUntil, endOfDay, localTimeOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
@@ -9,7 +10,6 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { decideEligibility, type Qualifications } from '#cluster/qualifications/eligibility.js';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
 import { listAgents } from './access.js';
 import {
   findRecheck,

@@ -1,16 +1,8 @@
 /** API contract for quality reviews. The recordings feature grants access to the calls and plays them. */
 import Type, { type Static } from 'typebox';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 import { RATINGS, REVIEW_READERS } from './model/review-form.js';
 
 const wallMs = Type.Integer({

@@ -1,12 +1,12 @@
 /** Routes for quality reviews: the forms, sampling, scoring and the results. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent } from '#web-admin/site-state/model/own-seat.js';
 import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { requestsFor, stateOf } from '../../recording/recordings/model/access-request.js';
 import type { ReviewSummary } from './api.js';

@@ -1,15 +1,8 @@
 /** API contract for reports, their exports and their schedules. */
 import Type, { type Static, type TNumber, type TObject } from 'typebox';
-import {
-  Done,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
-import { DEPARTMENT_FIX } from '#web-admin/http/check-department.js';
+import { DEPARTMENT_FIX } from '#appliance/business/base/model/actor.js';
+import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { COUNT_NAMES, MEASURES, WAIT_CLASSES } from './model/measures.js';
 import { AGENT_TIMES, type Figures } from './model/metrics.js';
 import { REPORT_READERS } from './model/roles.js';

@@ -1,9 +1,9 @@
 /** Checks a report's filter, and turns it and the account's departments into an SQL condition. */
+import { checkDepartment } from '#appliance/business/base/model/actor.js';
 import { addDays, isDay } from '#cluster/base/calendar.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { CallerScope } from '#web-admin/auth/model/roles.js';
-import { checkDepartment } from '#web-admin/http/check-department.js';
+import type { CallerScope } from '#appliance/business/base/model/roles.js';
 import { DAY_FIX, type Filter } from './api.js';
 
 const DAYS_MAX = 366;

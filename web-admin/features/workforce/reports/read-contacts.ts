@@ -1,11 +1,11 @@
 /** Lists the segments behind a figure, newest first, from the local replica. */
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { CURSOR_FIX, type Contact, type Drill } from './api.js';
 import { allOf, conditionsOf, equals } from './filter.js';

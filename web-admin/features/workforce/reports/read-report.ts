@@ -1,6 +1,6 @@
 /** Reads a report from the roll-ups in the local replica, so it needs no leader and blocks no write. */
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { isInScope, type CallerScope } from '#web-admin/auth/model/roles.js';
+import { isInScope, type CallerScope } from '#appliance/business/base/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { Filter, Report } from './api.js';
 import { allOf, conditionsOf, equals } from './filter.js';

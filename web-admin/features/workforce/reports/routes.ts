@@ -1,11 +1,10 @@
 /** Routes and scheduled tasks of the reports. */
 import type { FastifyReply } from 'fastify';
 import { Readable } from 'node:stream';
+import { checkDepartment, seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { seesFullNumbers } from '#web-admin/auth/model/mask-numbers.js';
-import { callerScopeOf } from '#web-admin/auth/model/roles.js';
-import { checkDepartment } from '#web-admin/http/check-department.js';
+import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { MAIL_SERVER_FIX, type Filter, type Format, type Report, type Schedule } from './api.js';
 import { ensureDemoHistory } from './demo-history.js';

@@ -7,7 +7,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { claimDue } from '#cluster/jobs/claim.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.js';
+import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { sendMessage } from '../../platform/alerts/send-message.js';
 import type { Schedule, ScheduleInput, SendProblem } from './api.js';

@@ -1,16 +1,8 @@
 /** API contract for forecasts, rosters and routing suggestions. Lists of slots have 336 half hours, from Monday 00:00. */
 import Type, { type Static } from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import {
-  Done,
-  flag,
-  frozen,
-  nullable,
-  strict,
-  text,
-  type Endpoint,
-  type Frozen,
-} from '#web-admin/http/endpoint.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { PLANNERS, RULE_EDITORS } from './model/roles.js';
 import { VIOLATIONS } from './model/shifts.js';
 import { SUGGESTION_KINDS } from './model/suggestions.js';

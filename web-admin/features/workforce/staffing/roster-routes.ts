@@ -1,11 +1,11 @@
 /** Routes for rosters, availability, rest rules and adherence. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { addDays, instantOf, periodOf, weekdayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { mayManageAgent, maySee } from '#web-admin/auth/model/supervised.js';
+import { mayManageAgent, maySee } from '#appliance/business/base/model/supervised.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent } from '#web-admin/site-state/model/own-seat.js';
 import { DATE_FIX, MONDAY_FIX, type AdherenceView } from './api.js';
 import { staffingErrors } from './errors.js';
 import type { Forecasts } from './forecasts.js';

@@ -2,7 +2,7 @@
 import { addDays } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { maySee } from '#web-admin/auth/model/supervised.js';
+import { maySee } from '#appliance/business/base/model/supervised.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { addDemoRosters } from './demo-rosters.js';
 import { Forecasts } from './forecasts.js';

@@ -1,8 +1,9 @@
 /** API contract of the supervisor console and of agents' requests for help. */
 import Type from 'typebox';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
-import { Done, strict, text, type Endpoint } from '#web-admin/http/endpoint.js';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 
 const agentParams = Type.Object({ agentId: text(16, 'Enter an agent number.') }, strict);
 

@@ -1,9 +1,10 @@
 /** Routes of the supervisor console and of agents' requests for help. */
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
-import { findSeatOf, supervises } from '#web-admin/auth/model/supervised.js';
+import { findOwnSeat, findSeatOf } from '#web-admin/site-state/model/own-seat.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 
 /** The feature-code command for each state, and its outcome on success. */
 const COMMANDS = {

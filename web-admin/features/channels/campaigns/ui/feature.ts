@@ -1,6 +1,6 @@
 import { CalendarOutlined, NotificationOutlined, OrderedListOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';

@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { Badge, Card, Flex, QRCode, Row, Space, Statistic, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ChatSettings } from '#firmware-config/schema/chat.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { IntegerField, SelectField, SwitchField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { PageForm } from '#web-admin/ui/form-frame.tsx';

@@ -1,13 +1,13 @@
 /** The supervised agents' conversations, and their limits. */
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { IntegerField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { InboxAgent } from '../api.ts';

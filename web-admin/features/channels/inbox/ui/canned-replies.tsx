@@ -2,6 +2,7 @@
 import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
@@ -10,7 +11,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CannedReply, CannedSet } from '../api.ts';
 import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX } from '../model/limits.ts';

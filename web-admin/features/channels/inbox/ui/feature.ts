@@ -1,6 +1,6 @@
 import { InteractionOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.ts';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 

@@ -1,5 +1,5 @@
 /** Who may do what with SMS. Operators change the settings. */
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** These see states and masked numbers. */
 export const SMS_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'complianceOfficer', 'auditor'] as const;

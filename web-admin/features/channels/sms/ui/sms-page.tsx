@@ -1,7 +1,7 @@
 /** Page for SMS: the state of the gateway, the messages, the opt-outs and the settings. */
 import { Alert, Badge, Card, Flex, Space, Statistic, Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';

@@ -1,5 +1,5 @@
 /** Who may do what with surveys. Operators change the settings. */
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** These see the settings and the list of the data that leaves the hospital. */
 export const SURVEY_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'complianceOfficer', 'auditor'] as const;

@@ -4,7 +4,7 @@ import type { FormInstance } from 'antd';
 import type { ReactNode } from 'react';
 import type { SurveySettingsView } from '#cluster/contracts/surveys.ts';
 import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';

@@ -6,7 +6,7 @@ import { LogoutOutlined, ShrinkOutlined } from '@ant-design/icons';
 import { Button, Popconfirm } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import { isWallBoard } from '#web-admin/auth/model/roles.ts';
+import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { decideWallQueues } from '#web-admin/site-state/model/decide-wall-queues.ts';
 import type { SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { useNow, useTimeOfDay } from '#web-admin/ui/clock.ts';

@@ -9,7 +9,7 @@ import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import type { SettingsResponse } from '../api.ts';
 import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';

@@ -1,7 +1,7 @@
 /** The settings page: call-handling settings, the user's own account, and the site's fixed setup. */
 import { Card, Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';

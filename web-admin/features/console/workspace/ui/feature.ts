@@ -1,7 +1,7 @@
 import { AudioOutlined } from '@ant-design/icons';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
-import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { hasRole } from '#web-admin/ui/site-context.ts';
 

@@ -1,17 +1,17 @@
 /** The caller's history: the other notes of this call, and the earlier contacts of the patient or, without one, of the number. */
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { ContactView, NoteView } from '#appliance/business/patients/screen-pop/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { EarlierTranscript } from '../../../channels/inbox/ui/transcript.tsx';
+import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import { useContact, type Contact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
-import { EarlierTranscript } from '../../../channels/inbox/ui/transcript.tsx';
-import type { ContactView, NoteView } from '../../../patients/screen-pop/api.ts';
-import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 
 /** How often the history is read again after an error, or while a note waits for the HIS. */
 const POLL_MS = 5000;

@@ -1,7 +1,8 @@
 /** The agent workspace. This file is only the layout: each panel reads what it needs through use-contact.ts. */
 import { Empty, Skeleton } from 'antd';
 import { useEffect, type ReactNode } from 'react';
-import { findAgent, findOwnSeat } from '#web-admin/site-state/model/own-seat.ts';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
+import { findOwnSeat } from '#web-admin/site-state/model/own-seat.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';

@@ -1,6 +1,6 @@
 import { EyeOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { AUDIT_READERS } from '#web-admin/auth/model/roles.ts';
+import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 

@@ -1,4 +1,4 @@
 /** Who may rotate the site's keys. Pure. */
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const ROTATION_ROLES = [...OPERATOR_ROLES, 'securityAdministrator'] as const;

@@ -1,6 +1,7 @@
 /** The button on the patient card that lists the patient's consent forms, sends one, and records a withdrawal. */
 import { App, Divider } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { ConsentDraft } from '#appliance/business/patients/consents/schemas.ts';
 import { STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,7 +12,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
-import type { ConsentDraft, ConsentRow } from '../api.ts';
+import type { ConsentRow } from '../api.ts';
 import { DraftFields, ReasonDialog, StateTag } from './common.tsx';
 
 interface CallProps {

@@ -14,7 +14,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentStatus } from '../api.ts';
-import { CONSENT_OFFICERS } from '../model/roles.ts';
+import { CONSENT_OFFICERS } from '#appliance/business/patients/consents/model/roles.ts';
 import { ReasonDialog, StateTag } from './common.tsx';
 
 const REFRESH_MS = 5000;

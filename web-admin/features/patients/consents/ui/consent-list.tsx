@@ -14,7 +14,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentRow } from '../api.ts';
-import { CONSENT_SENDERS } from '../model/roles.ts';
+import { CONSENT_SENDERS } from '#appliance/business/patients/consents/model/roles.ts';
 import { DraftFields, StateTag } from './common.tsx';
 
 const REFRESH_MS = 10_000;

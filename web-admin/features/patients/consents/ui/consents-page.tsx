@@ -5,7 +5,11 @@ import { useLocation } from 'wouter';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { CONSENT_USERS, CONSENT_VIEWERS, SIGNING_VIEWERS } from '../model/roles.ts';
+import {
+  CONSENT_USERS,
+  CONSENT_VIEWERS,
+  SIGNING_VIEWERS,
+} from '#appliance/business/patients/consents/model/roles.ts';
 import { ConsentDetail } from './consent-detail.tsx';
 import { ConsentList } from './consent-list.tsx';
 import { SigningSettings } from './signing-settings.tsx';

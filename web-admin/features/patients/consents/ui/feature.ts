@@ -2,7 +2,7 @@ import { SignatureOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { CONSENT_VIEWERS } from '../model/roles.ts';
+import { CONSENT_VIEWERS } from '#appliance/business/patients/consents/model/roles.ts';
 
 export const consents: UiFeature = {
   messages,

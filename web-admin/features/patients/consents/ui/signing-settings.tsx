@@ -4,7 +4,7 @@ import { App, Button, Col, Form, Input, InputNumber, Row, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { SIGNING_PROVIDERS, SIGNING_SECRETS } from '#firmware-config/schema/consent-types.ts';
 import type { ConsentSettings } from '#firmware-config/schema/consents.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -2,6 +2,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Button, Col, Form, Row, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { CONSENT_OFFICERS } from '#appliance/business/patients/consents/model/roles.ts';
+import type { ConsentTemplate, TemplateChange } from '#appliance/business/patients/consents/schemas.ts';
 import { CONSENT_KINDS } from '#firmware-config/schema/consent-types.ts';
 import type { ConsentText } from '#firmware-config/schema/consents.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -14,8 +16,6 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ConsentTemplate, TemplateChange } from '../api.ts';
-import { CONSENT_OFFICERS } from '../model/roles.ts';
 import { SAMPLE_TEMPLATES } from '../model/sample-templates.ts';
 import { TEMPLATES_KEY, useTemplates } from './common.tsx';
 

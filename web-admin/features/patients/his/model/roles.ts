@@ -1,5 +1,5 @@
 /** Who may do what with HIS interfaces. Operators configure them and decide about dead letters. */
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const INTERFACE_VIEWERS = [
   ...OPERATOR_ROLES,

@@ -1,7 +1,7 @@
 /** Page for the interfaces to hospital systems, their outbox and their message log. */
 import { Badge, Tabs } from 'antd';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';

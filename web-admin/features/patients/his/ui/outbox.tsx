@@ -1,8 +1,8 @@
 /** Lists the writes that have not reached the HIS, and lets an operator replay or discard them. */
 import { Badge, Space } from 'antd';
 import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { OutboxEntry } from '#cluster/contracts/business.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

@@ -1,6 +1,12 @@
 /** One version of an article, with the editors' actions and the other versions. */
 import { Alert, App, Button, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
+import {
+  findApprovalObstacle,
+  TRANSITIONS,
+  type ArticleAction,
+} from '#appliance/business/patients/knowledge/model/articles.ts';
+import type { ArticleView } from '#appliance/business/patients/knowledge/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,8 +17,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { ArticleView } from '../api.ts';
-import { findApprovalObstacle, TRANSITIONS, type ArticleAction } from '../model/articles.ts';
 import { ArticleText, ArticleTags, StateTag } from './article-parts.tsx';
 
 interface Handlers {

@@ -1,6 +1,8 @@
 /** The form for a new article or version. */
 import { AutoComplete, Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { ARTICLE_LIMITS } from '#appliance/business/patients/knowledge/model/articles.ts';
+import type { ArticleContent, ArticleView } from '#appliance/business/patients/knowledge/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
@@ -10,8 +12,6 @@ import { PageHead } from '#web-admin/ui/layout.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import type { ArticleContent, ArticleView } from '../api.ts';
-import { ARTICLE_LIMITS } from '../model/articles.ts';
 import { ArticleText } from './article-parts.tsx';
 import { RichText } from './rich-text.tsx';
 

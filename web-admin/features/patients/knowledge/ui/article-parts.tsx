@@ -1,9 +1,9 @@
 /** Parts of an article that the workspace and the library both show. */
 import { Tag } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import type { VersionView } from '#appliance/business/patients/knowledge/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import type { VersionView } from '../api.ts';
-import type { ArticleState } from '../model/articles.ts';
+import type { ArticleState } from '#appliance/business/patients/knowledge/model/articles.ts';
 import './knowledge.css';
 
 const TYPING_PAUSE_MS = 150;

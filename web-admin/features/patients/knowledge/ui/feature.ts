@@ -2,7 +2,7 @@ import { ReadOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { ARTICLE_READERS } from '../model/articles.ts';
+import { ARTICLE_READERS } from '#appliance/business/patients/knowledge/model/articles.ts';
 
 export const knowledge: UiFeature = {
   messages,

@@ -7,7 +7,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
-import { ARTICLE_LIMITS } from '../model/articles.ts';
+import { ARTICLE_LIMITS } from '#appliance/business/patients/knowledge/model/articles.ts';
 
 export function ImportDialog({
   categories,

@@ -3,14 +3,19 @@ import { keepPreviousData, useQueryClient } from '@tanstack/react-query';
 import { Button, Empty, Input, Pagination, Segmented, Select } from 'antd';
 import { lazy, useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import {
+  ARTICLE_LIMITS,
+  isEditor,
+  LISTS,
+  type ArticleList,
+} from '#appliance/business/patients/knowledge/model/articles.ts';
+import type { ArticleView, SearchRequest } from '#appliance/business/patients/knowledge/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import type { ArticleView, SearchRequest } from '../api.ts';
-import { ARTICLE_LIMITS, isEditor, LISTS, type ArticleList } from '../model/articles.ts';
 import { ArticleDetail } from './article-detail.tsx';
 import type { Edit } from './article-editor.tsx';
 import { ArticleTags, StateTag, useSettled } from './article-parts.tsx';

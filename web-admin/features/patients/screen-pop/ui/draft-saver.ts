@@ -1,7 +1,7 @@
 /** Holds an agent's open notes, and saves each change until a node has confirmed it. */
+import type { NoteDraft } from '#appliance/business/patients/screen-pop/schemas.ts';
 import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
 import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import type { NoteDraft } from '../api.ts';
 
 export interface Draft extends NoteDraft {
   /** False once the agent has sent, kept or discarded the note. */

@@ -1,4 +1,5 @@
 /** The workspace's notes: saved as the agent types, and sent to the HIS on request. */
+import './screen-pop.css';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { App, Input } from 'antd';
 import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
@@ -9,11 +10,10 @@ import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { useContact } from './use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import type { PopView } from '../api.ts';
 import { getDraftSaver, type Draft } from './draft-saver.ts';
-import './screen-pop.css';
+import { useContact } from './use-contact.ts';
 
 const LOAD_RETRY_MS = 5000;
 

@@ -1,5 +1,5 @@
 import type { Role } from '#firmware-config/schema/roles.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** Roles that see the Speech page. It shows counts and configured phrases, but no caller or call. */
 export const SPEECH_VIEWERS = [...OPERATOR_ROLES, 'supervisor', 'auditor'] as const satisfies readonly Role[];

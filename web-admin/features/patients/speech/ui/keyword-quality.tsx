@@ -2,12 +2,12 @@
 import { keepPreviousData } from '@tanstack/react-query';
 import { Card, Segmented, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { KeywordQuality } from '#appliance/business/patients/speech/schemas.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { KeywordQuality } from '../api.ts';
 
 type Figures = KeywordQuality['total'];
 

@@ -2,7 +2,7 @@ import { ProfileOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { TICKET_READERS } from '../model/ticket-rules.ts';
+import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 
 export const tickets: UiFeature = {
   messages,

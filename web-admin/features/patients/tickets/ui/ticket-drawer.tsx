@@ -1,8 +1,10 @@
 /** One ticket, with the actions that take it from open to closed. */
 import { Button, Drawer, Input } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import { TEXT_LENGTH_MAX } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import type { TicketChange, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { isMasked } from '#cluster/base/masks.ts';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -12,13 +14,11 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { TicketChange, TicketView } from '../api.ts';
-import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { CallButton } from './call-button.tsx';
+import { PlayMessage } from './play-message.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
 import { Attachments, History } from './ticket-history.tsx';
 import { Due, minuteText, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
-import { PlayMessage } from './play-message.tsx';
 
 interface TicketProps {
   readonly ticket: TicketView;

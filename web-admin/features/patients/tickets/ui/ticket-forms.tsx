@@ -1,6 +1,11 @@
 /** The dialogs that open, edit and close a ticket. */
 import { App, Form, Input, type FormInstance } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import {
+  SUBJECT_LENGTH_MAX,
+  TEXT_LENGTH_MAX,
+} from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import type { TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { TICKET_PRIORITIES, TICKET_TYPES } from '#firmware-config/schema/tickets.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { Field, RadioField, SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
@@ -12,8 +17,6 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { TicketView } from '../api.ts';
-import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { useReloadTickets, useTicketSettings } from './ticket-parts.tsx';
 
 const FIELDS = ['subject', 'description', 'type', 'priority', 'department', 'assignee', 'phone'] as const;

@@ -2,6 +2,12 @@
 import { DeleteOutlined, PaperClipOutlined } from '@ant-design/icons';
 import { App, Button, Popconfirm, Timeline } from 'antd';
 import { useRef, type ReactNode } from 'react';
+import {
+  ATTACHMENT_BYTES_MAX,
+  ATTACHMENT_EXTENSIONS,
+  SIZE_FIX,
+} from '#appliance/business/patients/tickets/model/attachment-types.ts';
+import type { TicketEvent, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -9,8 +15,6 @@ import { codeText, fixText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { TicketEvent, TicketView } from '../api.ts';
-import { ATTACHMENT_BYTES_MAX, ATTACHMENT_EXTENSIONS, SIZE_FIX } from '../model/attachment-types.ts';
 import { minuteText, useReloadTickets } from './ticket-parts.tsx';
 
 const VALUE_TEXTS: Readonly<Record<string, string>> = {

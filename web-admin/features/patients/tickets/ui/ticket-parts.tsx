@@ -1,15 +1,15 @@
 /** What the ticket views share: labels, tags and queries. */
+import './tickets.css';
 import { keepPreviousData, useQueryClient } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { findDueWallMs } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import type { TicketFilter, TicketSummary } from '#appliance/business/patients/tickets/schemas.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { TicketFilter, TicketSummary } from '../api.ts';
-import { findDueWallMs } from '../model/ticket-rules.ts';
-import './tickets.css';
 
 interface TicketProps {
   readonly ticket: TicketSummary;

@@ -2,13 +2,15 @@
 import { Button, Checkbox, Empty, Input, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation, useRoute } from 'wouter';
+import { AGENT_ROLES, callerScopeOf, isInScope } from '#appliance/business/base/model/roles.ts';
+import { SLA_EDITORS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import type { TicketFilter, TicketSummary } from '#appliance/business/patients/tickets/schemas.ts';
 import {
   TICKET_PRIORITIES,
   TICKET_STATUSES,
   TICKET_TYPES,
   type TicketStatus,
 } from '#firmware-config/schema/tickets.ts';
-import { AGENT_ROLES, callerScopeOf, isInScope } from '#web-admin/auth/model/roles.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -17,8 +19,6 @@ import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { TicketFilter, TicketSummary } from '../api.ts';
-import { SLA_EDITORS } from '../model/ticket-rules.ts';
 import { SlaDialog } from './sla-dialog.tsx';
 import { TicketDrawer } from './ticket-drawer.tsx';
 import { NewTicket } from './ticket-forms.tsx';

@@ -1,5 +1,5 @@
 import type { Role } from '#firmware-config/schema/roles.js';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** Roles that see the lists of messages and missed calls. */
 export const VOICEMAIL_VIEWERS = [...AGENT_ROLES, 'complianceOfficer'] as const satisfies readonly Role[];

@@ -2,7 +2,7 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Grant, GrantApproval, VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { KINDS } from '../../../recording/recordings/model/access-request.js';
 
 const LIFETIME_MS = 365 * DAY_MS;

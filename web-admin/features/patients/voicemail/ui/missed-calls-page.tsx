@@ -1,7 +1,8 @@
 /** The callback list: callers who did not reach an agent, and whom the hospital has not spoken to since. */
 import { Empty } from 'antd';
 import type { ReactNode } from 'react';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
@@ -14,7 +15,6 @@ import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { CallButton } from '../../tickets/ui/call-button.tsx';
-import type { MissedCall } from '../api.ts';
 
 const REFRESH_MS = 15_000;
 

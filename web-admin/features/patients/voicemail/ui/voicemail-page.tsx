@@ -1,7 +1,10 @@
 /** Page that lists the messages of the user's departments. */
 import { Empty, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { VoicemailView } from '#appliance/business/patients/voicemail/schemas.ts';
+import { voicemailTicketId } from '#firmware-config/schema/tickets.ts';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -14,12 +17,9 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
-import { voicemailTicketId } from '#firmware-config/schema/tickets.ts';
-import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
-import type { VoicemailView } from '../api.ts';
+import { PlayMessage } from '../../tickets/ui/play-message.tsx';
 import { GRANT_SIGNERS } from '../model/roles.ts';
 import { StandingGrants, useStandingGrants } from './standing-grants.tsx';
-import { PlayMessage } from '../../tickets/ui/play-message.tsx';
 
 const REFRESH_MS = 5000;
 const CALLBACK_COLOURS = {

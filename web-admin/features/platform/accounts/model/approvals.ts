@@ -1,5 +1,5 @@
 import type { ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
-import { CONFIRMER_ROLES } from '#web-admin/auth/model/roles.js';
+import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const ACCOUNT_APPROVALS = {
   /** Filed after root has acted alone. Either decision closes the alarm, and neither undoes the act. */

@@ -1,5 +1,5 @@
 /** Who may do what with alerts. */
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const ALERT_ACKNOWLEDGERS = [
   ...OPERATOR_ROLES,

@@ -1,7 +1,7 @@
 /** Lists the alert channels with their delivery state, and lets an operator change and test them. */
 import { Alert, Button, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

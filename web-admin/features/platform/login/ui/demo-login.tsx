@@ -3,7 +3,7 @@ import { Button, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import type { SessionView } from '../api.ts';
-import type { DemoRole } from '#web-admin/auth/model/roles.ts';
+import type { DemoRole } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';

@@ -2,9 +2,9 @@
 import { LoadingOutlined } from '@ant-design/icons';
 import { Flex, Steps, Tag, Typography } from 'antd';
 import { useEffect, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { dateTimeText } from '#cluster/base/calendar.ts';
 import type { Operation, Params, StepRecord } from '#ops/runner/plan.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

@@ -1,7 +1,9 @@
 /** One recording: the player, the user's requests, and where and how long the recording is kept. */
+import './recordings.css';
 import { Button, Card, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { AUDIT_READERS } from '#web-admin/auth/model/roles.ts';
+import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
+import { bytesText } from '#cluster/base/bytes-text.ts';
 import { toApiError } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -10,17 +12,15 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
-import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
 import { describeStep } from '../../../telephony/calls/model/describe-call.ts';
 import { CallRetention } from '../../retention/ui/call-retention.tsx';
 import type { RecordingView, RequestView } from '../api.ts';
 import { ExportDialog } from './export-dialog.tsx';
-import { bytesText } from '#cluster/base/bytes-text.ts';
 import { Player } from './player.tsx';
 import { copiesText } from './recording-search.tsx';
-import './recordings.css';
 import { RequestCard } from './request-card.tsx';
 import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
 

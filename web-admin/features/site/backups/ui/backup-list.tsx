@@ -1,7 +1,8 @@
 /** The list of backups, with the buttons that make, upload, download, verify and restore one. */
 import { Card, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import { bytesText } from '#cluster/base/bytes-text.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, urlOf } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -13,10 +14,9 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
-import { bytesText } from '#cluster/base/bytes-text.ts';
-import type { BackupsView } from '../api.ts';
 import { ApprovalGate } from '../../../platform/accounts/ui/approval-gate.tsx';
+import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
+import type { BackupsView } from '../api.ts';
 
 type Backup = BackupsView['backups'][number];
 

@@ -1,7 +1,7 @@
 /** The cards for the backup schedule and the recovery kit. */
 import { Alert, Card, InputNumber, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { Field, TextField } from '#web-admin/ui/fields.tsx';

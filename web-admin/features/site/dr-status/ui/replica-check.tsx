@@ -1,7 +1,7 @@
 /** Shows the last comparison of the replicas, and starts a new one. */
 import { Alert, Card, Collapse } from 'antd';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

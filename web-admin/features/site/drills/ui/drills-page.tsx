@@ -1,8 +1,8 @@
 /** Page that starts and schedules drills, and lists all operations with their reports. */
 import { Button, Card, Col, Drawer, Flex, Row, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { Operation } from '#ops/runner/plan.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

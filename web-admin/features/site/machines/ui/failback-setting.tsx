@@ -1,7 +1,7 @@
 /** Shows and changes the time after which a healthy node takes its service address back. */
 import { useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { IntegerField } from '#web-admin/ui/fields.tsx';

@@ -1,7 +1,7 @@
 /** The part of the Nodes page that creates join tokens, admits machines and shows the progress. */
 import { Button, Card, Flex, Tag, Typography } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';

@@ -1,5 +1,5 @@
 import type { ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const NODE_APPROVALS = {
   /**

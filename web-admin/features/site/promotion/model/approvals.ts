@@ -1,5 +1,5 @@
 import type { ApprovalRule, ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 
 function drRule(summary: ApprovalRule['summary']): ApprovalRule {

@@ -1,7 +1,7 @@
 /** What waits for an operator after a promotion: held messages and calls, and the expiry of recordings. */
 import { Card, Space } from 'antd';
 import type { ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
@@ -10,8 +10,8 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { HeldView } from '../api.ts';
 import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
+import type { HeldView } from '../api.ts';
 
 type Held = HeldView['held'][number];
 

@@ -1,7 +1,7 @@
 /** Forms for editing agents and seats. */
 import { App } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { Directory } from '#web-admin/site-state/directory.ts';
+import type { Directory } from '#appliance/business/base/directory.ts';
 import type { SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -11,7 +11,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { mayManageAgent } from '#web-admin/auth/model/supervised.ts';
+import { mayManageAgent } from '#appliance/business/base/model/supervised.ts';
 
 export type Agent = Directory['agents'][number];
 

@@ -2,8 +2,9 @@
 import { EditOutlined } from '@ant-design/icons';
 import { Card, Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import { AGENT_MANAGERS, mayManageAgent } from '#appliance/business/base/model/supervised.ts';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
@@ -11,7 +12,6 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { AGENT_MANAGERS, mayManageAgent } from '#web-admin/auth/model/supervised.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
 

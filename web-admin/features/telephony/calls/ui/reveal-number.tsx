@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import { isMasked } from '#cluster/base/masks.ts';
+import { mayRevealPastCalls, REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { mayRevealPastCalls, REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.ts';
 
 interface RevealNumberProps {
   readonly callId: string;

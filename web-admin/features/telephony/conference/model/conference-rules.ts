@@ -1,8 +1,8 @@
 /** Which calls a supervisor may monitor, and which doctor is on call. Pure. */
 import type { MonitorMode } from '#cluster/contracts/call-control-conference.js';
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.js';
-import { supervises } from '#web-admin/auth/model/supervised.js';
+import { supervises } from '#appliance/business/base/model/supervised.js';
 
 export type SnapshotGuest = NonNullable<SnapshotCall['conference']>['guests'][number];
 

@@ -1,14 +1,15 @@
 /** The IVR flows page. It shows the user's draft if there is one, and otherwise the active version. */
+import '@xyflow/react/style.css';
+import './flows.css';
 import { HistoryOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { ReactFlowProvider } from '@xyflow/react';
-import '@xyflow/react/style.css';
 import { Alert, Button, Empty, Select } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.ts';
 import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.ts';
 import type { FlowReferences } from '#firmware-config/flows/model/validate-flow.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -24,7 +25,6 @@ import { FlowEditor } from './flow-editor.tsx';
 import { EMPTY_FLOW, FlowMenu } from './flow-menu.tsx';
 import { PublishDialog, VersionsDrawer, type ActiveFlows } from './publishing.tsx';
 import { loadDraft, useFlowsDraft, type DraftControl } from './use-flows-draft.ts';
-import './flows.css';
 
 function useProblems(config: Flows, prompts: readonly PromptView[]): readonly Problem[] {
   const i18n = useI18n();

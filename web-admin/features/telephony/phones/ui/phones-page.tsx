@@ -1,7 +1,7 @@
 /** The phones page: each phone's registration and device, provisioning, and the version history. */
 import { Badge, Button, Input, Tabs, Tag, Tooltip } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

@@ -7,7 +7,7 @@ import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { describeDryRun } from '../model/describe-dry-run.ts';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';

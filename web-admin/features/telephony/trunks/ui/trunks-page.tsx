@@ -1,7 +1,8 @@
 /** The trunks page: each trunk's settings, reachability, registrations and channels, and test calls. */
 import { Button, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { SnapshotTest, SnapshotTrunk } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -9,7 +10,6 @@ import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
-import type { SnapshotTest, SnapshotTrunk } from '#web-admin/site-state/site-snapshot.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CsvImport } from '../../phones/ui/csv-import.tsx';

@@ -2,6 +2,7 @@
 import { UploadOutlined } from '@ant-design/icons';
 import { Card, Collapse, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -11,7 +12,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AgentView, LicenceView, Overview, QueueStanding } from '../api.ts';

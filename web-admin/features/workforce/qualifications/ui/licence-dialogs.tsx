@@ -2,6 +2,7 @@
 import { DownloadOutlined, UploadOutlined } from '@ant-design/icons';
 import { Alert, Button, Form, Modal, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.ts';
 import {
   LICENCE_SCOPES,
   OVERRIDE_HOURS_MAX,
@@ -19,7 +20,6 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { ATTACHMENT_BYTES_MAX } from '../../../patients/tickets/model/attachment-types.ts';
 import type { LicenceView } from '../api.ts';
 import { FILE_FIX } from '../model/fixes-zh.ts';
 import { VERIFIERS } from '../model/roles.ts';

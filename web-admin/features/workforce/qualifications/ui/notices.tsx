@@ -2,8 +2,8 @@
 import { keepPreviousData } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
-import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { dateText } from '#web-admin/ui/clock.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';

@@ -1,11 +1,11 @@
 /** Small components that the quality pages share. */
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
 import { column, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ReviewSummary } from '../api.ts';

@@ -14,7 +14,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { CallsDialog } from '../../../recording/recordings/ui/request-forms.tsx';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { useCallColumns, useOwnDepartments } from './parts.tsx';
 

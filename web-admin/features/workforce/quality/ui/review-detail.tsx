@@ -14,7 +14,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RecordingAccess } from '../../../recording/recordings/ui/recording-detail.tsx';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import type { ReviewView } from '../api.ts';
 import { RATINGS, scoreOf, type Criterion, type Rating } from '../model/review-form.ts';
 import { Score } from './parts.tsx';

@@ -1,5 +1,5 @@
 /** Words a report in one language, for the page and for the exports. Pure. */
-import type { Directory } from '#web-admin/site-state/directory.js';
+import type { Directory } from '#appliance/business/base/directory.js';
 import type { TextKey } from '#web-admin/ui/messages.js';
 import { SHORT_ABANDON_SECONDS } from '../../../telephony/queue-metrics/model/queue-metrics.js';
 import type { Contact, Filter, Report } from '../api.js';

@@ -1,7 +1,7 @@
 /** The inputs that limit a report to a department, an agent or a channel. */
 import { Select } from 'antd';
 import { useMemo, type ReactNode } from 'react';
-import { callerScopeOf, isInScope } from '#web-admin/auth/model/roles.ts';
+import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { Filter } from '../api.ts';

@@ -1,6 +1,6 @@
 import { BulbOutlined, CalendarOutlined, FundOutlined, ScheduleOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { AGENT_ROLES } from '#web-admin/auth/model/roles.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { PLANNERS } from '../model/roles.ts';

@@ -10,7 +10,7 @@ import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
-import { maySee } from '#web-admin/auth/model/supervised.ts';
+import { maySee } from '#appliance/business/base/model/supervised.ts';
 import type { Forecast } from '../api.ts';
 import { HISTORY_DAYS_MIN } from '../model/forecast.ts';
 import { datesOf, DAY_SLOTS, timeOf } from '../model/week.ts';

@@ -1,7 +1,7 @@
 /** Routing suggestions. Applying one uses the ordinary routing API: propose a version, dry-run it, activate it. */
 import { Card, Empty, Modal, Progress, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { OPERATOR_ROLES } from '#web-admin/auth/model/roles.ts';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

@@ -3,6 +3,7 @@ import { DownOutlined, EditOutlined } from '@ant-design/icons';
 import { App, Button, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Body } from '#web-admin/http/contract.ts';
+import { findSeatCall, findSeatOf } from '#web-admin/site-state/model/own-seat.ts';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -17,7 +18,7 @@ import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
 import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
-import { findSeatCall, findSeatOf, mayManageAgent, supervises } from '#web-admin/auth/model/supervised.ts';
+import { mayManageAgent, supervises } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 
 interface AgentRow {

@@ -12,7 +12,7 @@ import { AgentForm, type Agent } from '../../../telephony/agents/ui/agent-forms.
 import { DefinitionsButton } from '../../../telephony/queue-metrics/ui/definitions.tsx';
 import { Figure, TodayFigures, TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { AgentTable } from './agent-table.tsx';
 import { HelpRequests } from './help-requests.tsx';
 import './console.css';

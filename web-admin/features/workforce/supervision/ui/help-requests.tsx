@@ -1,6 +1,7 @@
 /** The requests for help of the supervised agents. */
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
+import { findSeatCall, findSeatOf } from '#web-admin/site-state/model/own-seat.ts';
 import type { SnapshotHelpRequest } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -9,7 +10,7 @@ import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
-import { findSeatCall, findSeatOf, supervises } from '#web-admin/auth/model/supervised.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 
 function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): ReactNode {

@@ -1,16 +1,16 @@
 /** An agent's request for help: the agent's button, and the notice that supervisors see on every page. */
 import type { ReactNode } from 'react';
-import { findAgent } from '#web-admin/site-state/model/own-seat.ts';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import type { FrameProps } from '#web-admin/ui/feature.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
-import { supervises } from '#web-admin/auth/model/supervised.ts';
-import { Elapsed } from '#web-admin/ui/elapsed.tsx';
-import type { FrameProps } from '#web-admin/ui/feature.ts';
 
 export function HelpButton(): ReactNode {
   const t = useTexts();

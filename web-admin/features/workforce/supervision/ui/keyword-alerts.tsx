@@ -4,7 +4,7 @@ import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { SUPERVISOR_ROLES } from '#web-admin/auth/model/supervised.ts';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { KeywordAlert } from '../../../patients/speech/ui/keyword-alert.tsx';
 import './keyword-alerts.css';
 

@@ -18,7 +18,7 @@ import {
   waitText,
   type TodayQuery,
 } from '../../../telephony/queue-metrics/ui/use-today.ts';
-import { isOperator } from '#web-admin/auth/model/supervised.ts';
+import { isOperator } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 
 function TargetForm(props: {

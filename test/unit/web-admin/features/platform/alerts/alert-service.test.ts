@@ -1,4 +1,5 @@
 /** Runs the alert services of three panels on virtual time, with no store. */
+import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { Store } from '#cluster/store/store.js';
@@ -6,7 +7,7 @@ import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { AlertService } from '#web-admin/features/platform/alerts/alert-service.js';
 import type { Message } from '#web-admin/features/platform/alerts/compose-message.js';
-import { featureAlarms, type FeatureAlarm } from '#web-admin/site-state/service-alarms.js';
+import { featureAlarms } from '#web-admin/site-state/service-alarms.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';

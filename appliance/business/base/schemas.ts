@@ -1,0 +1,27 @@
+/** Building blocks of the schemas of requests and views. */
+import Type, { type Static, type TSchema } from 'typebox';
+
+export const strict = { additionalProperties: false } as const;
+
+export const text = (lengthMax: number, description: string, lengthMin = 1) =>
+  Type.String({ minLength: lengthMin, maxLength: lengthMax, description });
+
+export const nullable = <T extends TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
+
+/** Deeply read-only version of a type, used for responses. */
+export type Frozen<T> = T extends readonly (infer One)[]
+  ? readonly Frozen<One>[]
+  : T extends object
+    ? { readonly [Key in keyof T]: Frozen<T[Key]> }
+    : T;
+
+export const frozen = <S extends TSchema>(schema: S) => Type.Unsafe<Frozen<Static<S>>>(schema);
+
+/** Text that is not only white space. */
+export const filled = (lengthMax: number, description: string) =>
+  Type.String({ pattern: '\\S', maxLength: lengthMax, description });
+
+export const flag = Type.Boolean({ description: 'Use true or false.' });
+
+/** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
+export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });

@@ -1,0 +1,5 @@
+/** Consent forms, as admin uses them. Signing and the patient's page run only in the business process. */
+export { consentErrors } from './errors.js';
+export { buildEvidence } from './evidence-bundle.js';
+export { getConsent, isOfficer, listClinicians, sendConsent, staffOf } from './staff-actions.js';
+export { listTemplates, listVersions, saveTemplate } from './templates.js';

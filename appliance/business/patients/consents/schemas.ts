@@ -1,0 +1,36 @@
+/** The templates of consent forms, and the request to send one. */
+import Type, { type Static } from 'typebox';
+import { ConsentTextSchema } from '#firmware-config/schema/consents.js';
+import { id } from '#firmware-config/schema/fields.js';
+import { strict, text, type Frozen } from '../../base/schemas.js';
+
+export const TemplateChange = Type.Object(
+  {
+    id: id('the template'),
+    version: Type.Integer({
+      minimum: 0,
+      description: 'Give the version that you have edited, or 0 for a new template.',
+    }),
+    isEnabled: Type.Boolean({ description: 'Choose whether the template can be sent.' }),
+    ...ConsentTextSchema.properties,
+  },
+  strict,
+);
+export type TemplateChange = Static<typeof TemplateChange>;
+
+export const ConsentTemplate = Type.Object({
+  ...TemplateChange.properties,
+  changedBy: Type.String(),
+  changedWallMs: Type.Number(),
+});
+export type ConsentTemplate = Frozen<Static<typeof ConsentTemplate>>;
+
+export const ConsentDraft = Type.Object(
+  {
+    templateId: text(64, 'Choose an enabled template.'),
+    clinicianId: text(200, 'Choose the clinician who countersigns.'),
+    details: Type.Optional(text(2000, 'Enter details of at most 2,000 characters.', 0)),
+  },
+  strict,
+);
+export type ConsentDraft = Static<typeof ConsentDraft>;

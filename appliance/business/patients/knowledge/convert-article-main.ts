@@ -1,0 +1,122 @@
+/**
+ * Converts an imported file, which is read from standard input, and prints a `Conversion` as JSON. See import-file.ts.
+ *
+ *     node convert-article-main.js <file name> <default category>
+ */
+import { parse } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import mammoth from 'mammoth';
+import { marked } from 'marked';
+import Type from 'typebox';
+import { decodeText } from '#cluster/base/decode-text.js';
+import { readCsv } from '#cluster/tabular/read-csv.js';
+import type { Conversion } from './import-file.js';
+import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
+import { ARTICLE_LIMITS } from './model/articles.js';
+import { sanitise } from './sanitise.js';
+import { ArticleContent } from './schemas.js';
+
+const { title, category, keywords, html, isMedication, isPublic, expiresOn } = ArticleContent.properties;
+const CsvArticle = Type.Object({
+  title,
+  text: html,
+  category: Type.Optional(category),
+  keywords: Type.Optional(keywords),
+  isMedication: Type.Optional(isMedication),
+  isPublic,
+  expiresOn,
+});
+
+/** An article before it is sanitised, with its place in the file. */
+type Found = ArticleContent & { readonly path: string };
+
+const [name = '', defaultCategory = ''] = process.argv.slice(2);
+const defaults = { category: defaultCategory, keywords: '', isMedication: false };
+const problems: Conversion['problems'][number][] = [];
+
+function decode(content: Buffer): string {
+  if (content[0] === 0xff && content[1] === 0xfe) return new TextDecoder('utf-16le').decode(content);
+  if (content.includes(0)) throw new Error('not a text file');
+  return decodeText(content, { fatal: true });
+}
+
+function fromMarkdown(text: string): string {
+  return marked.parse(text, { async: false, breaks: true });
+}
+
+/** The title is the first top-level heading, or else the file's name. */
+function fromDocument(source: string): readonly Found[] {
+  const [heading = ''] = /<h1[\s>][^]{0,2000}?<\/h1>/i.exec(source) ?? [];
+  const text = textOfHtml(sanitise(heading)).replaceAll(/\s+/g, ' ');
+  const isTitle = text !== '' && text.length <= ARTICLE_LIMITS.title;
+  return [
+    {
+      ...defaults,
+      path: name,
+      title: isTitle ? text : parse(name).name.slice(0, ARTICLE_LIMITS.title),
+      html: isTitle ? source.replace(heading, '') : source,
+    },
+  ];
+}
+
+async function fromCsv(csv: string): Promise<readonly Found[]> {
+  const read = await readCsv(csv, CsvArticle);
+  const pathOf = (line: number): string => `${name}:${String(line)}`;
+  for (const { line, column, problem, fix } of read.problems)
+    problems.push({ path: `${pathOf(line)} ${column}`.trim(), problem, fix });
+  if (read.rows.length > ARTICLE_LIMITS.fileArticles) {
+    problems.push({
+      path: name,
+      problem: 'has too many articles',
+      fix: 'Import at most 200 articles per file.',
+    });
+    return [];
+  }
+  return read.rows.map(({ line, value: { text, ...fields } }) => ({
+    ...defaults,
+    ...fields,
+    path: pathOf(line),
+    html: fromMarkdown(text),
+  }));
+}
+
+async function readArticles(content: Buffer): Promise<readonly Found[]> {
+  switch (parse(name).ext.toLowerCase()) {
+    case '.md':
+    case '.markdown':
+      return fromDocument(fromMarkdown(decode(content)));
+    case '.html':
+    case '.htm':
+      return fromDocument(decode(content));
+    case '.csv':
+      return fromCsv(decode(content));
+    case '.docx': {
+      // Images are only counted, so their data is never unpacked.
+      const convertImage = mammoth.images.imgElement(() => Promise.resolve({ src: '' }));
+      const options = {
+        convertImage,
+        externalFileAccess: false,
+        styleMap: ["p[style-name='Title'] => h1:fresh"],
+      };
+      return fromDocument((await mammoth.convertToHtml({ buffer: content }, options)).value);
+    }
+    default:
+      throw new Error('unknown file type');
+  }
+}
+
+const found = await readArticles(await buffer(process.stdin));
+const articles = found.map(({ path, ...article }) => {
+  const clean = sanitise(article.html);
+  if (textOfHtml(clean) === '' || clean.length > ARTICLE_LIMITS.html) {
+    const fix = 'Enter the text of the article, and split it if it is very long.';
+    problems.push({ path, problem: 'has no text, or is too long', fix });
+  }
+  return { ...article, html: clean };
+});
+const conversion: Conversion = {
+  articles: problems.length === 0 ? articles : [],
+  imagesRemoved: found.flatMap((article) => article.html.match(/<img\b/gi) ?? []).length,
+  problems,
+};
+process.stdout.write(JSON.stringify(conversion));

@@ -1,0 +1,45 @@
+/**
+ * Converts an uploaded file in a child process with limited memory and time, so that a ZIP bomb or a pathological
+ * document cannot stop or stall the panel.
+ */
+import { execFile } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { articleErrors } from './errors.js';
+import type { ArticleContent } from './schemas.js';
+
+export interface Conversion {
+  readonly articles: readonly ArticleContent[];
+  readonly imagesRemoved: number;
+  readonly problems: readonly { readonly path: string; readonly problem: string; readonly fix: string }[];
+}
+
+const PROGRAM = fileURLToPath(new URL('./convert-article-main.js', import.meta.url));
+/** V8's limit covers only the heap, so the kernel limits all data, in KiB. */
+const LAUNCHER = 'ulimit -c 0 && ulimit -d 600000 && exec "$@"';
+const LIMITS = { timeout: 10_000, killSignal: 'SIGKILL', maxBuffer: 16 * 1024 * 1024 } as const;
+
+/** @throws ARTICLE_BAD_FILE with the problems of the file. */
+export async function convertFile(name: string, content: Buffer, category: string): Promise<Conversion> {
+  const command = [process.execPath, '--max-old-space-size=256', PROGRAM, name, category];
+  const conversion = await new Promise<string>((resolve, reject) => {
+    const child = execFile(
+      '/bin/sh',
+      ['-c', LAUNCHER, 'sh', ...command],
+      { ...LIMITS, env: {} },
+      (error: Error | null, output: string) => {
+        if (error === null) resolve(output);
+        else reject(error);
+      },
+    );
+    // The child may end before it has read its input. Its exit status reports that.
+    child.stdin?.on('error', () => undefined).end(content);
+  })
+    .then((output) => JSON.parse(output) as Conversion)
+    .catch(() => {
+      const problem = 'is damaged, too complex, or of another type';
+      const fix = 'Choose a .md, .html, .docx or .csv file of at most 5 MB.';
+      return { articles: [], imagesRemoved: 0, problems: [{ path: name, problem, fix }] };
+    });
+  if (conversion.problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems: conversion.problems });
+  return conversion;
+}

@@ -1,0 +1,166 @@
+/** Call notes and earlier contacts. A note is kept encrypted beside its CDR, and a copy goes to the HIS. */
+import { nowOf } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { ServiceContext } from '../../base/context.js';
+import { digitsOfNumber } from '../../base/model/directory-lookups.js';
+import type { AgentCall } from './agent-call.js';
+import { DRAFT_PREFIX } from './note-drafts.js';
+import type { ContactView, NoteView } from './schemas.js';
+
+type Contact = Omit<ContactView, 'notes'>;
+
+interface NoteRow {
+  readonly note_id: string;
+  readonly call_id: string;
+  readonly patient_ref: string;
+  readonly author: string;
+  readonly wall_ms: number;
+  readonly text: string;
+  readonly outbox_id: string | null;
+}
+
+const CONTACTS_MAX = 5;
+/** A search by number reads every CDR of its period. Calls that are linked to the patient are found at any age. */
+const BY_NUMBER_MS = 30 * 24 * 3_600_000;
+/** Numbers are matched by their ending, so a shorter one would find other callers. */
+const NUMBER_DIGITS_MIN = 7;
+
+const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, outbox_id)
+  VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+/** Notes about the patient or about no patient, except those in the agent's own notes box. */
+const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND (patient_ref = '' OR patient_ref IN ${LISTED})
+  AND NOT (is_open = 1 AND call_id = ? AND author = ?) ORDER BY wall_ms`;
+/** Calls that are linked to the patient or have a note about the patient, and those of the number with no other patient. */
+const CONTACTS = `SELECT call_id AS callId, 'call' AS channel, opened_wall_ms AS wallMs, direction, department, agent,
+    disposition FROM calls
+  WHERE revision > 0 AND call_id <> ? AND call_id IN (
+    SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED}
+    UNION SELECT value FROM json_each(?) WHERE NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = value))
+  ORDER BY opened_wall_ms DESC LIMIT ?`;
+/** The same for conversations. Those of a number are found at any age, because its hash is indexed. */
+const CONVERSATIONS = `SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction, department, agent,
+    NULLIF(disposition, '') AS disposition FROM conversations
+  WHERE id <> ? AND id IN (
+    SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    UNION SELECT id FROM conversations c WHERE phone_hash IN ${LISTED} AND patient_ref IS NULL
+      AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = c.id))
+  ORDER BY created_wall_ms DESC LIMIT ?`;
+
+const refsOf = (card: PatientCard | undefined): string =>
+  JSON.stringify(card === undefined ? [] : [card.ref, ...card.mergedRefs]);
+
+/**
+ * Queues a note for the HIS and stores it. Repeating it with the same text has no further effect.
+ * @param panelUrl The address at which the agent has opened the panel.
+ * @throws The error of the business process or the store.
+ */
+export async function saveNote(
+  { business, store, dataKey, clock }: ServiceContext,
+  { account, callId, openedWallMs, isRecorded }: AgentCall,
+  { patientRef, text, panelUrl }: Readonly<Record<'patientRef' | 'text' | 'panelUrl', string>>,
+): Promise<NoteView> {
+  const [hash = ''] = dataKey.hashes(JSON.stringify([callId, account.accountId, patientRef, text]));
+  const noteId = `${callId}-${hash}`;
+  const wallMs = nowOf(clock);
+  const note = {
+    callId,
+    callWallMs: Math.floor(openedWallMs),
+    writtenWallMs: wallMs,
+    author: account.name,
+    text,
+    ...(isRecorded ? { recordingUrl: `${panelUrl}/#/recordings/${callId}` } : {}),
+  };
+  const entry = await business('writeCallNote', { requestKey: noteId, patientRef, note }).catch(
+    (error: unknown) => {
+      if (isOperatingError(error, 'HIS_NO_INTERFACE')) return undefined;
+      throw error;
+    },
+  );
+  const sealed = dataKey.encrypt('call_notes.text', text);
+  const add: Statement = [
+    ADD_NOTE,
+    noteId,
+    callId,
+    patientRef,
+    account.accountId,
+    wallMs,
+    sealed,
+    entry?.id ?? null,
+  ];
+  await store.writeOnce([add]);
+  return { noteId, author: account.displayName, wallMs, text, delivery: entry?.state ?? 'noInterface' };
+}
+
+async function findCallsOfNumber(
+  context: ServiceContext,
+  records: CdrReadPort,
+  number: string,
+): Promise<readonly string[]> {
+  const digits = digitsOfNumber(context.directory(), number);
+  if (digits.length < NUMBER_DIGITS_MIN) return [];
+  const toWallMs = nowOf(context.clock);
+  const filter = { number: digits, fromWallMs: toWallMs - BY_NUMBER_MS, toWallMs, limit: 4 * CONTACTS_MAX };
+  return (await records.findCalls(filter)).map(({ callId }) => callId);
+}
+
+/** Returns the other chats and SMS conversations of a contact's patient or number, newest first. */
+export async function findEarlierConversations(
+  { store, dataKey }: ServiceContext,
+  { callId, number }: AgentCall,
+  card: PatientCard | undefined,
+): Promise<readonly ContactView[]> {
+  const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
+  const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(dataKey, one)));
+  const statement: Statement = [CONVERSATIONS, callId, refsOf(card), refsOf(card), hashes, CONTACTS_MAX];
+  return (await store.readReplica<Contact>(statement)).map((one) => ({ ...one, notes: [] }));
+}
+
+/**
+ * Returns the notes of a call and the contacts before it, newest first.
+ * @param card Undefined for an unidentified caller, whose contacts are the calls of the number that have no patient.
+ * @throws The store's error.
+ */
+export async function findContacts(
+  context: ServiceContext,
+  records: CdrReadPort,
+  call: AgentCall,
+  card: PatientCard | undefined,
+): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
+  const { store, dataKey, accounts, business } = context;
+  const { account, callId, conversation } = call;
+  // A chat has no number until its patient has entered a one-time code.
+  const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
+  const refs = refsOf(card);
+  const ofNumber = JSON.stringify(await findCallsOfNumber(context, records, number));
+  const calls = await store.readReplica<Contact>([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);
+  const callIds = JSON.stringify([callId, ...calls.map((one) => one.callId)]);
+  const notes = await store.readReplica<NoteRow>([NOTES, callIds, refs, callId, account.accountId]);
+  const hasOwnNotes = notes.some((row) => row.call_id === callId && row.outbox_id !== null);
+  const entries = hasOwnNotes ? (await business('outbox', { callId })).entries : [];
+  const deliveryOf = (row: NoteRow): string | null => {
+    if (row.note_id.startsWith(DRAFT_PREFIX)) return row.patient_ref === '' ? null : 'unsent';
+    if (row.call_id === callId && row.outbox_id === null) return 'noInterface';
+    return entries.find((entry) => entry.id === row.outbox_id)?.state ?? null;
+  };
+  const notesOf = (id: string): readonly NoteView[] =>
+    notes
+      .filter((row) => row.call_id === id)
+      .map((row) => ({
+        noteId: row.note_id,
+        author: accounts.nameOf(row.author),
+        wallMs: row.wall_ms,
+        text: dataKey.decrypt('call_notes.text', row.text),
+        delivery: deliveryOf(row),
+      }))
+      .filter(({ text }) => text !== '');
+  const earlierCalls = calls.map((one) => ({ ...one, notes: notesOf(one.callId) }));
+  const earlier = [...earlierCalls, ...(await findEarlierConversations(context, call, card))];
+  return { notes: notesOf(callId), earlier: earlier.toSorted((a, b) => b.wallMs - a.wallMs) };
+}

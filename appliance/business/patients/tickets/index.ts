@@ -1,0 +1,20 @@
+/** The ticket service, as admin uses it. */
+export {
+  attachFile,
+  convertProfile,
+  detachFile,
+  getAttachment,
+  listFiles,
+  openAttachment,
+  readAttachments,
+  storeAttachment,
+  summariseFiles,
+} from './attachments.js';
+export { changeTicket, listAssignees } from './change-ticket.js';
+export { ticketErrors } from './errors.js';
+export { planOpenTicket, type NewTicket } from './open-ticket.js';
+export { listCallerTickets, searchTickets } from './search-tickets.js';
+export { loadSla, readSlaTargets, saveSlaTargets } from './sla.js';
+export { TicketAlarms } from './ticket-alarms.js';
+export { getTicket, planEvent } from './ticket-store.js';
+export { addComment, noteCall, openTicket, revealPhone, viewTicket } from './tickets.js';

@@ -1,0 +1,18 @@
+/** Who may work with tickets, and when a ticket is due. Pure. */
+import type { Role } from '#firmware-config/schema/roles.js';
+import { AGENT_ROLES } from '../../../base/model/roles.js';
+import type { TicketSummary } from '../schemas.js';
+
+/** Agents and supervisors are limited to their departments. Only `AGENT_ROLES` may change a ticket. */
+export const TICKET_READERS = [...AGENT_ROLES, 'complianceOfficer'] as const satisfies readonly Role[];
+/** Roles that may change the SLA targets. */
+export const SLA_EDITORS = ['dutyManager'] as const satisfies readonly Role[];
+
+export const TEXT_LENGTH_MAX = 4000;
+export const SUBJECT_LENGTH_MAX = 200;
+
+/** Returns the next SLA deadline; undefined once the ticket is resolved. */
+export function findDueWallMs(ticket: TicketSummary): number | undefined {
+  if (ticket.status === 'open') return ticket.responseDueWallMs;
+  return ticket.status === 'inProgress' ? ticket.resolutionDueWallMs : undefined;
+}

@@ -1,0 +1,67 @@
+/** Plans the creation of a ticket, from any channel and in any process. */
+import type { TicketChannel, TicketPriority, TicketType } from '#firmware-config/schema/tickets.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { FindDueTimes } from './sla.js';
+
+export interface NewTicket {
+  /** Derive it from the cause, so that a repeated request opens no second ticket. */
+  readonly ticketId: string;
+  readonly type: TicketType;
+  readonly priority: TicketPriority;
+  readonly department: string;
+  /** An account ID. */
+  readonly assignee?: string | undefined;
+  readonly channel: TicketChannel;
+  /** The ID of the call or other contact. */
+  readonly contactId?: string | undefined;
+  readonly patientRef?: string | undefined;
+  /** Empty if unknown. */
+  readonly phone: string;
+  /** If it is empty, the pages show the type. */
+  readonly subject: string;
+  readonly description: string;
+  /** An account ID, or empty for the system. */
+  readonly createdBy: string;
+  readonly createdWallMs: number;
+}
+
+/** Ticket numbers have six digits, which tells them apart from extensions and phone numbers. */
+const NEXT_NUMBER = '(SELECT COALESCE(MAX(number), 100000) + 1 FROM tickets)';
+
+/**
+ * Returns a statement that does nothing if the ticket exists.
+ * @throws DATA_KEY_MISSING
+ */
+export function planOpenTicket(
+  dataKey: DataKeyPort,
+  findDueTimes: FindDueTimes,
+  ticket: NewTicket,
+): Statement {
+  const createdWallMs = Math.floor(ticket.createdWallMs);
+  const due = findDueTimes(ticket.department, ticket.priority, createdWallMs);
+  const row = {
+    ticket_id: ticket.ticketId,
+    type: ticket.type,
+    priority: ticket.priority,
+    department: ticket.department,
+    assignee: ticket.assignee ?? null,
+    channel: ticket.channel,
+    contact_id: ticket.contactId ?? null,
+    patient_ref: ticket.patientRef ?? null,
+    phone_hash: partyHashes(dataKey, ticket.phone)[0] ?? null,
+    created_by: ticket.createdBy,
+    created_wall_ms: createdWallMs,
+    changed_wall_ms: createdWallMs,
+    response_due_wall_ms: due.responseDueWallMs,
+    resolution_due_wall_ms: due.resolutionDueWallMs,
+    phone: dataKey.encrypt('tickets.phone', ticket.phone),
+    subject: dataKey.encrypt('tickets.subject', ticket.subject),
+    description: dataKey.encrypt('tickets.description', ticket.description),
+  };
+  const columns = Object.keys(row);
+  const sql = `INSERT INTO tickets (number, ${columns.join(', ')})
+    VALUES (${NEXT_NUMBER}, ${columns.map(() => '?').join(', ')}) ON CONFLICT DO NOTHING`;
+  return [sql, ...Object.values(row)];
+}

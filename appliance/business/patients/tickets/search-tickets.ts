@@ -1,0 +1,112 @@
+/** Finds tickets by their metadata. The text is encrypted and cannot be searched. */
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { ServiceContext } from '../../base/context.js';
+import type { Actor } from '../../base/model/actor.js';
+import { normalisePhone } from '../../base/model/directory-lookups.js';
+import { callerScopeOf, isInScope, type CallerScope } from '../../base/model/roles.js';
+import type { AgentCall } from '../screen-pop/agent-call.js';
+import { findCallPatient } from '../screen-pop/call-patients.js';
+import { TicketSummary, type TicketFilter } from './schemas.js';
+import { summaryOf, type TicketRow } from './ticket-store.js';
+
+const PAGE_SIZE = 20;
+const CALLER_TICKETS_MAX = 10;
+/** Null for a resolved ticket. */
+const DUE =
+  "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
+const ORDERS = { newest: 'created_wall_ms DESC', due: `${DUE} NULLS LAST, created_wall_ms DESC` } as const;
+
+/** Returns the SQL condition for the tickets of these patients or this phone number. */
+function ofCaller({ dataKey }: ServiceContext, cards: readonly PatientCard[], phone: string): Statement {
+  const refs = cards.flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs]);
+  return [
+    `patient_ref IN ${LISTED} OR phone_hash IN ${LISTED}`,
+    JSON.stringify(refs),
+    JSON.stringify(partyHashes(dataKey, phone)),
+  ];
+}
+
+/** The text may be a ticket number, a phone number, a patient ID or an ID card number. */
+async function matching(context: ServiceContext, search: string): Promise<Statement> {
+  // Numbers are still found while the business process is down.
+  const { cards } = await context
+    .business('patientCards', { identifier: search, refresh: false })
+    .catch(() => ({ cards: [] }));
+  const [sql, ...values] = ofCaller(context, cards, normalisePhone(context.directory(), search));
+  return [`(number = ? OR ${sql})`, Number(/^#?(\d{1,9})$/.exec(search)?.[1] ?? 0), ...values];
+}
+
+function conditionsOf(filter: TicketFilter, scope: CallerScope, nowWallMs: number): readonly Statement[] {
+  const conditions: Statement[] = [['true']];
+  if (scope.kind !== 'all') conditions.push([`department IN ${LISTED}`, JSON.stringify([...scope.ids])]);
+  if (filter.statuses !== undefined)
+    conditions.push([`status IN ${LISTED}`, JSON.stringify(filter.statuses)]);
+  for (const column of ['type', 'priority', 'department'] as const)
+    if (filter[column] !== undefined) conditions.push([`${column} = ?`, filter[column]]);
+  if (filter.assignee !== undefined) conditions.push(["COALESCE(assignee, '') = ?", filter.assignee]);
+  if (filter.isOverdue === true) conditions.push([`${DUE} <= ?`, Math.floor(nowWallMs)]);
+  return conditions;
+}
+
+/**
+ * Plans the queries for one page and for the total. Pure.
+ * @param match The condition of a search, which has its own indexes.
+ */
+export function planSearch(
+  filter: TicketFilter,
+  scope: CallerScope,
+  nowWallMs: number,
+  match?: Statement,
+): { readonly page: Statement; readonly total: Statement } {
+  const { order = 'newest', offset = 0, limit = PAGE_SIZE } = filter;
+  const conditions = [...conditionsOf(filter, scope, nowWallMs), ...(match === undefined ? [] : [match])];
+  const from = `FROM tickets ${match === undefined ? 'INDEXED BY tickets_list' : ''}
+    WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`;
+  const values = conditions.flatMap(([, ...own]) => own);
+  const orderBy = `ORDER BY ${ORDERS[order]}`;
+  return {
+    page: [
+      `SELECT * FROM tickets WHERE rowid IN (SELECT rowid ${from} ${orderBy} LIMIT ? OFFSET ?) ${orderBy}`,
+      ...values,
+      limit,
+      offset,
+    ],
+    total: [`SELECT COUNT(*) AS total ${from}`, ...values],
+  };
+}
+
+export async function searchTickets(
+  context: ServiceContext,
+  actor: Actor,
+  filter: TicketFilter,
+): Promise<{ readonly tickets: readonly TicketSummary[]; readonly total: number }> {
+  const { store, clock } = context;
+  const search = filter.search?.trim() ?? '';
+  const match = search === '' ? undefined : await matching(context, search);
+  const { page, total } = planSearch(filter, callerScopeOf(actor), clock.wallMs(), match);
+  const [rows, [counted]] = await Promise.all([
+    store.readLatest<TicketRow>(page),
+    store.readLatest<{ total: number }>(total),
+  ]);
+  return { tickets: rows.map((row) => summaryOf(context, actor, row)), total: counted?.total ?? 0 };
+}
+
+/** @returns The latest tickets that the actor may see, and the number of unclosed ones in other departments. */
+export async function listCallerTickets(
+  context: ServiceContext,
+  actor: Actor,
+  call: AgentCall,
+): Promise<{ readonly tickets: readonly TicketSummary[]; readonly elsewhere: number }> {
+  const patient = await findCallPatient(context, call);
+  const [condition, ...values] = ofCaller(context, patient === undefined ? [] : [patient], call.number);
+  const sql = `SELECT * FROM tickets WHERE contact_id = ? OR ${condition} ORDER BY number DESC LIMIT 200`;
+  const rows = await context.store.readLatest<TicketRow>([sql, call.callId, ...values]);
+  const own = rows.filter(({ department }) => isInScope(callerScopeOf(actor), department));
+  return {
+    tickets: own.slice(0, CALLER_TICKETS_MAX).map((row) => summaryOf(context, actor, row)),
+    elsewhere: rows.filter((row) => !own.includes(row) && row.status !== 'closed').length,
+  };
+}

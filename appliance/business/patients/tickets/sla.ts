@@ -1,0 +1,70 @@
+/** Calculates when a ticket is due. */
+import { badField } from '#cluster/base/request-errors.js';
+import {
+  DEFAULT_SLA_TARGETS,
+  TICKET_PRIORITIES,
+  type SlaTarget,
+  type TicketPriority,
+} from '#firmware-config/schema/tickets.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { addBusinessMinutes } from '#cluster/base/business-hours.js';
+import type { DataContext } from '../../base/context.js';
+
+export interface DueTimes {
+  readonly responseDueWallMs: number;
+  readonly resolutionDueWallMs: number;
+}
+
+export type FindDueTimes = (department: string, priority: TicketPriority, createdWallMs: number) => DueTimes;
+
+const DEPARTMENTS = `SELECT COALESCE(json_extract(json, '$.config.departments'), json_extract(json, '$.departments'))
+  AS departments FROM config_versions WHERE kind = 'routing' AND is_active = 1`;
+
+const TARGETS = `SELECT priority, response_minutes AS responseMinutes, resolution_minutes AS resolutionMinutes
+  FROM ticket_targets`;
+
+/** Returns the target of every priority, highest first. */
+export async function readSlaTargets({ store }: DataContext): Promise<readonly SlaTarget[]> {
+  const saved = await store.readLatest<SlaTarget>([TARGETS]);
+  return TICKET_PRIORITIES.map(
+    (priority) =>
+      saved.find((one) => one.priority === priority) ?? { priority, ...DEFAULT_SLA_TARGETS[priority] },
+  );
+}
+
+/** @throws PANEL_BAD_REQUEST */
+export async function saveSlaTargets({ store }: DataContext, targets: readonly SlaTarget[]): Promise<void> {
+  const index = targets.findIndex((one) => one.resolutionMinutes < one.responseMinutes);
+  if (index >= 0) {
+    const fix = 'Allow at least as much time for the resolution as for the response.';
+    throw badField(`targets.${String(index)}.resolutionMinutes`, 'it is less than the response time', fix);
+  }
+  const sql = 'REPLACE INTO ticket_targets VALUES (?, ?, ?)';
+  if (targets.length > 0)
+    await store.write(targets.map((one) => [sql, one.priority, one.responseMinutes, one.resolutionMinutes]));
+}
+
+/**
+ * Reads the targets and the business hours. Only an urgent ticket's time also runs while its department is closed.
+ * @param read A user's request must see targets that were saved a moment ago.
+ */
+export async function loadSla(
+  { store, timeZone }: DataContext,
+  read: 'readReplica' | 'readLatest' = 'readReplica',
+): Promise<FindDueTimes> {
+  const [targets, [routing]] = await Promise.all([
+    store[read]<SlaTarget>([TARGETS]),
+    store[read]([DEPARTMENTS]),
+  ]);
+  const json = routing?.['departments'];
+  const departments = typeof json === 'string' ? (JSON.parse(json) as Routing['departments']) : [];
+  return (department, priority, createdWallMs) => {
+    const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS[priority];
+    const hours = priority === 'urgent' ? undefined : departments.find(({ id }) => id === department)?.hours;
+    const after = (minutes: number): number => addBusinessMinutes(hours, createdWallMs, minutes, timeZone);
+    return {
+      responseDueWallMs: after(target.responseMinutes),
+      resolutionDueWallMs: after(target.resolutionMinutes),
+    };
+  };
+}

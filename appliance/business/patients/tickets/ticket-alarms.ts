@@ -1,0 +1,67 @@
+/** The alarms about tickets. Every panel derives the same ones from its replica, so each is alerted once. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { FeatureAlarm } from '../../base/alarm.js';
+import type { DataContext } from '../../base/context.js';
+
+const COMPLAINT_WINDOW_MS = 30 * 60_000;
+/** An escalation alarm then ends, so that a ticket that stays overdue does not hide the next escalation. */
+const ESCALATION_ALARM_MS = 30 * 60_000;
+const NUMBERS_LISTED = 5;
+
+/** Several tickets of one call count as one complaint. */
+const COMPLAINTS = `SELECT MIN(created_wall_ms) AS wall_ms FROM tickets WHERE type = 'unreachable' AND created_wall_ms > ?
+  GROUP BY COALESCE(contact_id, ticket_id) ORDER BY wall_ms DESC`;
+const ESCALATED = `SELECT department, json_group_array(number) AS numbers, MIN(escalated_wall_ms) AS wall_ms FROM tickets
+  WHERE escalated_wall_ms > ? AND (status = 'open' OR (status = 'inProgress' AND escalation = 2)) GROUP BY department`;
+
+/** The alarm lasts for one window after the latest complaint that followed another within a window. */
+function complaintAlarms(rows: readonly { wall_ms: number }[], nowWallMs: number): readonly FeatureAlarm[] {
+  const times = rows.map((row) => row.wall_ms);
+  const repeats = times.filter(
+    (wallMs, index) =>
+      nowWallMs - wallMs < COMPLAINT_WINDOW_MS &&
+      wallMs - (times[index + 1] ?? -Infinity) <= COMPLAINT_WINDOW_MS,
+  );
+  return repeats.length === 0
+    ? []
+    : [{ code: 'callersCannotGetThrough', severity: 'critical', sinceWallMs: Math.min(...repeats) }];
+}
+
+export class TicketAlarms {
+  readonly #context: DataContext;
+  alarms: readonly FeatureAlarm[] = [];
+
+  constructor(context: DataContext) {
+    this.#context = context;
+  }
+
+  /** @returns The time at which the oldest cause of an alarm stops counting. */
+  async refresh(): Promise<number> {
+    const { store, clock } = this.#context;
+    const nowWallMs = nowOf(clock);
+    const complaints = await store.readReplica<{ wall_ms: number }>([
+      COMPLAINTS,
+      nowWallMs - 2 * COMPLAINT_WINDOW_MS,
+    ]);
+    const rows = await store.readReplica<{ department: string; numbers: string; wall_ms: number }>([
+      ESCALATED,
+      nowWallMs - ESCALATION_ALARM_MS,
+    ]);
+    const escalated = rows.map((row): FeatureAlarm => ({
+      code: 'ticketsEscalated',
+      severity: 'warning',
+      params: {
+        department: row.department,
+        detail: (JSON.parse(row.numbers) as number[]).slice(-NUMBERS_LISTED).join(', '),
+      },
+      sinceWallMs: row.wall_ms,
+    }));
+    this.alarms = [...complaintAlarms(complaints, nowWallMs), ...escalated];
+    return Math.min(
+      ...this.alarms.map(
+        ({ code, sinceWallMs = 0 }) =>
+          sinceWallMs + (code === 'ticketsEscalated' ? ESCALATION_ALARM_MS : COMPLAINT_WINDOW_MS),
+      ),
+    );
+  }
+}

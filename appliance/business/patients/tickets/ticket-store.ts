@@ -1,0 +1,139 @@
+/** Reads tickets for an account, and writes their history. */
+import { nowOf } from '#cluster/base/clock.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { TicketPriority, TicketStatus, TicketType } from '#firmware-config/schema/tickets.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import { numberFor, type Actor } from '../../base/model/actor.js';
+import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { ticketErrors } from './errors.js';
+import type { TicketEvent, TicketSummary } from './schemas.js';
+
+/** `phone`, `subject` and `description` are encrypted. */
+export interface TicketRow {
+  readonly ticket_id: string;
+  readonly number: number;
+  readonly revision: number;
+  readonly type: TicketType;
+  readonly priority: TicketPriority;
+  readonly status: TicketStatus;
+  readonly department: string;
+  readonly assignee: string | null;
+  readonly channel: string;
+  readonly contact_id: string | null;
+  readonly patient_ref: string | null;
+  readonly created_by: string;
+  readonly created_wall_ms: number;
+  readonly response_due_wall_ms: number;
+  readonly responded_wall_ms: number | null;
+  readonly resolution_due_wall_ms: number;
+  readonly resolved_wall_ms: number | null;
+  readonly closed_wall_ms: number | null;
+  readonly rating: number | null;
+  readonly escalation: number;
+  readonly phone: string;
+  readonly subject: string;
+  readonly description: string;
+}
+
+interface EventRow {
+  readonly event_id: string;
+  readonly wall_ms: number;
+  readonly actor: string;
+  readonly kind: string;
+  readonly detail: string;
+  readonly text: string | null;
+}
+
+export interface NewEvent {
+  readonly eventId: string;
+  readonly actor: string;
+  readonly kind: 'changed' | 'comment' | 'called' | 'attached' | 'detached';
+  /** Never patient data. */
+  readonly detail?: Readonly<Record<string, string>>;
+  readonly text?: string | undefined;
+}
+
+export async function findTicket({ store }: DataContext, ticketId: string): Promise<TicketRow | undefined> {
+  return (await store.readLatest<TicketRow>(['SELECT * FROM tickets WHERE ticket_id = ?', ticketId]))[0];
+}
+
+/** @throws TICKET_NOT_FOUND, also for a ticket of another department. That attempt is audited. */
+export async function getTicket(context: ServiceContext, actor: Actor, ticketId: string): Promise<TicketRow> {
+  const ticket = await findTicket(context, ticketId);
+  if (ticket === undefined) throw ticketErrors.TICKET_NOT_FOUND();
+  if (isInScope(callerScopeOf(actor), ticket.department)) return ticket;
+  context.audit(actor.accountId, 'ticketDenied', String(ticket.number), 'refused', {});
+  throw ticketErrors.TICKET_NOT_FOUND();
+}
+
+/** Text that cannot be decrypted is shown as the error code, so that it hides no other ticket. */
+export function summaryOf(
+  { dataKey, accounts }: ServiceContext,
+  actor: Actor,
+  row: TicketRow,
+): TicketSummary {
+  return {
+    ticketId: row.ticket_id,
+    number: row.number,
+    revision: row.revision,
+    type: row.type,
+    priority: row.priority,
+    status: row.status,
+    department: row.department,
+    assignee: row.assignee ?? '',
+    assigneeName: accounts.nameOf(row.assignee ?? ''),
+    subject: showNumber(dataKey, 'tickets.subject', row.subject),
+    phone: numberFor(actor, showNumber(dataKey, 'tickets.phone', row.phone)),
+    createdWallMs: row.created_wall_ms,
+    responseDueWallMs: row.response_due_wall_ms,
+    resolutionDueWallMs: row.resolution_due_wall_ms,
+    isEscalated: row.escalation > 0,
+    rating: row.rating,
+  };
+}
+
+/**
+ * Returns a statement that adds an event once.
+ * @param condition Must hold for the ticket's row.
+ */
+export function planEvent(
+  { dataKey, clock }: DataContext,
+  ticketId: string,
+  { eventId, actor, kind, detail = {}, text }: NewEvent,
+  [condition, ...values]: Statement = ['true'],
+): Statement {
+  const sql = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail, text)
+    SELECT ticket_id, ?, ?, ?, ?, ?, ? FROM tickets WHERE ticket_id = ? AND ${condition} ON CONFLICT DO NOTHING`;
+  const sealed: SqlValue = text === undefined ? null : dataKey.encrypt('ticket_events.text', text);
+  return [sql, eventId, nowOf(clock), actor, kind, JSON.stringify(detail), sealed, ticketId, ...values];
+}
+
+/** Returns the history, oldest first. */
+export async function readEvents(
+  context: ServiceContext,
+  ticket: TicketRow,
+): Promise<readonly TicketEvent[]> {
+  const { dataKey, accounts } = context;
+  const sql = 'SELECT * FROM ticket_events WHERE ticket_id = ? ORDER BY wall_ms, rowid';
+  const events = (await context.store.readLatest<EventRow>([sql, ticket.ticket_id])).map((row) => ({
+    eventId: row.event_id,
+    wallMs: row.wall_ms,
+    actorName: accounts.nameOf(row.actor),
+    kind: row.kind,
+    detail: Object.entries(JSON.parse(row.detail) as Record<string, string>).map(([name, value]) => ({
+      name,
+      value: name === 'assignee' ? accounts.nameOf(value) : value,
+    })),
+    text: row.text === null ? '' : showNumber(dataKey, 'ticket_events.text', row.text),
+  }));
+  const created = {
+    eventId: 'created',
+    wallMs: ticket.created_wall_ms,
+    actorName: accounts.nameOf(ticket.created_by),
+    kind: 'created',
+    detail: [],
+    text: '',
+  };
+  return [created, ...events];
+}

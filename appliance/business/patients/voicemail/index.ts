@@ -1,0 +1,9 @@
+/** The voicemail service, as admin uses it. */
+export { dismissMissedCall, getMissedCall, listMissedCalls } from './missed-calls.js';
+export {
+  getVoicemail,
+  listVoicemails,
+  listWaiting,
+  markHandled,
+  resolveVoicemailTicket,
+} from './voicemails.js';

@@ -1,0 +1,128 @@
+/**
+ * Voicemail has no table of its own. A message is the CDR step `voicemailStarted` of its call, and handling it adds the
+ * step `voicemailHandled`, so retention, backups and the DR site treat both like the rest of the call.
+ */
+import { nowOf } from '#cluster/base/clock.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
+import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { Store } from '#cluster/store/store.js';
+import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
+import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { changeTicket } from '../tickets/change-ticket.js';
+import { findTicket } from '../tickets/ticket-store.js';
+import type { VoicemailView } from './schemas.js';
+
+interface VoicemailRow {
+  readonly call_id: string;
+  readonly wall_ms: number;
+  readonly department: string;
+  /** Encrypted. */
+  readonly caller: string;
+  readonly duration_ms: number | null;
+  readonly callback_id: string | null;
+  readonly callback_state: VoicemailView['callback'];
+  /** An account ID. */
+  readonly handled_by: string | null;
+  readonly handled_wall_ms: number;
+}
+
+const DEPARTMENT = "json_extract(message.detail, '$.department')";
+
+/** A callback continues under a new entry ID after a site failure, so a pending entry takes precedence. */
+const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS department, calls.caller,
+    (SELECT SUM(duration_ms) FROM recording_parts WHERE call_id = message.call_id) AS duration_ms,
+    entry.entry_id AS callback_id, IFNULL(entry.state, 'none') AS callback_state,
+    json_extract(handled.detail, '$.account') AS handled_by, IFNULL(handled.wall_ms, 0) AS handled_wall_ms
+  FROM call_steps message JOIN calls ON calls.call_id = message.call_id
+  LEFT JOIN call_steps handled ON handled.call_id = message.call_id AND handled.kind = 'voicemailHandled'
+  LEFT JOIN queue_entries entry ON entry.entry_id = (SELECT entry_id FROM queue_entries WHERE call_id = message.call_id
+    ORDER BY state IN ('waiting', 'calling') DESC, changed_wall_ms DESC LIMIT 1)
+  WHERE message.kind = 'voicemailStarted' AND (?1 IS NULL OR ${DEPARTMENT} IN (SELECT value FROM json_each(?1)))`;
+
+const LISTS = {
+  open: 'handled.call_id IS NULL ORDER BY message.wall_ms LIMIT 500',
+  handled: 'handled.call_id IS NOT NULL ORDER BY message.wall_ms DESC LIMIT 100',
+} as const;
+
+const ONE = `${SELECT} AND message.call_id = ?2`;
+
+/** Reads the local replica, so it needs no leader. */
+export async function listVoicemails(
+  { store, dataKey, accounts }: ServiceContext,
+  actor: Actor,
+  list: keyof typeof LISTS,
+): Promise<VoicemailView[]> {
+  const rows = await store.readReplica<VoicemailRow>([
+    `${SELECT} AND ${LISTS[list]}`,
+    scopeParameterOf(actor),
+  ]);
+  return rows.map((row) => ({
+    callId: row.call_id,
+    wallMs: row.wall_ms,
+    department: row.department,
+    caller: numberFor(actor, showNumber(dataKey, 'calls.caller', row.caller)),
+    durationMs: row.duration_ms,
+    callback: row.callback_state,
+    handled:
+      row.handled_by === null ? null : { by: accounts.nameOf(row.handled_by), wallMs: row.handled_wall_ms },
+  }));
+}
+
+/** @throws PANEL_NOT_FOUND, also for a message of another department. */
+export async function getVoicemail(
+  { store }: DataContext,
+  actor: Actor,
+  callId: string,
+): Promise<VoicemailRow> {
+  const [message] = await store.readReplica<VoicemailRow>([ONE, scopeParameterOf(actor), callId]);
+  if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
+  return message;
+}
+
+/** Adds a user's step to a CDR. It has no node and a fixed number, so only the first of several users is recorded. */
+export function markCall(
+  { store, clock }: DataContext,
+  actor: Actor,
+  callId: string,
+  kind: 'voicemailHandled' | 'missedCallDismissed',
+): Promise<void> {
+  const sql = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
+    VALUES (?, 0, ?, ?, '', ?) ON CONFLICT DO NOTHING`;
+  return store.writeOnce([[sql, callId, nowOf(clock), kind, JSON.stringify({ account: actor.accountId })]]);
+}
+
+/**
+ * Checks no department, because the message's ticket may have been transferred to the actor's.
+ * @returns The message, or undefined if it does not exist or was handled before.
+ */
+export async function markHandled(
+  context: DataContext,
+  actor: Actor,
+  callId: string,
+): Promise<VoicemailRow | undefined> {
+  const [message] = await context.store.readReplica<VoicemailRow>([ONE, null, callId]);
+  if (message?.handled_by !== null) return undefined;
+  await markCall(context, actor, callId, 'voicemailHandled');
+  return message;
+}
+
+/** Resolves the ticket of a message, unless it has been transferred out of the actor's departments. */
+export async function resolveVoicemailTicket(
+  context: ServiceContext,
+  actor: Actor,
+  callId: string,
+): Promise<void> {
+  const ticket = await findTicket(context, voicemailTicketId(callId));
+  if (ticket?.resolved_wall_ms === null && isInScope(callerScopeOf(actor), ticket.department))
+    await changeTicket(context, actor, ticket, { revision: ticket.revision, change: { status: 'resolved' } });
+}
+
+/** Lists the messages whose ticket is not resolved. */
+export function listWaiting(store: Store): Promise<readonly WaitingVoicemail[]> {
+  const sql = `SELECT contact_id AS callId, department AS departmentId FROM tickets INDEXED BY tickets_voicemail
+    WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL LIMIT 2000`;
+  return store.readReplica([sql]);
+}

@@ -1,0 +1,11 @@
+/** The delay of automatic failback, in minutes. 0 turns it off. */
+import type { Store } from '#cluster/store/store.js';
+
+export async function readFailbackMinutes(store: Store): Promise<number> {
+  const [row] = await store.readReplica<{ after_minutes: number }>(['SELECT * FROM failback_setting']);
+  return row?.after_minutes ?? 0;
+}
+
+export function saveFailbackMinutes(store: Store, minutes: number): Promise<void> {
+  return store.writeOnce([['REPLACE INTO failback_setting (id, after_minutes) VALUES (1, ?)', minutes]]);
+}
