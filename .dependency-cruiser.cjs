@@ -11,6 +11,7 @@
  */
 'use strict';
 
+// oxlint-disable-next-line typescript/no-require-imports -- this file is CommonJS
 const { readFileSync } = require('node:fs');
 
 const ROOMS = '^(appliance|cluster|firmware-config|ops|web-admin)/';
