@@ -1,4 +1,5 @@
 /** The features of the business process. Only this file knows them all. */
+import { deleteExpiredRows } from './base/expired-rows.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import type { SendCheck } from './base/send-check.js';
 import { ChatFeature } from './channels/chat/feature.js';
@@ -64,5 +65,6 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     surveys,
     new SurgeFeature(context, { sms, dialer }),
     new RiskFeature(context),
+    { deleteExpired: () => deleteExpiredRows(context) },
   ];
 }

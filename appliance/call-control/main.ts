@@ -25,6 +25,7 @@ import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import { findSiteRole, isDrServing, isIsolated } from '#cluster/site-role/site-role-monitor.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '#firmware-config/derive/media-networks.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { sipPeersOf } from '#firmware-config/render/sip-engine-json.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { mixerSocket } from '#firmware-config/paths/mixer-files.js';
@@ -305,7 +306,7 @@ async function openDurable(
   readonly runtimeConfig: RuntimeConfig;
   readonly riskLists: RiskLists;
 }> {
-  const folder = `${node.paths.data}/calls`;
+  const folder = dataPath(node.paths, 'calls');
   const dataKey = await DataKey.read(dataKeyFile(node, 'calls'));
   if (!dataKey.isLoaded)
     log.error(
@@ -349,7 +350,7 @@ async function followQualifications(
   { node }: ApplianceConfigs,
   { control, store, clock, log }: Omit<StoredParts, 'takeover'>,
 ): Promise<QualificationFollower> {
-  const folder = `${node.paths.data}/calls`;
+  const folder = dataPath(node.paths, 'calls');
   const follower = new QualificationFollower({
     store: store.tables,
     file: await SignedFile.open(`${folder}/accepted-qualifications.json`, `${folder}/accepted-key.pem`),

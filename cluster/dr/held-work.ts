@@ -2,14 +2,8 @@
  * The unfinished messages, calls and HIS writes that a store inherits from the other site. That site may have sent them,
  * so they become `unknown` until a merge brings their outcome or an operator releases them. Pure.
  */
+import { HELD, HELD_BY_CAMPAIGN, UNCERTAIN } from '../store/outbox-rank.js';
 import type { Statement } from '../store/store-port.js';
-
-/** The `problem` of an entry that was waiting. */
-const HELD = "'heldAtPromotion'";
-/** The same for a campaign's entry. Its recipient is released instead, and then gets a new entry. */
-const HELD_BY_CAMPAIGN = "'heldByCampaign'";
-/** The `problem` of an entry that was being sent, or that an operator has decided not to release. */
-const UNCERTAIN = "'uncertainAtPromotion'";
 
 export const HELD_KINDS = ['sms', 'calls', 'recipients', 'surveys', 'hisWrites'] as const;
 export type HeldKind = (typeof HELD_KINDS)[number];
@@ -33,28 +27,6 @@ export const HOLD_UNFINISHED: readonly Statement[] = [
   ],
   ["UPDATE survey_links SET state = 'unknown' WHERE state = 'new'"],
 ];
-
-/** Orders the versions of an SMS, a call or a HIS write. The version that knows more about the outcome is higher. */
-export const OUTBOX_RANK = `CASE
-  WHEN state = 'unknown' AND problem IN (${HELD}, ${HELD_BY_CAMPAIGN}) THEN 0
-  WHEN state = 'waiting' THEN 1
-  WHEN state IN ('sending', 'calling') THEN 3
-  WHEN state = 'unknown' THEN iif(problem = ${UNCERTAIN}, 2, 4)
-  WHEN state IN ('expired', 'cancelled', 'optedOut', 'limited', 'dead') THEN 3
-  WHEN state = 'sent' THEN 5
-  WHEN state IN ('delivered', 'answered', 'done') THEN 7
-  ELSE 6 END`;
-
-/** The same for a campaign's recipient. One that has only been enrolled knows less than a held one. */
-export const RECIPIENT_RANK = `CASE
-  WHEN state = 'waiting' AND revision = 0 THEN -1
-  WHEN state IN ('waiting', 'queued') OR result = 'held' THEN attempts * 4 + CASE
-    WHEN news NOT IN ('expired', 'cancelled') THEN 3 WHEN state = 'queued' THEN 2 ELSE state = 'waiting' END
-  WHEN state = 'cancelled' OR (state = 'failed' AND attempts = 0) THEN 1000
-  WHEN state = 'unknown' THEN iif(result = 'noReceipt', 1003, 1001)
-  WHEN state = 'sent' THEN 1002
-  WHEN state = 'failed' THEN 1004
-  ELSE 1005 END`;
 
 function describe(
   kind: HeldKind,

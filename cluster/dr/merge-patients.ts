@@ -1,5 +1,5 @@
 /** The parts of merging or restoring the patient index that need no data key. */
-import { findDifferentTrait, planClearCard } from '../store/his-tables.js';
+import { findDifferentTrait, planClearCard } from '../store/patient-traits.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 
 const PAGE_ROWS = 500;

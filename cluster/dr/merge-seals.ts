@@ -1,20 +1,12 @@
 /** The node service has no seal key, so a merge only carries sealed versions from one store to the other. */
 import { isSealedTable, rowIdOf } from '../store/seals/sealed-tables.js';
 import { ifDropped } from '../store/seals/seals.js';
-import type { Row, Statement, StorePort } from '../store/store-port.js';
+import type { Row, StorePort } from '../store/store-port.js';
 
 const DEADLINE_MS = 120_000;
-const COLUMNS = ['table_name', 'row_id', 'body', 'seal'];
 /** While an account has no seal, the upgrade from release 1.0 is unfinished and the plain rows still count. */
 const SEALED = `SELECT table_name || row_id AS name FROM sealed_rows WHERE NOT EXISTS (SELECT 1 FROM accounts
   WHERE json_array(account_id) NOT IN (SELECT row_id FROM sealed_rows WHERE table_name = 'accounts'))`;
-
-export function planCopySeal(row: Row): Statement {
-  return [
-    `INSERT OR IGNORE INTO sealed_rows (${COLUMNS.join(', ')}) VALUES (?, ?, ?, ?)`,
-    ...COLUMNS.map((column) => String(row[column])),
-  ];
-}
 
 /** Returns a test for the plain rows that the merge must leave to the panels. */
 export async function readSealedTest(store: StorePort): Promise<(table: string, row: Row) => boolean> {

@@ -1,50 +1,12 @@
 /** Field encryption with the site data key (docs/adr/0054). */
 import type { CryptoProfile } from '../contracts/crypto-profiles.js';
+import type { DeclaredTable } from './catalogue.js';
 
 /** Finds ciphertexts in a text. The groups are the key ID, and `sm4:` unless the algorithm is AES-256-GCM. */
 export const CIPHERTEXT = /enc:([0-9a-f]{8}):(sm4:)?[\w-]{38,}/g;
 
-/** The encrypted fields. A ciphertext is valid only in the field for which it was made. */
-export const ENCRYPTED_FIELDS = [
-  'accounts.totpKey',
-  'alert_channels.sealed',
-  'backup_keys.sealed',
-  'call_notes.text',
-  'call_steps.number',
-  'calls.caller',
-  'calls.dialled',
-  'campaign_recipients.sealed',
-  'config_versions.json',
-  'consent_documents.sealed',
-  'consents.sealed',
-  'consents.summary',
-  'conversation_messages.sealed',
-  'conversations.bot',
-  'conversations.phone',
-  'his_items.fields',
-  'his_messages.sealed',
-  'his_outbox.sealed',
-  'his_patients.fields',
-  'his_reviews.sealed',
-  'outbound_calls.sealed',
-  'licences.sealed',
-  'qualification_settings.json',
-  'quality_reviews.comment',
-  'queue_entries.number',
-  'risk_events.number',
-  'risk_numbers.sealed',
-  'sharing_consents.sealed',
-  'sms_messages.sealed',
-  'survey_links.sealed',
-  'survey_responses.sealed',
-  'ticket_attachments.sealed',
-  'ticket_events.text',
-  'tickets.description',
-  'tickets.phone',
-  'tickets.subject',
-] as const;
-
-export type EncryptedField = (typeof ENCRYPTED_FIELDS)[number];
+/** A ciphertext is valid only in the field for which it was made. The files in tables/ declare the fields. */
+export type EncryptedField = DeclaredTable['encrypted'][number];
 
 export interface DataKeyPort {
   /** False if the key could not be loaded. The methods then throw DATA_KEY_MISSING. */

@@ -7,8 +7,8 @@ import type { Log } from '../base/log.js';
 import { PersistentErrorLog } from '../base/persistent-error-log.js';
 import { encryptCallNumbers } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
-import { IN_CLEAR } from './migrations.js';
 import type { Row, Statement, StorePort } from './store-port.js';
+import { IN_CLEAR } from './tables/calls.js';
 
 export interface FieldUpkeepOptions {
   readonly store: StorePort;

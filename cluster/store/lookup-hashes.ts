@@ -3,48 +3,18 @@
  * stolen key would reveal its number. Pure.
  */
 import { isOperatingError } from '../base/errors.js';
+import { findTable } from './catalogue.js';
 import { endingsOf, numberKeys, partyHashes } from './cdr/call-numbers.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
 import type { Row, Statement } from './store-port.js';
-
-interface HashedTable {
-  readonly columns: readonly string[];
-  /** The fields, named after their columns, that hold the numbers. */
-  readonly fields: readonly EncryptedField[];
-  /** The property with the number, if the field is JSON. */
-  readonly property?: string;
-  /** If the hash is the primary key: the column that tells which of two rows for one number is the later. */
-  readonly version?: string;
-}
-
-export const HASHED_TABLES: Readonly<Record<string, HashedTable>> = {
-  calls: { columns: ['number_hashes', 'party_hash'], fields: ['calls.caller', 'calls.dialled'] },
-  campaign_recipients: {
-    columns: ['number_hash'],
-    fields: ['campaign_recipients.sealed'],
-    property: 'number',
-  },
-  conversations: { columns: ['phone_hash'], fields: ['conversations.phone'] },
-  risk_events: { columns: ['number_key', 'subject'], fields: ['risk_events.number'] },
-  risk_numbers: {
-    columns: ['number_key'],
-    fields: ['risk_numbers.sealed'],
-    property: 'number',
-    version: 'changed_wall_ms',
-  },
-  sms_messages: { columns: ['number_hash'], fields: ['sms_messages.sealed'], property: 'number' },
-  sms_opt_outs: {
-    columns: ['number_hash'],
-    fields: ['sms_messages.sealed'],
-    property: 'number',
-    version: 'wall_ms',
-  },
-  survey_responses: { columns: ['phone_hash'], fields: ['survey_responses.sealed'], property: 'phone' },
-  tickets: { columns: ['phone_hash'], fields: ['tickets.phone'] },
-};
+import type { HashRule } from './table-rules.js';
 
 /** Omits a number that has been erased or that this key cannot decrypt. */
-function numbersOf({ fields, property }: HashedTable, row: Row, key: DataKeyPort): readonly string[] {
+function numbersOf(
+  { fields, property }: HashRule<EncryptedField>,
+  row: Row,
+  key: DataKeyPort,
+): readonly string[] {
   return fields.flatMap((field) => {
     const stored = row[field.slice(field.indexOf('.') + 1)];
     if (typeof stored !== 'string' || !stored.startsWith('enc:')) return [];
@@ -74,7 +44,7 @@ export function rehash(
   dataKey: DataKeyPort,
   formerKey = dataKey,
 ): Readonly<Record<string, string>> {
-  const hashed = HASHED_TABLES[table];
+  const hashed = findTable(table)?.hashes;
   if (hashed === undefined) return {};
   const replacements = new Map<string, string | undefined>();
   for (const number of numbersOf(hashed, row, formerKey)) {
@@ -102,7 +72,7 @@ export function planRehash(
   isRow: Statement,
 ): readonly Statement[] {
   const [condition, ...key] = isRow;
-  const version = HASHED_TABLES[table]?.version;
+  const version = findTable(table)?.hashes?.version;
   return Object.entries(rehash(table, row, dataKey)).flatMap(([column, hash]): Statement[] => {
     const old = String(row[column]);
     const update: Statement = [

@@ -1,12 +1,13 @@
 /**
- * Plans the re-encryption of stored fields, a batch at a time. It searches every text column for ciphertexts, so a new
- * table needs no registration. Each statement replaces one ciphertext wherever it still is, so it is safe to repeat and
+ * Plans the re-encryption of stored fields, a batch at a time. It searches every text column for ciphertexts, including
+ * those of a later release. Each statement replaces one ciphertext wherever it still is, so it is safe to repeat and
  * safe beside any other writer.
  */
 import { isOperatingError } from '../base/errors.js';
 import type { CryptoProfile } from '../contracts/crypto-profiles.js';
-import { CIPHERTEXT, ENCRYPTED_FIELDS, type DataKeyPort } from './data-key-port.js';
-import { HASHED_TABLES, planRehash } from './lookup-hashes.js';
+import { ENCRYPTED_FIELDS, findTable } from './catalogue.js';
+import { CIPHERTEXT, type DataKeyPort } from './data-key-port.js';
+import { planRehash } from './lookup-hashes.js';
 import type { Row, SqlValue, Statement, StorePort } from './store-port.js';
 import { isSealedTable } from './seals/sealed-tables.js';
 
@@ -34,19 +35,15 @@ const DEADLINE_MS = 30_000;
 const PAGE_ROWS = 500;
 /** A write blocks all others. */
 const BATCH_BYTES = 128 * 1024;
-/** The audit log is signed and must never change. The other tables are large, and hold no patient fields. */
-const TABLES = `SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name NOT GLOB 'sqlite_*'
-  AND name NOT GLOB 'audit_*' AND name NOT GLOB 'recording_*' AND name NOT GLOB 'replica_*' ORDER BY name`;
+const STORED_TABLES = `SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table'
+  AND name NOT GLOB 'sqlite_*' ORDER BY name`;
 const COLUMNS = `SELECT c.name, c.type, c.pk, t.wr FROM pragma_table_list t, pragma_table_info(t.name) c
   WHERE t.name = ? ORDER BY c.pk`;
-/** The triggers of the risk lists stay, because they tell call control to read the changed hashes. */
-const TRIGGERS = `SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?
-  AND tbl_name <> 'risk_numbers'`;
-/** A chat compares this ciphertext to detect a concurrent answer. It is cleared when the chat ends. */
-const SKIPPED_COLUMN = 'conversations.bot';
+const TRIGGERS = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?";
 
-/** A change in SQL would break the seals, so `reencryptSealed` converts these tables. */
-const isLeftToPanel = (table: string): boolean => isSealedTable(table) || table === 'sealed_rows';
+/** A change in SQL would break the seals, so `reencryptSealed` converts the sealed tables. */
+const isSkipped = (table: string): boolean =>
+  isSealedTable(table) || findTable(table)?.reencryption?.skipsTable === true;
 
 const quote = (name: string): string => `"${name}"`;
 
@@ -58,9 +55,9 @@ function query({ store }: ReencryptOptions, ...statement: Statement): Promise<re
 export async function startReencryption(options: ReencryptOptions): Promise<FieldProgress> {
   const tables: string[] = [];
   let rows = 0;
-  for (const row of await query(options, TABLES)) {
+  for (const row of await query(options, STORED_TABLES)) {
     const table = String(row['name']);
-    if (isLeftToPanel(table)) continue;
+    if (isSkipped(table)) continue;
     const [counted] = await query(options, `SELECT COUNT(*) AS count FROM ${quote(table)}`);
     const count = Number(counted?.['count']);
     if (count > 0) tables.push(table);
@@ -75,7 +72,7 @@ function findReencrypted(
   table: string,
   stored: string,
 ): string | undefined {
-  const likely = ENCRYPTED_FIELDS.filter((field) => field.startsWith(`${table}.`));
+  const likely = findTable(table)?.encrypted ?? [];
   for (const field of new Set([...likely, ...ENCRYPTED_FIELDS])) {
     try {
       return dataKey.encrypt(field, dataKey.decrypt(field, stored), profile);
@@ -96,7 +93,8 @@ async function withoutTriggers(
   table: string,
   updates: readonly Statement[],
 ): Promise<readonly Statement[]> {
-  const triggers = updates.length === 0 ? [] : await query(options, TRIGGERS, table);
+  if (updates.length === 0 || findTable(table)?.reencryption?.keepsTriggers === true) return updates;
+  const triggers = await query(options, TRIGGERS, table);
   return [
     ...triggers.map(({ name }): Statement => [`DROP TRIGGER ${quote(String(name))}`]),
     ...updates,
@@ -110,10 +108,10 @@ async function readPage(options: ReencryptOptions, table: string, after: readonl
   const primaryKey = namesOf(described.filter(({ wr, pk }) => wr !== 0 && pk !== 0));
   const key = primaryKey.length === 0 ? ['rowid'] : primaryKey;
   const columns = namesOf(described.filter(({ type, pk }) => type === 'TEXT' && pk === 0)).filter(
-    (name) => `${table}.${name}` !== SKIPPED_COLUMN,
+    (name) => name !== findTable(table)?.reencryption?.skipsColumn,
   );
   const [keyList, marks] = [key.map(quote).join(', '), key.map(() => '?').join(', ')];
-  const hashColumns = HASHED_TABLES[table]?.columns ?? [];
+  const hashColumns = findTable(table)?.hashes?.columns ?? [];
   const selected = [
     ...key.map((name, index) => `${quote(name)} AS key_${String(index)}`),
     ...hashColumns,
@@ -129,8 +127,7 @@ async function readPage(options: ReencryptOptions, table: string, after: readonl
     isRow: `(${keyList}) = (${marks})`,
     keyOf: (row: Row) => key.map((_, index) => row[`key_${String(index)}`] as SqlValue),
     // A pass that release 1.0 started lists the sealed tables too.
-    rows:
-      described.length === 0 || isLeftToPanel(table) ? [] : await query(options, sql, ...after, PAGE_ROWS),
+    rows: described.length === 0 || isSkipped(table) ? [] : await query(options, sql, ...after, PAGE_ROWS),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Paths through which the node service tells rqlited its identity (cluster/dr). Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 export interface EpochFiles {
   /** On disk, written by the node service. */
@@ -11,6 +12,6 @@ export interface EpochFiles {
 }
 
 export function epochFiles({ paths }: NodeConfig): EpochFiles {
-  const [folder, runFolder] = [`${paths.data}/node`, `${paths.run}/rqlite`];
+  const [folder, runFolder] = [dataPath(paths, 'node'), `${paths.run}/rqlite`];
   return { folder, epoch: `${folder}/epoch`, runFolder, launched: `${runFolder}/launched` };
 }

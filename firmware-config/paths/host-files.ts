@@ -1,14 +1,15 @@
 /** The files of the host service. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 export function hostFiles({
   paths,
 }: NodeConfig): Readonly<Record<'folder' | 'runFolder' | 'socket', string>> {
   const runFolder = `${paths.run}/host`;
-  return { folder: `${paths.data}/host`, runFolder, socket: `${runFolder}/admin.sock` };
+  return { folder: dataPath(paths, 'host'), runFolder, socket: `${runFolder}/admin.sock` };
 }
 
 /** The site's membership, which only root can read. It is empty on a site whose configs were written by hand. */
 export function membershipFolder(node: NodeConfig): string {
-  return `${node.paths.data}/site`;
+  return dataPath(node.paths, 'site');
 }

@@ -1,5 +1,6 @@
 /** Paths of the panel's keys and account data on a node. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 export interface PanelFiles {
   /** On disk, and private to the panel. */
@@ -50,7 +51,7 @@ export interface PanelFiles {
 }
 
 export function panelFiles(node: NodeConfig): PanelFiles {
-  const [folder, runFolder] = [`${node.paths.data}/admin`, `${node.paths.run}/admin`];
+  const [folder, runFolder] = [dataPath(node.paths, 'admin'), `${node.paths.run}/admin`];
   const secretsFolder = `${node.paths.run}/admin-secrets`;
   return {
     folder,
@@ -66,13 +67,13 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     siteTlsKey: `${node.paths.config}/panel-key.pem`,
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
     auditLog: `${folder}/audit/log`,
-    auditState: `${folder}/audit`,
+    auditState: dataPath(node.paths, 'admin/audit'),
     alerts: `${folder}/alerts.json`,
-    attachments: `${folder}/attachments`,
+    attachments: dataPath(node.paths, 'admin/attachments'),
     accountsCache: `${folder}/accounts.json`,
-    sealedRows: `${folder}/sealed-rows`,
-    recordings: `${node.paths.data}/prompts`,
-    recordingsIndex: `${node.paths.data}/prompts/index.json`,
+    sealedRows: dataPath(node.paths, 'admin/sealed-rows'),
+    recordings: dataPath(node.paths, 'prompts'),
+    recordingsIndex: `${dataPath(node.paths, 'prompts')}/index.json`,
     firstCodeKey: `${secretsFolder}/first-code-key`,
     siteFirstCodeKey: `${node.paths.config}/panel-first-code-key`,
   };

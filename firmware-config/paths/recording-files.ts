@@ -1,5 +1,6 @@
 /** Paths of the cluster certificates, the recorder and the key vault on a host. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 /**
  * The services whose keys a host generates and the site pins. The business process is not among them: no peer but
@@ -42,11 +43,11 @@ export interface ServiceFiles {
 /** Call control can use the socket. */
 export function recorderFiles(node: NodeConfig): ServiceFiles {
   const runFolder = `${node.paths.run}/recorder`;
-  return { folder: `${node.paths.data}/recordings`, runFolder, socket: `${runFolder}/admin.sock` };
+  return { folder: dataPath(node.paths, 'recordings'), runFolder, socket: `${runFolder}/admin.sock` };
 }
 
 /** Only root can use the socket, which serves the `wardline vault` commands. */
 export function vaultFiles(node: NodeConfig): ServiceFiles {
   const runFolder = `${node.paths.run}/vault`;
-  return { folder: `${node.paths.data}/vault`, runFolder, socket: `${runFolder}/console.sock` };
+  return { folder: dataPath(node.paths, 'vault'), runFolder, socket: `${runFolder}/console.sock` };
 }

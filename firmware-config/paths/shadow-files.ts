@@ -1,5 +1,6 @@
 /** Paths of the shadow service on a DR node (ops/shadow). Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 export interface ShadowFiles {
   /** On disk, and private to the service. Empty unless a drill is running. */
@@ -16,7 +17,7 @@ export interface ShadowFiles {
 export function shadowFiles({ paths }: NodeConfig): ShadowFiles {
   const [runFolder, gatewayFolder] = [`${paths.run}/shadow`, `${paths.run}/shadow-gateway`];
   return {
-    folder: `${paths.data}/shadow`,
+    folder: dataPath(paths, 'shadow'),
     runFolder,
     socket: `${runFolder}/admin.sock`,
     gatewayFolder,

@@ -1,5 +1,6 @@
 /** Paths of the SIP engine's files, including those that other processes use to reach it. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 export interface SipEngineFiles {
   readonly configuration: string;
@@ -28,7 +29,7 @@ export interface SipEngineFiles {
 }
 
 export function sipEngineFiles({ paths }: NodeConfig): SipEngineFiles {
-  const [folder, dataFolder] = [`${paths.run}/sip-engine`, `${paths.data}/sip-engine`];
+  const [folder, dataFolder] = [`${paths.run}/sip-engine`, dataPath(paths, 'sip-engine')];
   return {
     configuration: `${paths.config}/sip-engine.json`,
     users: `${paths.config}/sip-users.json`,

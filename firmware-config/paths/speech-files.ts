@@ -1,5 +1,6 @@
 /** Paths of the speech process on a node. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { dataPath } from './data-folders.js';
 
 /** Where the process receives RTP copies, on the port `recorderRtp`. It is the same on every node, for takeovers. */
 export const SPEECH_ADDRESS = '127.0.1.33';
@@ -17,7 +18,7 @@ export function speechFiles(node: NodeConfig): SpeechFiles {
   const { run, data } = node.paths;
   return {
     socket: `${run}/speech/admin.sock`,
-    folder: `${data}/speech`,
-    setting: `${data}/speech/engine.json`,
+    folder: dataPath(node.paths, 'speech'),
+    setting: `${dataPath(node.paths, 'speech')}/engine.json`,
   };
 }

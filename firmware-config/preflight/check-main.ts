@@ -17,6 +17,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { dataPath } from '../paths/data-folders.js';
 import { describeProblem } from '../schema/problems.js';
 import { readCallConfigs, readHostConfigs, type CallConfigPaths } from '../load/read-config.js';
 import { renderNode } from '../render/render-node.js';
@@ -84,7 +85,7 @@ async function main(): Promise<number> {
     process.stderr.write(USAGE);
     return 2;
   }
-  if (calls !== undefined) await checkPanelChangesSurvive({ ...calls, site }, `${node.paths.data}/calls`);
+  if (calls !== undefined) await checkPanelChangesSurvive({ ...calls, site }, dataPath(node.paths, 'calls'));
   const { mtimeMs: builtAtMs } = await stat(fileURLToPath(import.meta.url));
   const facts = await readHostFacts({
     site,

@@ -11,6 +11,7 @@
  */
 import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
+import { dataPath } from '../paths/data-folders.js';
 import { raftGuardArguments, rqlitedArguments } from './rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
 import { epochFiles } from '../paths/epoch-files.js';
@@ -85,7 +86,7 @@ function planRaftGuard(site: Site, node: NodeConfig): ServiceSpec {
 }
 
 function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
-  const directory = `${node.paths.data}/rqlite`;
+  const directory = dataPath(node.paths, 'rqlite');
   const epochs = epochFiles(node);
   const { http, raft, users } = rqlitedFiles(node);
   return {

@@ -1,6 +1,7 @@
 /** Plans the two signalling processes: the SIP engine and its application, call control. Pure. */
 import { dirname } from 'node:path';
 import { findPartner, type Site } from '../derive/site-nodes.js';
+import { dataPath } from '../paths/data-folders.js';
 import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { sipEngineFiles } from '../paths/sip-engine-files.js';
@@ -84,7 +85,7 @@ const CALLS_WATCHDOG_SECONDS = 20;
 export function planCalls(site: Site, node: NodeConfig): ServiceSpec {
   const { config, run, data } = node.paths;
   const [telephony, routing] = [`${config}/telephony.json`, `${config}/routing.json`];
-  const [runFolder, dataFolder] = [`${run}/calls`, `${data}/calls`];
+  const [runFolder, dataFolder] = [`${run}/calls`, dataPath(node.paths, 'calls')];
   return {
     ...COMMON,
     name: 'calls',

@@ -2,6 +2,7 @@
 import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
 import { votersOf } from '#cluster/base/site-layout.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
+import { dataPath } from '../paths/data-folders.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { RAFT_NAME } from '../secrets/cluster-ca.js';
@@ -77,6 +78,6 @@ export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[
     '-join-as',
     JOIN_USER,
     ...membershipArguments(site, isVoter),
-    `${node.paths.data}/rqlite`,
+    dataPath(node.paths, 'rqlite'),
   ];
 }

@@ -1,6 +1,6 @@
 /** The files and programs of a node that backups use. */
 import type { Configs } from '#firmware-config/load/read-config.js';
-import { panelFiles } from '#firmware-config/paths/panel-files.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { formatServiceName } from '#cluster/pki/credentials.js';
 import type { StoreLogin } from '#cluster/store/open-store.js';
@@ -27,7 +27,7 @@ export function backupHostOf({ site, node, own }: Configs): BackupHost {
       .filter(({ id, role }) => id !== own.id && role === 'full')
       .toSorted((a, b) => Number(b.location === own.location) - Number(a.location === own.location))
       .map(({ id }) => id),
-    folder: `${panelFiles(node).folder}/backups`,
+    folder: dataPath(node.paths, 'admin/backups'),
     rqlited: node.paths.rqlited,
     dataKeyFile: dataKeyFile(node, 'admin'),
     siteFile: `${node.paths.config}/site.json`,

@@ -6,38 +6,22 @@ import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { dropOtherPeople, dropRemoved, flattenMerges } from '#cluster/dr/merge-patients.js';
 import { dropErased } from '#cluster/dr/merge-protections.js';
-import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '#cluster/dr/salvage.js';
+import { comparePages, planMerge, readTables, type Table } from '#cluster/dr/salvage.js';
+import { BEFORE_RESTORE, ENCRYPTED_FIELDS, findMergeRule, findTable } from '#cluster/store/catalogue.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
-import {
-  CIPHERTEXT,
-  ENCRYPTED_FIELDS,
-  type DataKeyPort,
-  type EncryptedField,
-} from '#cluster/store/data-key-port.js';
+import { CIPHERTEXT, type DataKeyPort, type EncryptedField } from '#cluster/store/data-key-port.js';
+import { accountOf, accountRowOf, renameAccount } from '#cluster/store/identity/account-rows.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { HASHED_TABLES, rehash } from '#cluster/store/lookup-hashes.js';
+import { rehash } from '#cluster/store/lookup-hashes.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import {
-  accountOf,
-  accountRowOf,
-  isHistory,
-  isSealedTable,
-  renameAccount,
-} from '#cluster/store/seals/sealed-tables.js';
+import { isHistory, isSealedTable, SEAL_RULES } from '#cluster/store/seals/sealed-tables.js';
 import { checkSeals } from '#cluster/store/seals/seal-upkeep.js';
 import { includes, mergeRows, type RowVersion } from '#cluster/store/seals/row-version.js';
+import type { TableRules } from '#cluster/store/table-rules.js';
 import type { Findings } from '../runner/plan.js';
 import { decideRestored } from '#cluster/store/identity/account-trust.js';
-import {
-  DROP_UNFINISHED,
-  findRestorable,
-  NOT_COPIED,
-  PROTECTIONS,
-  SETTINGS,
-  VERSIONS,
-} from './restore-rules.js';
 
 export interface RestorerOptions {
   /** The temporary copy, which is changed. */
@@ -110,7 +94,7 @@ export class Restorer {
     const { sealed, seals, createdWallMs } = this.#options;
     // What the panel still has is later than the backup.
     await checkSeals(seals, () => undefined);
-    const restoredRows = await this.#copyTables((name) => PROTECTIONS.includes(name));
+    const restoredRows = await this.#copyTables('protections');
     const versions = sealed.filter(({ table }) => table === 'accounts');
     const saved = versions.flatMap(({ row }) => (row === null ? [] : accountOf(this.#convert(row))));
     const present = (await seals.read('accounts', 'latest')).map(accountOf);
@@ -197,7 +181,7 @@ export class Restorer {
     }
     if (activations.length > 0) await this.#store.execute(activations, DEADLINE_MS);
     await this.#dropUnfinished();
-    const restoredRows = await this.#copyTables((name) => SETTINGS.includes(name));
+    const restoredRows = await this.#copyTables('settings');
     const active = await this.#store.query(
       ['SELECT kind FROM config_versions WHERE is_active'],
       'weak',
@@ -234,7 +218,7 @@ export class Restorer {
       WHERE entry_id IN (SELECT entry_id FROM ${open})`;
     await backup.execute([[close, createdWallMs]], DEADLINE_MS);
     const closedCallbacks = waiting.length - Number(known?.['count']);
-    const restoredRows = await this.#copyTables((name) => ![...PROTECTIONS, ...SETTINGS].includes(name));
+    const restoredRows = await this.#copyTables('records');
     await flattenMerges(this.#store);
     // The restored values may be in the other cryptography profile.
     await this.#store.execute([RESTART_REENCRYPTION], DEADLINE_MS);
@@ -257,29 +241,25 @@ export class Restorer {
 
   #dropUnfinished(): Promise<void> {
     return this.#options.backup.execute(
-      DROP_UNFINISHED.map((sql) => [sql]),
+      BEFORE_RESTORE.map((sql) => [sql]),
       DEADLINE_MS,
     );
   }
 
   /** @returns The number of rows that were added or changed. */
-  async #copySealed(isWanted: (name: string) => boolean): Promise<number> {
+  async #copySealed(group: TableRules['restore']): Promise<number> {
     const { sealed, seals, clock, signal } = this.#options;
     let count = 0;
     for (const { table, id, counters, row } of sealed) {
       signal.throwIfAborted();
-      if (
-        row === null ||
-        !isWanted(table) ||
-        NOT_COPIED.includes(table) ||
-        isHistory(table, row, clock.wallMs())
-      )
+      if (row === null || findTable(table)?.restore !== group || isHistory(table, row, clock.wallMs()))
         continue;
       const isSuperseded = (): boolean =>
         includes(seals.options.ledger.entries(table).get(id)?.version.counters ?? {}, counters);
-      const isSettings = SETTINGS.includes(table);
+      const isSettings = group === 'settings';
       if (!isSettings && !seals.isOpen && isSuperseded()) continue;
-      const saved = findRestorable(table, this.#convert(row), clock.wallMs());
+      const { findRestorable = (same: Row): Row => same } = SEAL_RULES[table];
+      const saved = findRestorable(this.#convert(row), clock.wallMs());
       if (saved === undefined) continue;
       let before: Row | undefined;
       const change = (known: Row | undefined): Row => {
@@ -293,9 +273,9 @@ export class Restorer {
   }
 
   /** @returns The number of rows that were added or changed. */
-  async #copyTables(isWanted: (name: string) => boolean): Promise<number> {
+  async #copyTables(group: TableRules['restore']): Promise<number> {
     const stores = { outdated: this.#options.backup, current: this.#store };
-    let count = await this.#copySealed(isWanted);
+    let count = await this.#copySealed(group);
     const present = await readTables(stores.current);
     for (const saved of await readTables(stores.outdated)) {
       const { name } = saved;
@@ -303,12 +283,12 @@ export class Restorer {
       const columns = saved.columns.filter((column) =>
         present.some((one) => one.name === name && one.columns.includes(column)),
       );
-      if (!isWanted(name) || NOT_COPIED.includes(name) || columns.length === 0) continue;
+      if ((findTable(name)?.restore ?? 'records') !== group || columns.length === 0) continue;
       const table = { ...saved, columns };
-      const isSettings = SETTINGS.includes(name);
-      const rule = VERSIONS[name] ?? MERGE_RULES[name] ?? {};
+      const isSettings = group === 'settings';
+      const rule = findMergeRule(name) ?? {};
       // The store may have the same entry under its new hash, and the later of the two must stay.
-      const isKeyedByHash = HASHED_TABLES[name]?.version !== undefined;
+      const isKeyedByHash = findTable(name)?.hashes?.version !== undefined;
       const isNew = (known: Row | undefined): boolean => known === undefined && !isKeyedByHash;
       for await (const page of comparePages(stores, table)) {
         const differing = page

@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
 import { findFileText } from '#cluster/base/durable-file.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { BackupContract, KitFiles } from '../backup/contract.js';
@@ -52,7 +53,7 @@ async function readRootFiles({ config, data, ca: folder }: SaveOptions, dataKey:
     readFile(`${folder ?? ''}/${name}`, 'utf8').catch((error: unknown) => {
       throw opsErrors.CA_UNREADABLE({ path: `${folder ?? ''}/${name}` }, error);
     });
-  const state = await findFileText(`${data}/site/state.json`);
+  const state = await findFileText(`${dataPath({ data }, 'site')}/state.json`);
   let ca = state === undefined ? undefined : (JSON.parse(state) as SiteState).secrets?.ca;
   if (folder !== undefined) ca = { certificate: await readCa('ca.pem'), key: await readCa('ca-key.pem') };
   const site = await findFileText(`${config}/site.json`);

@@ -9,6 +9,7 @@ import { downloadDatabase } from '#cluster/store/database-file.js';
 import { openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
 import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
 import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { epochFiles } from '#firmware-config/paths/epoch-files.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
@@ -34,7 +35,7 @@ export async function repairSnapshot(site: Site, node: NodeConfig, clock: Clock)
   const own = getHost(site, node.nodeId);
   const options = { site, login: storeLogin(node, 'operator'), clock };
   const store = openStoreNode(own, options);
-  const flag = join(node.paths.data, 'rqlite', launched.split(' ')[0] ?? '', FULL_SNAPSHOT_FLAG);
+  const flag = join(dataPath(node.paths, 'rqlite'), launched.split(' ')[0] ?? '', FULL_SNAPSHOT_FLAG);
   const signal = AbortSignal.timeout(DEADLINE_MS);
   let problem = 'rqlited took no snapshot';
   for (let attempt = 0; attempt < ATTEMPTS && !signal.aborted; attempt += 1) {

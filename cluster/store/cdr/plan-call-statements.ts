@@ -5,11 +5,11 @@
  * call opens it and may close it, but its history has one `opened` step, and one `ended` step that matches the row.
  */
 import type { AuditEntry } from '../../contracts/audit.js';
+import { PERIOD_MS } from '../tables/reports.js';
 import type { AgentStateRecord, CallbackRecord, TriggerRecord } from './cdr-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
-import { PERIOD_MS } from '../report-tables.js';
 import type { SqlValue, Statement } from '../store-port.js';
 import type { NumberColumns } from './call-numbers.js';
 

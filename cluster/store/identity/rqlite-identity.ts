@@ -1,9 +1,9 @@
 /** Stores accounts, the panels' node keys, revocations and approvals as sealed rows. */
 import type { Signature } from '../../pki/signature.js';
 import { isSameRow } from '../seals/row-version.js';
-import { accountOf, accountRowOf } from '../seals/sealed-tables.js';
 import type { Seals } from '../seals/seals.js';
 import type { Row, Statement } from '../store-port.js';
+import { accountOf, accountRowOf } from './account-rows.js';
 import type {
   AccountRecord,
   ApprovalRecord,

@@ -1,16 +1,10 @@
 /** Compares the store with the ledger. */
+import { accountOf, accountRowOf, renameAccount } from '../identity/account-rows.js';
 import type { ReadLevel, Row } from '../store-port.js';
 import type { LedgerEntry, SealFinding } from './ledger.js';
 import { includes, isSameRow } from './row-version.js';
 import { selectPlain } from './seal-statements.js';
-import {
-  accountOf,
-  accountRowOf,
-  renameAccount,
-  rowIdOf,
-  SEALED_TABLES,
-  type SealedTable,
-} from './sealed-tables.js';
+import { rowIdOf, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
 import { ifDropped, lastSeqOf, type Seals, type StoredSeal } from './seals.js';
 
 /** What the ledger and the store have for one row. */

@@ -2,21 +2,15 @@
 import { isOperatingError } from '../../base/errors.js';
 import { batchesOf } from '../../base/lists.js';
 import { clusterErrors } from '../../errors.js';
+import { findTable } from '../catalogue.js';
 import { CIPHERTEXT, type EncryptedField } from '../data-key-port.js';
+import { accountOf, accountRowOf } from '../identity/account-rows.js';
 import type { Row, Statement, StorePort } from '../store-port.js';
 import { compareStore, decideProblem, hasKnownSeal, isIntact, type RowState } from './compare-store.js';
 import type { SealFinding } from './ledger.js';
 import { countChange, isSameRow, type Counters, type RowVersion } from './row-version.js';
 import { OF_ROW, onPlainRow, planWrite, selectPlain } from './seal-statements.js';
-import {
-  accountOf,
-  accountRowOf,
-  isHistory,
-  rowIdOf,
-  SEAL_RULES,
-  SEALED_TABLES,
-  type SealedTable,
-} from './sealed-tables.js';
+import { isHistory, rowIdOf, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
 import { lastSeqOf, type Seals } from './seals.js';
 
 export interface CheckResult {
@@ -143,7 +137,7 @@ function convertRow(
   row: Row,
   convert: (field: EncryptedField, stored: string) => string,
 ): Row {
-  const { encrypted } = SEAL_RULES[table];
+  const encrypted = findTable(table)?.encrypted[0];
   if (encrypted === undefined) return row;
   const tryConvert = (stored: string): string => {
     try {
@@ -174,7 +168,7 @@ export async function reencryptSealed(
     isWanted(field, stored) && headOf(stored) !== headOf(seals.encrypt(field, ''))
       ? seals.encrypt(field, seals.decrypt(field, stored))
       : stored;
-  for (const table of SEALED_TABLES.filter((name) => SEAL_RULES[name].encrypted !== undefined)) {
+  for (const table of SEALED_TABLES.filter((name) => findTable(name)?.encrypted[0] !== undefined)) {
     const change = (row: Row): Row => {
       const converted = convertRow(table, row, convert);
       if (isSameRow(converted, row)) return row;

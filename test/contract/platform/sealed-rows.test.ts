@@ -1,15 +1,11 @@
 /** Attacks every sealed table with the store logins of the other processes, on a real rqlited. */
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { accountRowOf } from '#cluster/store/identity/account-rows.js';
 import { planPanelStatements } from '#cluster/store/identity/plan-panel-statements.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import { onPlainRow, planWrite } from '#cluster/store/seals/seal-statements.js';
 import { reseal } from '#cluster/store/seals/seal-upkeep.js';
-import {
-  accountRowOf,
-  rowIdOf,
-  SEALED_TABLES,
-  type SealedTable,
-} from '#cluster/store/seals/sealed-tables.js';
+import { rowIdOf, SEALED_TABLES, type SealedTable } from '#cluster/store/seals/sealed-tables.js';
 import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 import { hashApiKey } from '#web-admin/auth/api-keys.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

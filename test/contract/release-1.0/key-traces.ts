@@ -1,6 +1,7 @@
 /** Finds what a data key can read in a store. It knows nothing about the schema, so it also covers later tables. */
+import { ENCRYPTED_FIELDS } from '#cluster/store/catalogue.js';
 import { endingsOf, numberKeys, partyHashes } from '#cluster/store/cdr/call-numbers.js';
-import { CIPHERTEXT, ENCRYPTED_FIELDS, type DataKeyPort } from '#cluster/store/data-key-port.js';
+import { CIPHERTEXT, type DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { DEADLINE_MS } from './open-site.js';
 

@@ -1,12 +1,11 @@
 /** Migrates the store of a 1.0 site, and reads it with this release. See README.md. */
 import { createHash } from 'node:crypto';
 import type { VerificationState } from '#cluster/audit/audit-port.js';
+import { ENCRYPTED_FIELDS, findTable } from '#cluster/store/catalogue.js';
 import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { numberKeys, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { ENCRYPTED_FIELDS } from '#cluster/store/data-key-port.js';
-import { HASHED_TABLES } from '#cluster/store/lookup-hashes.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -267,9 +266,9 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
       decryptAll(later, newKey),
       plainTexts.filter((line) => !isChatState(line)),
     );
-    const listed = Object.entries(HASHED_TABLES).flatMap(([table, { columns }]) =>
-      columns.map((column) => `${table}.${column}`),
-    );
+    const listed = loaded
+      .flatMap(({ table }) => findTable(table)?.hashes?.columns.map((column) => `${table}.${column}`) ?? [])
+      .toSorted();
     const findHashed = (columns: Columns, hashKey: DataKey) =>
       findHashedColumns(columns, hashKey, plainTexts)
         .filter((name) => !/^(audit_|sms_parts|sms_unmatched_receipts)/.test(name))

@@ -1,7 +1,7 @@
 /** Reminders and broadcasts on a real store, with two business processes that both work on every campaign. */
 import { isOperatingError } from '#cluster/base/errors.js';
+import { BEFORE_RESTORE } from '#cluster/store/catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { DROP_UNFINISHED } from '#ops/backup/restore-rules.js';
 import { CampaignScene, HOUR_MS, REMINDER } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -335,7 +335,7 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       transactions,
     );
     await store.execute(
-      DROP_UNFINISHED.map((sql) => [sql]),
+      BEFORE_RESTORE.map((sql) => [sql]),
       5000,
     );
     for (const node of nodes) node.isServing = true;

@@ -2,17 +2,13 @@
 import { writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { accountRowOf } from '#cluster/store/identity/account-rows.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import {
-  accountRowOf,
-  SEAL_RULES,
-  SEALED_TABLES,
-  type SealedTable,
-} from '#cluster/store/seals/sealed-tables.js';
+import { SEAL_RULES, SEALED_TABLES, type SealedTable } from '#cluster/store/seals/sealed-tables.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';

@@ -4,12 +4,10 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { isWaitingFor, OUTBOX_TABLES, WITHDRAW } from './recipient-store.js';
 
-/** A rule without assignments deletes its rows. */
-type Rule = readonly [table: string, condition: string, assignments?: string];
+type Rule = readonly [table: string, condition: string, assignments: string];
 
 /** A large change would hold up every other write. */
 const ROWS_MAX = 1000;
-const KEEP_MS = 180 * DAY_MS;
 const DRAFT_MS = 30 * DAY_MS;
 /** An import is one request, so no node continues it. */
 const IMPORT_MS = 5 * MINUTE_MS;
@@ -65,18 +63,14 @@ function listRules(nowWallMs: number): readonly Rule[] {
       'stopped',
     ),
     campaigns(`state = 'draft' AND changed_wall_ms < ${ago(DRAFT_MS)}`, 'stopped'),
-    ['campaign_recipients', `changed_wall_ms < ${ago(KEEP_MS)} AND +state <> 'waiting'`],
-    [
-      'campaigns',
-      `state IN ('stopped', 'finished') AND changed_wall_ms < ${ago(KEEP_MS)} AND NOT ${hasCount})`,
-    ],
-    ['campaign_counts', 'campaign_id NOT IN (SELECT id FROM campaigns) AND count = 0'],
   ];
 }
 
 function planRule([table, condition, assignments]: Rule): Statement {
-  const change = assignments === undefined ? `DELETE FROM ${table}` : `UPDATE ${table} SET ${assignments}`;
-  return [`${change} WHERE rowid IN (SELECT rowid FROM ${table} WHERE ${condition} LIMIT ?)`, ROWS_MAX];
+  return [
+    `UPDATE ${table} SET ${assignments} WHERE rowid IN (SELECT rowid FROM ${table} WHERE ${condition} LIMIT ?)`,
+    ROWS_MAX,
+  ];
 }
 
 /** Applies one batch of each rule that is due. @returns Whether anything was due. */

@@ -44,8 +44,6 @@ const QUEUED_AT_ONCE_MAX = 500;
 export const SPEECH_CHARACTERS_MAX = 300;
 /** Longer than the ringing and two readings of the longest message. */
 const CLAIM_MS = 300_000;
-const KEEP_MS = 180 * 86_400_000;
-const DELETE_MAX = 2000;
 
 const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 const ADD = `INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed)
@@ -166,14 +164,6 @@ export class DialerFeature implements Feature {
         },
       ]),
     );
-  }
-
-  async deleteExpired(): Promise<void> {
-    const { store } = this.#context;
-    const old = 'SELECT rowid FROM outbound_calls WHERE created_wall_ms < ? LIMIT ?';
-    const beforeWallMs = this.#nowWallMs() - KEEP_MS;
-    if ((await store.readReplica([old, beforeWallMs, 1])).length > 0)
-      await store.write([[`DELETE FROM outbound_calls WHERE rowid IN (${old})`, beforeWallMs, DELETE_MAX]]);
   }
 
   async #readBacklog(): Promise<number> {

@@ -252,10 +252,6 @@ export class SmsFeature implements Feature {
     void this.#connector.run();
   }
 
-  deleteExpired(): Promise<void> {
-    return this.#history.deleteOld();
-  }
-
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#connector.run();

@@ -1,6 +1,5 @@
-/** Reads the message history and the opt-out list, and deletes old messages. */
+/** Reads the message history and the opt-out list. */
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import { DAY_MS } from '#cluster/base/durations.js';
 import type { SmsContract, SmsEntry } from '#cluster/contracts/sms.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -8,10 +7,6 @@ import type { SmsContent } from './gateways/sms-gateway.js';
 import { SEALED } from './sms-outbox.js';
 
 const LIST_MAX = 200;
-const MESSAGE_DAYS = 180;
-const RECEIPT_DAYS = 7;
-/** A large deletion would hold up every other write. */
-const DELETE_MAX = 2000;
 
 /** Anyone who has a consent link can lock it, or use up the number's codes. */
 export const hideConsentLinks = (text: string): string => text.replaceAll(/\/c\/[\w-]{22}/g, '/c/***');
@@ -60,21 +55,6 @@ export class SmsHistory {
       by: row['changed_by'] as string | null,
       wallMs: Number(row['wall_ms']),
     }));
-  }
-
-  async deleteOld(): Promise<void> {
-    const { store, clock } = this.#context;
-    for (const [table, column, days] of [
-      ['sms_messages', 'created_wall_ms', MESSAGE_DAYS],
-      ['sms_receipts', 'wall_ms', RECEIPT_DAYS],
-      ['sms_submissions', 'wall_ms', RECEIPT_DAYS],
-      ['sms_unmatched_receipts', 'wall_ms', RECEIPT_DAYS],
-    ] as const) {
-      const old = `SELECT rowid FROM ${table} WHERE ${column} < ? ORDER BY ${column} LIMIT ?`;
-      const beforeWallMs = Math.floor(clock.wallMs()) - days * DAY_MS;
-      if ((await store.readReplica([old, beforeWallMs, 1])).length > 0)
-        await store.write([[`DELETE FROM ${table} WHERE rowid IN (${old})`, beforeWallMs, DELETE_MAX]]);
-    }
   }
 
   /** Returns a condition and its parameters. */

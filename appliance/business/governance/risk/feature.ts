@@ -21,7 +21,6 @@ const LATE_MS = 10 * MINUTE_MS;
 const BATCH = 100;
 /** Forged caller IDs must not bury the staff in tickets. Further events are only listed. */
 const CASES_PER_RULE_AND_DAY = 20;
-const KEPT_DAYS = { events: 180, failedLogins: 8, removedNumbers: 400 };
 const EXPIRED_ROWS_MAX = 5000;
 
 const MISSING_CASES = `FROM risk_events WHERE wall_ms > ?2 AND has_case
@@ -54,28 +53,6 @@ const ADD_EVENT = `INSERT INTO risk_events (rule_id, is_shadow, pack_id, wall_ms
   ON CONFLICT DO NOTHING`;
 const CASES = `SELECT *, (SELECT name FROM accounts WHERE account_id = subject) AS account ${MISSING_CASES} LIMIT ?1`;
 
-/** Returns the key, table, change and condition of the rows that have expired. */
-function expiredRows(nowWallMs: number): readonly (readonly [string, string, string, Statement])[] {
-  const before = (days: number): number => nowWallMs - days * DAY_MS;
-  const remove = "UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL";
-  return [
-    ['rowid', 'risk_events', 'DELETE FROM risk_events', ['wall_ms < ?', before(KEPT_DAYS.events)]],
-    [
-      'rowid',
-      'sip_login_failures',
-      'DELETE FROM sip_login_failures',
-      ['wall_ms < ?', before(KEPT_DAYS.failedLogins)],
-    ],
-    ['number_key', 'risk_numbers', remove, ['expires_wall_ms <= ?', nowWallMs]],
-    [
-      'number_key',
-      'risk_numbers',
-      'DELETE FROM risk_numbers',
-      ['list IS NULL AND changed_wall_ms < ?', before(KEPT_DAYS.removedNumbers)],
-    ],
-  ];
-}
-
 export class RiskFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #numberPlan: NumberPlanSource;
@@ -106,14 +83,14 @@ export class RiskFeature implements Feature {
     ];
   }
 
-  /** Writes nothing unless a row has expired. */
+  /** Takes expired entries off their list. Their rows stay for a time, so that a restore does not revive them. */
   async deleteExpired(): Promise<void> {
     const { store, clock } = this.#context;
-    for (const [key, table, change, [condition, ...values]] of expiredRows(Math.floor(clock.wallMs()))) {
-      const select = `SELECT ${key} FROM ${table} WHERE ${condition} LIMIT ?`;
-      if ((await this.#read([select, ...values, 1])).length > 0)
-        await store.write([[`${change} WHERE ${key} IN (${select})`, ...values, EXPIRED_ROWS_MAX]]);
-    }
+    const nowWallMs = Math.floor(clock.wallMs());
+    const expired = 'SELECT number_key FROM risk_numbers WHERE expires_wall_ms <= ? LIMIT ?';
+    const remove = `UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL WHERE number_key IN (${expired})`;
+    if ((await store.readReplica([expired, nowWallMs, 1])).length > 0)
+      await store.write([[remove, nowWallMs, EXPIRED_ROWS_MAX]]);
   }
 
   async #detect(): Promise<number> {

@@ -18,8 +18,6 @@ export interface ConsentFilter {
 
 const LIST_MAX = 100;
 const ATTEMPTS = 3;
-/** A form that the patient never answered is deleted this long after its link has expired. */
-const UNANSWERED_MS = 90 * 86_400_000;
 
 const STAGES: Readonly<Record<ConsentState, number>> = {
   sent: 0,
@@ -160,17 +158,6 @@ export class ConsentStore {
       const next = { ...consent, ...fields, state: stored, events: [...events, event] };
       await store.write(this.#planChange(next, change, String(row?.['change_id'])));
     }
-  }
-
-  async deleteExpired(): Promise<void> {
-    const { store } = this.#context;
-    const nowWallMs = this.#nowWallMs;
-    for (const [rows, beforeWallMs] of [
-      ["consents WHERE state = 'sent' AND expires_wall_ms < ?", nowWallMs - UNANSWERED_MS],
-      ['consent_links WHERE expires_wall_ms < ?', nowWallMs],
-    ] as const)
-      if ((await store.readReplica([`SELECT 1 FROM ${rows} LIMIT 1`, beforeWallMs])).length > 0)
-        await store.write([[`DELETE FROM ${rows}`, beforeWallMs]]);
   }
 
   #planChange(next: Consent, { kind, staff }: Change, readChangeId: string): readonly Statement[] {

@@ -115,10 +115,6 @@ export class ConsentsFeature implements Feature {
     };
   }
 
-  deleteExpired(): Promise<void> {
-    return this.#consents.deleteExpired();
-  }
-
   stop(): Promise<void> {
     return this.documents.stop();
   }

@@ -29,7 +29,6 @@ import { IndexWriter } from './patients/index-writer.js';
 import { OutreachIndex } from './patients/outreach-index.js';
 import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
-import { deleteExpired } from './retention.js';
 import { InputCounts } from './review/input-counts.js';
 import { ReviewList } from './review/review-list.js';
 import { IdentityChecks } from './self-service/identity-checks.js';
@@ -252,10 +251,6 @@ export class HisFeature implements Feature {
     void this.#applyConfigs();
     for (const link of this.#links.all) void link.probe();
     void this.#counts.flush();
-  }
-
-  async deleteExpired(): Promise<void> {
-    if (this.#configs.active !== undefined) await deleteExpired(this.#context);
   }
 
   async #findWork(): Promise<number> {

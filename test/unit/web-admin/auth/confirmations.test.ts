@@ -1,8 +1,8 @@
-import { findRestorable } from '#ops/backup/restore-rules.js';
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { AccountsContract } from '#cluster/contracts/accounts.js';
 import { createClient } from '#cluster/base/contract.js';
 import { CONFIRMED, decideRestored, findSoleFounder } from '#cluster/store/identity/account-trust.js';
+import { SEAL_RULES } from '#cluster/store/seals/sealed-tables.js';
 import type { SignIn } from '#firmware-config/schema/sign-in.js';
 import { isUsable, planRequest, withApproval } from '#web-admin/auth/approvals.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
@@ -217,8 +217,7 @@ spec('the approval of an exact request', (it) => {
       state: 'approved',
       decidedBy: wang!.accountId,
     };
-    const row = findRestorable(
-      'approvals',
+    const row = SEAL_RULES.approvals.findRestorable!(
       { approval_id: 'console-1', json: JSON.stringify(forged) },
       clock.wallMs(),
     );

@@ -1,7 +1,7 @@
 /** Joins the versions of a patient or an item that two sites have written. A DR merge cannot, because it has no data key. */
 import { randomInt } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { findDifferentTrait, type Traits } from '#cluster/store/his-tables.js';
+import { findDifferentTrait, type Traits } from '#cluster/store/patient-traits.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { ReviewStore } from '../review/review-store.js';

@@ -5,7 +5,7 @@
 import { foldWords } from '#cluster/base/written-text.js';
 import type { Patient, Report } from '#cluster/contracts/patient.js';
 import type { DataKeyPort, EncryptedField } from '#cluster/store/data-key-port.js';
-import { findTraits, TRAITS, type Traits } from '#cluster/store/his-tables.js';
+import { findTraits, TRAITS, type Traits } from '#cluster/store/patient-traits.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { IndexKeys } from './index-keys.js';
 import { historyOf, reportOf, type ReportHistory } from './report-history.js';

@@ -6,7 +6,7 @@
 import { randomInt } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Identity } from '#cluster/contracts/his-review.js';
-import { planClearCard } from '#cluster/store/his-tables.js';
+import { planClearCard } from '#cluster/store/patient-traits.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { UnmatchedError, type HisEvent } from '../his-adapter.js';

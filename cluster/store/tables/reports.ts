@@ -1,4 +1,5 @@
 /** The tables of the reports (docs/developer/reports.md). All but `agent_states` are derived from other tables. */
+import { defineTables } from '../table-rules.js';
 
 /** Changes are tracked by quarter hour, because the midnight of every time zone is the start of one. */
 export const PERIOD_MS = 900_000;
@@ -73,9 +74,11 @@ const DAY_MEASURES = [
   ...numbered('hour', 24),
 ];
 
-export const REPORT_TABLES: readonly string[] = [
-  // An interval is stored when it ends, in pieces that do not cross a quarter hour. Only a wrap-up has a call ID.
-  `CREATE TABLE agent_states (
+export const REPORTS_TABLES = defineTables({
+  migrations: {
+    27: [
+      // An interval is stored when it ends, in pieces that do not cross a quarter hour. Only a wrap-up has a call ID.
+      `CREATE TABLE agent_states (
   from_wall_ms INTEGER NOT NULL,
   seat TEXT NOT NULL,
   to_wall_ms INTEGER NOT NULL,
@@ -84,14 +87,14 @@ export const REPORT_TABLES: readonly string[] = [
   reason TEXT,
   call_id TEXT,
   PRIMARY KEY (from_wall_ms, seat)) WITHOUT ROWID`,
-  'CREATE INDEX agent_states_call ON agent_states (call_id) WHERE call_id IS NOT NULL',
-  `CREATE TABLE report_periods (
+      'CREATE INDEX agent_states_call ON agent_states (call_id) WHERE call_id IS NOT NULL',
+      `CREATE TABLE report_periods (
   start_wall_ms INTEGER NOT NULL PRIMARY KEY,
   changes INTEGER NOT NULL DEFAULT 1,
   rolled_up INTEGER NOT NULL DEFAULT 0)`,
-  'CREATE INDEX report_periods_pending ON report_periods (start_wall_ms) WHERE changes > rolled_up',
-  // web-admin/features/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
-  `CREATE TABLE report_segments (
+      'CREATE INDEX report_periods_pending ON report_periods (start_wall_ms) WHERE changes > rolled_up',
+      // web-admin/features/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
+      `CREATE TABLE report_segments (
   wall_ms INTEGER NOT NULL,
   contact_id TEXT NOT NULL,
   kind TEXT NOT NULL,
@@ -119,12 +122,12 @@ export const REPORT_TABLES: readonly string[] = [
   is_response_in_time INTEGER,
   is_resolution_in_time INTEGER,
   PRIMARY KEY (wall_ms, contact_id, kind, part)) WITHOUT ROWID`,
-  `CREATE TABLE report_days (${DAY_KEY}, zone TEXT NOT NULL,
+      `CREATE TABLE report_days (${DAY_KEY}, zone TEXT NOT NULL,
   ${DAY_MEASURES.map((name) => `${name} INTEGER NOT NULL`).join(', ')},
   PRIMARY KEY (day, department, agent, channel)) WITHOUT ROWID`,
-  `CREATE TABLE report_labels (${DAY_KEY}, dimension TEXT NOT NULL, label TEXT NOT NULL, contacts INTEGER NOT NULL,
+      `CREATE TABLE report_labels (${DAY_KEY}, dimension TEXT NOT NULL, label TEXT NOT NULL, contacts INTEGER NOT NULL,
   PRIMARY KEY (day, department, agent, channel, dimension, label)) WITHOUT ROWID`,
-  `CREATE TABLE report_half_hours (
+      `CREATE TABLE report_half_hours (
   day TEXT NOT NULL,
   slot INTEGER NOT NULL,
   department TEXT NOT NULL,
@@ -135,22 +138,22 @@ export const REPORT_TABLES: readonly string[] = [
   wait_ms INTEGER NOT NULL,
   handle_ms INTEGER NOT NULL,
   PRIMARY KEY (day, slot, department, channel)) WITHOUT ROWID`,
-  `CREATE TABLE report_agent_days (
+      `CREATE TABLE report_agent_days (
   day TEXT NOT NULL,
   agent TEXT NOT NULL,
   ready_ms INTEGER NOT NULL,
   busy_ms INTEGER NOT NULL,
   not_ready_ms INTEGER NOT NULL,
   PRIMARY KEY (day, agent)) WITHOUT ROWID`,
-  `CREATE TABLE report_trunk_days (
+      `CREATE TABLE report_trunk_days (
   day TEXT NOT NULL,
   trunk TEXT NOT NULL,
   calls INTEGER NOT NULL,
   busy_ms INTEGER NOT NULL,
   peak INTEGER NOT NULL,
   PRIMARY KEY (day, trunk)) WITHOUT ROWID`,
-  // The due time is also the lease of the node that is sending the report. 0 means that it must be computed again.
-  `CREATE TABLE report_schedules (
+      // The due time is also the lease of the node that is sending the report. 0 means that it must be computed again.
+      `CREATE TABLE report_schedules (
   schedule_id TEXT NOT NULL PRIMARY KEY,
   account_id TEXT NOT NULL,
   json TEXT NOT NULL,
@@ -158,24 +161,83 @@ export const REPORT_TABLES: readonly string[] = [
   claim TEXT NOT NULL DEFAULT '',
   sent_wall_ms INTEGER,
   problem TEXT)`,
-  `CREATE TRIGGER report_call_added AFTER INSERT ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+      `CREATE TRIGGER report_call_added AFTER INSERT ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
   ${MARK_CALL_AND_REPEATS} END`,
-  `CREATE TRIGGER report_call_changed AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+      `CREATE TRIGGER report_call_changed AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
   ${MARK_CALL_AND_REPEATS} END`,
-  // The node that has taken a call over replaces the end that the failed node had estimated.
-  `CREATE TRIGGER report_call_corrected AFTER UPDATE ON calls WHEN old.ended_wall_ms IS NOT NULL BEGIN
+      // The node that has taken a call over replaces the end that the failed node had estimated.
+      `CREATE TRIGGER report_call_corrected AFTER UPDATE ON calls WHEN old.ended_wall_ms IS NOT NULL BEGIN
   ${markChanged('old.opened_wall_ms')} END`,
-  `CREATE TRIGGER report_step_added AFTER INSERT ON call_steps BEGIN ${MARK_ENDED_CALL} END`,
-  `CREATE TRIGGER report_keyword_added AFTER INSERT ON trigger_log BEGIN ${MARK_ENDED_CALL} END`,
-  // Demo data is rolled up by its generator.
-  `CREATE TRIGGER report_state_added AFTER INSERT ON agent_states WHEN new.seat NOT GLOB 'demo-*' BEGIN
+      `CREATE TRIGGER report_step_added AFTER INSERT ON call_steps BEGIN ${MARK_ENDED_CALL} END`,
+      `CREATE TRIGGER report_keyword_added AFTER INSERT ON trigger_log BEGIN ${MARK_ENDED_CALL} END`,
+      // Demo data is rolled up by its generator.
+      `CREATE TRIGGER report_state_added AFTER INSERT ON agent_states WHEN new.seat NOT GLOB 'demo-*' BEGIN
   ${markChanged('new.from_wall_ms')} ${MARK_ENDED_CALL} END`,
-  ...watch('tickets', 'created_wall_ms', 'true'),
-  ...watch('conversations', 'created_wall_ms', 'new.ended_wall_ms IS NOT NULL'),
-  ...watch(
-    'survey_responses',
-    'offered_wall_ms',
-    "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'",
-  ),
-  markChanged('opened_wall_ms', 'FROM calls WHERE opened_wall_ms > 0'),
-];
+      ...watch('tickets', 'created_wall_ms', 'true'),
+      ...watch('conversations', 'created_wall_ms', 'new.ended_wall_ms IS NOT NULL'),
+      ...watch(
+        'survey_responses',
+        'offered_wall_ms',
+        "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'",
+      ),
+      markChanged('opened_wall_ms', 'FROM calls WHERE opened_wall_ms > 0'),
+    ],
+  },
+  tables: {
+    agent_states: {
+      retention: { withCallsOf: 'from_wall_ms' },
+      merge: { order: 303, since: 'from_wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: [],
+    },
+    report_periods: {
+      retention: { withCallsOf: 'start_wall_ms' },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_segments: {
+      retention: { withCallsOf: 'wall_ms' },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_days: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_labels: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_half_hours: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_agent_days: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_trunk_days: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    report_schedules: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'records',
+      beforeRestore: 'UPDATE report_schedules SET due_wall_ms = 0',
+      encrypted: [],
+    },
+  },
+});

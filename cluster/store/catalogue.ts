@@ -1,0 +1,32 @@
+/** The rules of every table, collected from tables/. Pure. */
+import type { MergeRule, TableRules } from './table-rules.js';
+import { FEATURE_TABLES } from './tables/index.js';
+
+type EntryOf<Tables> = Tables extends unknown
+  ? { [Name in keyof Tables]: Tables[Name] & { readonly name: Name } }[keyof Tables]
+  : never;
+
+/** The union of all declarations, each with the name of its table. */
+export type DeclaredTable = EntryOf<(typeof FEATURE_TABLES)[number]['tables']>;
+
+type CatalogueEntry = TableRules<DeclaredTable['encrypted'][number]> & { readonly name: string };
+
+export const TABLES: readonly CatalogueEntry[] = FEATURE_TABLES.flatMap(({ tables }) =>
+  Object.entries<Omit<CatalogueEntry, 'name'>>(tables).map(([name, rules]) => ({ name, ...rules })),
+);
+
+const BY_NAME = new Map(TABLES.map((table) => [table.name, table]));
+
+/** Returns undefined for a table of a later release, which a store has during an upgrade and after a rollback. */
+export function findTable(name: string): CatalogueEntry | undefined {
+  return BY_NAME.get(name);
+}
+
+export function findMergeRule(name: string): MergeRule | undefined {
+  const merge = findTable(name)?.merge;
+  return typeof merge === 'object' ? merge : undefined;
+}
+
+export const ENCRYPTED_FIELDS = [...new Set(TABLES.flatMap(({ encrypted }) => encrypted))];
+
+export const BEFORE_RESTORE = TABLES.flatMap(({ beforeRestore }) => beforeRestore ?? []);

@@ -1,0 +1,139 @@
+/** What a file in tables/ declares about each of its tables (docs/adr/0079-table-catalogue.md). */
+import type { Row, Statement } from './store-port.js';
+
+export interface TableRules<Field extends string = string> {
+  readonly retention: Retention;
+  /**
+   * What a failback does with the rows of the old site.
+   * - ignore: they describe the present or are derived from other tables, so they are of no use.
+   * - review: the differences are only listed, because a person must decide which version applies.
+   *
+   * The panels merge the rows that have a `seal`.
+   */
+  readonly merge: 'ignore' | 'review' | MergeRule;
+  /**
+   * What a restore does with the rows of a backup, which holds every table (docs/adr/0058).
+   * - records: missing rows are added. Of two versions the store's stays, unless `merge.version` prefers the backup's.
+   * - protections: the same, but before anything else.
+   * - settings: the rows return to the backup's. Rows that were added later stay.
+   * - separately: the restore has its own procedure for the table.
+   * - never: the rows describe the present, or are derived again from the restored tables.
+   */
+  readonly restore: 'records' | 'protections' | 'settings' | 'separately' | 'never';
+  /** Removes unfinished work from the copy of the backup. It has been finished or cancelled since, and must not start again. */
+  readonly beforeRestore?: string;
+  /** The fields, as `table.name`, whose ciphertexts the table holds. A sealed table has at most one. */
+  readonly encrypted: readonly Field[];
+  /** Exceptions to the re-encryption, which searches every text column for ciphertexts and suspends the triggers. */
+  readonly reencryption?: {
+    readonly skipsTable?: true;
+    readonly skipsColumn?: string;
+    readonly keepsTriggers?: true;
+  };
+  /** For a table with keyed hashes of telephone numbers, which a key rotation replaces. */
+  readonly hashes?: HashRule<Field>;
+  /** For a table whose rows grant authority (docs/adr/0070). */
+  readonly seal?: SealRule;
+}
+
+/**
+ * - forever: the table grows, and nothing expires.
+ * - bounded: its size follows from the site's settings or its work in progress, not from its age.
+ * - withCall: a row is deleted with the CDR of its `call_id`.
+ * - withCallsOf: a row is deleted with the CDRs of the time in this column.
+ * - expire: the business process deletes the rows that match one of the rules.
+ * - custom: the feature's own code or a trigger deletes the rows, as the text describes.
+ */
+type Retention =
+  | 'forever'
+  | 'bounded'
+  | 'withCall'
+  | { readonly withCallsOf: string }
+  | { readonly expire: readonly ExpiryRule[] }
+  | { readonly custom: string };
+
+/** Matches the rows whose time `after` is more than `days` ago and that meet `where`, in which `?1` is the current time. */
+export type ExpiryRule = (
+  | { readonly days: number; readonly after: string; readonly where?: string }
+  | { readonly where: string }
+) & {
+  /** The primary key of a table WITHOUT ROWID. */
+  readonly key?: string;
+};
+
+export interface MergeRule {
+  /** Lower numbers are copied first: protections from 100, what may have been sent from 200, and history from 300. */
+  readonly order: number;
+  /** Selects the rows since a time, which is the parameter. */
+  readonly since: string;
+  /** The columns that order the versions of a row (continuity rule 15). If there are none, a row is only inserted. */
+  readonly version: readonly string[];
+  /** An SQL expression that orders the versions in a merge, instead of `version`. A restore does not use it. */
+  readonly rank?: string;
+  /** Replaces the usual statements for a row in a merge. */
+  readonly plan?: (
+    row: Row,
+    known: Row | undefined,
+    usual: readonly Statement[],
+    replicatedWallMs: number,
+  ) => readonly Statement[];
+  /** Selects the rows whose two versions a merge has joined (`planConflict`). A restore uses `version`. */
+  readonly isJoined?: (row: Row) => boolean;
+  /** Selects the rows of a merged table that still need a review. */
+  readonly isListed?: (row: Row, known: Row | undefined) => boolean;
+  /** Applies `isListed` to sealed rows too, which are otherwise left to the panels. */
+  readonly listsSealedRows?: true;
+  /** Columns that are written independently of the others. The first is the time of their last change. */
+  readonly separate?: readonly [string, ...string[]];
+  /** For a table without a primary key. */
+  readonly key?: readonly string[];
+  /** Limits the size of a request for a table with large rows. */
+  readonly pageRows?: number;
+}
+
+/** The `since` of a table that is small enough to compare in full. */
+export const ALWAYS = '? IS NOT NULL';
+
+export interface SealRule {
+  /** The columns of the primary key. */
+  readonly key: readonly string[];
+  /** Combines versions that two sites wrote independently. By default, the later one wins. */
+  readonly merge?: (later: Row, earlier: Row) => Row;
+  /** The part of a row whose last change decides which version is the later one. Default: all of it. */
+  readonly decisivePart?: (row: Row) => string;
+  /** `merge` also applies to a change that arrives only after a promotion, because the DR site relies on the row as it was. */
+  readonly mergesLateChanges?: true;
+  /** Older rows are history: they grant nothing and lose their seal. `sql` selects the rows since a time. */
+  readonly window?: { readonly ms: number; readonly sql: string; readonly timeOf: (row: Row) => number };
+  /** Like `beforeRestore`, for a sealed row. Returns undefined if it must not be restored. */
+  readonly findRestorable?: (row: Row, nowWallMs: number) => Row | undefined;
+}
+
+export interface HashRule<Field> {
+  readonly columns: readonly string[];
+  /** The fields, named after their columns, that hold the numbers. */
+  readonly fields: readonly Field[];
+  /** The property with the number, if the field is JSON. */
+  readonly property?: string;
+  /** If the hash is the primary key: the column that tells which of two rows for one number is the later. */
+  readonly version?: string;
+}
+
+/** SQL statements by the number of their migration (migrations.ts). */
+type Migrations = Readonly<Record<number, readonly string[]>>;
+
+/** The names of the tables that a list of statements creates. */
+type Created<List extends readonly string[]> = {
+  [At in keyof List]: List[At] extends `CREATE TABLE ${infer Name} ${string}` ? Name : never;
+}[number];
+
+/** Declares a feature's tables. The call does not compile if a migration creates a table that has no rules. */
+export function defineTables<
+  const M extends Migrations,
+  const T extends Readonly<Record<string, TableRules>>,
+>(feature: {
+  readonly migrations: M;
+  readonly tables: T & NoInfer<Record<Created<M[keyof M & number]>, unknown>>;
+}): { readonly migrations: Migrations; readonly tables: T } {
+  return feature;
+}

@@ -1,0 +1,103 @@
+/** The tables of panel accounts, sessions and approvals (cluster/store/identity). */
+import { DAY_MS } from '../../base/durations.js';
+import { findJsonField, greatest, isUnmerged } from '../compare-rows.js';
+import { credentialsOf, mergeAccounts, planAccount } from '../identity/account-rows.js';
+import { OVERRIDE_ID_PREFIX, type ApprovalRecord } from '../identity/identity-port.js';
+import type { Row } from '../store-port.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+/** A review grants nothing. Any other approval may have been used or withdrawn since the backup, or be forged. */
+function expireApproval(row: Row, nowWallMs: number): Row {
+  const approval = JSON.parse(String(row['json'])) as ApprovalRecord;
+  if (approval.kind === 'consoleOverride') return row;
+  const expiresWallMs = Math.min(approval.expiresWallMs, Math.floor(nowWallMs));
+  return { ...row, json: JSON.stringify({ ...approval, expiresWallMs }) };
+}
+
+export const ACCOUNTS_TABLES = defineTables({
+  migrations: {
+    2: [
+      `CREATE TABLE accounts (
+  account_id TEXT NOT NULL PRIMARY KEY,
+  name TEXT NOT NULL UNIQUE,
+  revision INTEGER NOT NULL,
+  json TEXT NOT NULL
+)`,
+      `CREATE TABLE panel_nodes (
+  node_id TEXT NOT NULL PRIMARY KEY,
+  token_key TEXT NOT NULL,
+  certificate TEXT NOT NULL
+)`,
+      'CREATE TABLE session_revocations (subject TEXT NOT NULL PRIMARY KEY, before_wall_ms INTEGER NOT NULL)',
+      `CREATE TABLE approvals (
+  approval_id TEXT NOT NULL PRIMARY KEY,
+  revision INTEGER NOT NULL,
+  requested_wall_ms INTEGER NOT NULL,
+  json TEXT NOT NULL
+)`,
+      'CREATE INDEX approvals_requested ON approvals (requested_wall_ms)',
+    ],
+  },
+  tables: {
+    accounts: {
+      retention: 'forever',
+      merge: {
+        order: 104,
+        since: ALWAYS,
+        plan: (row, known, _usual, replicatedWallMs) => planAccount(row, known, replicatedWallMs),
+        isListed: isUnmerged,
+        version: [],
+      },
+      restore: 'separately',
+      encrypted: ['accounts.totpKey'],
+      seal: {
+        key: ['account_id'],
+        merge: mergeAccounts,
+        decisivePart: credentialsOf,
+      },
+    },
+    panel_nodes: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+      seal: { key: ['node_id'] },
+    },
+    session_revocations: {
+      retention: { custom: "Two days, but an account's revocation stays as long as the account." },
+      merge: { order: 108, since: ALWAYS, version: ['before_wall_ms'] },
+      restore: 'protections',
+      encrypted: [],
+      seal: {
+        key: ['subject'],
+        merge: greatest((row) => [row['before_wall_ms']]),
+        window: { ms: DAY_MS, sql: 'before_wall_ms >= ?', timeOf: (row) => Number(row['before_wall_ms']) },
+      },
+    },
+    approvals: {
+      retention: 'forever',
+      merge: {
+        order: 106,
+        since: ALWAYS,
+        rank: "iif(json ->> 'state' IN ('refused', 'withdrawn'), 1000, 0) + revision",
+        version: ['revision'],
+      },
+      restore: 'records',
+      encrypted: [],
+      seal: {
+        key: ['approval_id'],
+        // The order of plan-panel-statements.ts.
+        merge: greatest(({ revision, json }) => [revision, findJsonField(json, 'state'), json]),
+        window: {
+          ms: 10 * DAY_MS,
+          sql: `requested_wall_ms >= ? OR approval_id GLOB '${OVERRIDE_ID_PREFIX}*'`,
+          timeOf: (row) =>
+            String(row['approval_id']).startsWith(OVERRIDE_ID_PREFIX)
+              ? Infinity
+              : Number(row['requested_wall_ms']),
+        },
+        findRestorable: expireApproval,
+      },
+    },
+  },
+});

@@ -1,0 +1,147 @@
+/** The tables that call control writes: CDRs, emergency triggers, callbacks and seat logins (cluster/store/cdr). */
+import { defineTables } from '../table-rules.js';
+
+/** The conditions of three partial indexes, which list the rows whose numbers are not encrypted yet. */
+export const IN_CLEAR = {
+  calls: 'number_hashes IS NULL AND revision > 0',
+  steps: `instr(detail, '"number":') > 0 AND instr(detail, '"number":"enc:') = 0`,
+  callbacks: "substr(number, 1, 4) <> 'enc:'",
+} as const;
+
+export const CALLS_TABLES = defineTables({
+  migrations: {
+    1: [
+      `CREATE TABLE calls (
+  call_id TEXT NOT NULL PRIMARY KEY,
+  node TEXT NOT NULL DEFAULT '',
+  generation INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  direction TEXT NOT NULL DEFAULT '',
+  caller TEXT NOT NULL DEFAULT '',
+  dialled TEXT NOT NULL DEFAULT '',
+  department TEXT,
+  priority INTEGER NOT NULL DEFAULT 0,
+  is_emergency INTEGER NOT NULL DEFAULT 0,
+  opened_wall_ms INTEGER NOT NULL DEFAULT 0,
+  answered_wall_ms INTEGER,
+  ended_wall_ms INTEGER,
+  waited_ms INTEGER,
+  talked_ms INTEGER,
+  seat TEXT,
+  agent TEXT,
+  end_reason TEXT,
+  mos REAL,
+  recording INTEGER,
+  disposition TEXT,
+  disposition_wall_ms INTEGER
+)`,
+      'CREATE INDEX calls_opened ON calls (opened_wall_ms)',
+      'CREATE INDEX calls_open ON calls (opened_wall_ms) WHERE ended_wall_ms IS NULL',
+      `CREATE TABLE call_steps (
+  call_id TEXT NOT NULL,
+  step_no INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  kind TEXT NOT NULL,
+  node TEXT NOT NULL,
+  detail TEXT NOT NULL,
+  PRIMARY KEY (call_id, node, step_no)
+) WITHOUT ROWID`,
+      `CREATE TABLE trigger_log (
+  trigger_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  node TEXT NOT NULL,
+  input TEXT NOT NULL,
+  word TEXT NOT NULL,
+  source TEXT NOT NULL,
+  confidence REAL NOT NULL,
+  reason TEXT NOT NULL,
+  outcome TEXT NOT NULL,
+  undone_wall_ms INTEGER
+)`,
+      'CREATE INDEX trigger_log_call ON trigger_log (call_id)',
+      'CREATE INDEX trigger_log_time ON trigger_log (wall_ms)',
+      `CREATE TABLE queue_entries (
+  entry_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  node TEXT NOT NULL,
+  generation INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  department TEXT NOT NULL,
+  priority INTEGER NOT NULL,
+  number TEXT NOT NULL,
+  arrived_wall_ms INTEGER NOT NULL,
+  state TEXT NOT NULL,
+  attempts INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL
+)`,
+      'CREATE INDEX queue_entries_state ON queue_entries (state, arrived_wall_ms)',
+    ],
+    3: [
+      // Needed to recover a callback request after live state is lost. Older rows have no home node and are not recovered.
+      "ALTER TABLE queue_entries ADD COLUMN home_node_id TEXT NOT NULL DEFAULT ''",
+      "ALTER TABLE queue_entries ADD COLUMN trunk TEXT NOT NULL DEFAULT ''",
+      "ALTER TABLE queue_entries ADD COLUMN reason TEXT NOT NULL DEFAULT 'requested'",
+      "ALTER TABLE queue_entries ADD COLUMN skills TEXT NOT NULL DEFAULT '[]'",
+      'ALTER TABLE queue_entries ADD COLUMN trigger_name TEXT',
+    ],
+    9: [
+      // One row per seat. The generation is always 0, because generations are not comparable between sites.
+      `CREATE TABLE seat_logins (
+  seat_id TEXT NOT NULL PRIMARY KEY,
+  generation INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  agent_id TEXT,
+  not_ready_reason TEXT
+)`,
+    ],
+    10: [
+      'ALTER TABLE calls ADD COLUMN number_hashes TEXT',
+      `CREATE INDEX calls_in_clear ON calls (call_id) WHERE ${IN_CLEAR.calls}`,
+      `CREATE INDEX call_steps_in_clear ON call_steps (call_id) WHERE ${IN_CLEAR.steps}`,
+      `CREATE INDEX queue_entries_in_clear ON queue_entries (entry_id) WHERE ${IN_CLEAR.callbacks}`,
+    ],
+    16: [
+      "CREATE INDEX call_steps_voicemail ON call_steps (wall_ms) WHERE kind = 'voicemailStarted'",
+      'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
+    ],
+  },
+  tables: {
+    calls: {
+      retention: { custom: "The site's CDR retention period. A call that was recorded is never deleted." },
+      merge: {
+        order: 300,
+        since: 'MAX(opened_wall_ms, COALESCE(disposition_wall_ms, 0)) >= ?',
+        version: ['generation', 'revision'],
+        separate: ['disposition_wall_ms', 'disposition'],
+      },
+      restore: 'records',
+      encrypted: ['calls.caller', 'calls.dialled'],
+      hashes: { columns: ['number_hashes', 'party_hash'], fields: ['calls.caller', 'calls.dialled'] },
+    },
+    call_steps: {
+      retention: 'withCall',
+      merge: { order: 302, since: 'wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: ['call_steps.number'],
+    },
+    trigger_log: {
+      retention: 'withCall',
+      merge: { order: 307, since: 'wall_ms >= ?', separate: ['undone_wall_ms'], version: [] },
+      restore: 'records',
+      encrypted: [],
+    },
+    queue_entries: {
+      retention: 'withCall',
+      merge: { order: 308, since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
+      restore: 'records',
+      encrypted: ['queue_entries.number'],
+    },
+    seat_logins: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+  },
+});

@@ -1,0 +1,150 @@
+/** The tables of reminders and broadcasts (appliance/business/channels/campaigns). `sealed` holds the number and the variables. */
+import { valuesOf } from '../compare-rows.js';
+import type { Row, Statement } from '../store-port.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+const count = (row: 'OLD' | 'NEW', step: string): string => `INSERT INTO campaign_counts
+  VALUES (${row}.campaign_id, ${row}.channel, ${row}.state, COALESCE(${row}.result, ''), ${step})
+  ON CONFLICT DO UPDATE SET count = count + excluded.count;`;
+const NEWS =
+  'UPDATE campaign_recipients SET news = NEW.state, problem = NEW.problem, revision = revision + 1';
+
+/** Orders the versions of a recipient. One that has only been enrolled knows less than a held one. */
+const RECIPIENT_RANK = `CASE
+  WHEN state = 'waiting' AND revision = 0 THEN -1
+  WHEN state IN ('waiting', 'queued') OR result = 'held' THEN attempts * 4 + CASE
+    WHEN news NOT IN ('expired', 'cancelled') THEN 3 WHEN state = 'queued' THEN 2 ELSE state = 'waiting' END
+  WHEN state = 'cancelled' OR (state = 'failed' AND attempts = 0) THEN 1000
+  WHEN state = 'unknown' THEN iif(result = 'noReceipt', 1003, 1001)
+  WHEN state = 'sent' THEN 1002
+  WHEN state = 'failed' THEN 1004
+  ELSE 1005 END`;
+
+/** Stops what this site has queued for a recipient whom the other site has contacted, and keeps the revision rising. */
+function planRecipient(row: Row, known: Row | undefined, usual: readonly Statement[]): readonly Statement[] {
+  if (known === undefined || usual.length === 0) return usual;
+  const cancel = (outbox: string): Statement => [
+    `UPDATE ${outbox} SET state = 'cancelled' WHERE +state = 'waiting' AND id IS NOT ?
+      AND id = (SELECT delivery_id FROM campaign_recipients WHERE id = ? AND (${RECIPIENT_RANK}) < ?)`,
+    ...valuesOf(row, ['delivery_id', 'id', 'merge_rank']),
+  ];
+  const raise = 'UPDATE campaign_recipients SET revision = MAX(revision, ?) + 1 WHERE id = ?';
+  return [
+    cancel('sms_messages'),
+    cancel('outbound_calls'),
+    ...usual,
+    [raise, ...valuesOf(known, ['revision', 'id'])],
+  ];
+}
+
+export const CAMPAIGNS_TABLES = defineTables({
+  migrations: {
+    30: [
+      `CREATE TABLE campaigns (
+  id TEXT NOT NULL PRIMARY KEY,
+  kind TEXT NOT NULL,
+  state TEXT NOT NULL,
+  settings TEXT NOT NULL,
+  selection TEXT,
+  created_by TEXT NOT NULL,
+  approved_by TEXT,
+  created_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  started_wall_ms INTEGER,
+  ends_wall_ms INTEGER)`,
+      'CREATE INDEX campaigns_state ON campaigns (state)',
+      // One row for each recipient and channel. `news` is a state of the SMS or call that has not been processed yet.
+      `CREATE TABLE campaign_recipients (
+  id TEXT NOT NULL PRIMARY KEY,
+  campaign_id TEXT NOT NULL,
+  channel TEXT NOT NULL,
+  state TEXT NOT NULL,
+  result TEXT,
+  revision INTEGER NOT NULL DEFAULT 0,
+  attempts INTEGER NOT NULL DEFAULT 0,
+  number_hash TEXT NOT NULL,
+  patient_ref TEXT,
+  delivery_id TEXT,
+  news TEXT,
+  problem TEXT,
+  pressed_key TEXT,
+  call_id TEXT,
+  agent TEXT,
+  write_id TEXT,
+  due_wall_ms INTEGER NOT NULL,
+  expires_wall_ms INTEGER,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+      'CREATE INDEX campaign_recipients_campaign ON campaign_recipients (campaign_id)',
+      'CREATE INDEX campaign_recipients_due ON campaign_recipients (state, campaign_id, channel, due_wall_ms)',
+      'CREATE INDEX campaign_recipients_changed ON campaign_recipients (changed_wall_ms)',
+      'CREATE INDEX campaign_recipients_delivery ON campaign_recipients (delivery_id) WHERE delivery_id IS NOT NULL',
+      'CREATE INDEX campaign_recipients_news ON campaign_recipients (news) WHERE news IS NOT NULL',
+      'CREATE INDEX campaign_recipients_patient ON campaign_recipients (patient_ref) WHERE patient_ref IS NOT NULL',
+      "CREATE INDEX campaign_recipients_expiry ON campaign_recipients (state, expires_wall_ms) WHERE state = 'waiting'",
+      `CREATE TRIGGER campaign_sms_news AFTER UPDATE OF state ON sms_messages
+  WHEN NEW.state NOT IN ('waiting', 'sending') BEGIN ${NEWS} WHERE delivery_id = NEW.id; END`,
+      `CREATE TRIGGER campaign_call_news AFTER UPDATE OF state ON outbound_calls
+  WHEN NEW.state NOT IN ('waiting', 'calling')
+  BEGIN ${NEWS}, pressed_key = NEW.pressed_key, call_id = NEW.call_id WHERE delivery_id = NEW.id; END`,
+      // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+      `CREATE TABLE campaign_counts (
+  campaign_id TEXT NOT NULL,
+  channel TEXT NOT NULL,
+  state TEXT NOT NULL,
+  result TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  PRIMARY KEY (campaign_id, channel, state, result))`,
+      `CREATE TRIGGER campaign_recipients_added AFTER INSERT ON campaign_recipients BEGIN ${count('NEW', '1')} END`,
+      `CREATE TRIGGER campaign_recipients_updated AFTER UPDATE OF state, result ON campaign_recipients
+  BEGIN ${count('OLD', '-1')} ${count('NEW', '1')} END`,
+      `CREATE TRIGGER campaign_recipients_deleted AFTER DELETE ON campaign_recipients BEGIN ${count('OLD', '-1')} END`,
+      "CREATE INDEX his_items_appointments ON his_items (day) WHERE kind = 'appointment'",
+    ],
+  },
+  tables: {
+    campaign_recipients: {
+      retention: { expire: [{ days: 180, after: 'changed_wall_ms', where: "+state <> 'waiting'" }] },
+      // The recipients come first. A campaign that only the old site has started would otherwise contact them again.
+      merge: {
+        order: 201,
+        since: "(changed_wall_ms >= ? OR result = 'held')",
+        version: ['changed_wall_ms'],
+        rank: RECIPIENT_RANK,
+        plan: planRecipient,
+      },
+      restore: 'records',
+      beforeRestore: `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',
+    problem = 'restored from a backup' WHERE state IN ('waiting', 'queued', 'sent') OR result = 'held'`,
+      encrypted: ['campaign_recipients.sealed'],
+      hashes: {
+        columns: ['number_hash'],
+        fields: ['campaign_recipients.sealed'],
+        property: 'number',
+      },
+    },
+    campaigns: {
+      retention: {
+        expire: [
+          {
+            days: 180,
+            after: 'changed_wall_ms',
+            where: `state IN ('stopped', 'finished')
+              AND NOT EXISTS (SELECT 1 FROM campaign_counts WHERE campaign_id = campaigns.id AND count > 0)`,
+          },
+        ],
+      },
+      merge: { order: 202, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'records',
+      beforeRestore: `UPDATE campaigns SET state = iif(kind IN ('list', 'broadcast'), 'stopped', iif(state = 'running', 'paused', state))
+    WHERE state NOT IN ('stopped', 'finished')`,
+      encrypted: [],
+    },
+    campaign_counts: {
+      retention: { expire: [{ where: 'campaign_id NOT IN (SELECT id FROM campaigns) AND count = 0' }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+  },
+});

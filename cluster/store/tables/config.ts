@@ -1,0 +1,60 @@
+/** The versioned configuration, the drafts of call flows and the cryptography profile. */
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+export const CONFIG_TABLES = defineTables({
+  migrations: {
+    1: [
+      `CREATE TABLE config_versions (
+  kind TEXT NOT NULL,
+  version INTEGER NOT NULL,
+  sha256 TEXT NOT NULL,
+  json TEXT NOT NULL,
+  created_by TEXT NOT NULL,
+  created_wall_ms INTEGER NOT NULL,
+  is_active INTEGER NOT NULL DEFAULT 0,
+  activated_by TEXT,
+  activated_wall_ms INTEGER,
+  PRIMARY KEY (kind, version),
+  UNIQUE (kind, sha256)
+)`,
+      'CREATE UNIQUE INDEX config_versions_active ON config_versions (kind) WHERE is_active = 1',
+    ],
+    4: [
+      // Marks rolled-back versions, so that a second rollback does not return to the version that the first one left.
+      'ALTER TABLE config_versions ADD COLUMN rolled_back_wall_ms INTEGER',
+    ],
+    18: ['CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)'],
+    35: [
+      // Empty until the site switches its profile. The last two columns are the progress of the re-encryption, as JSON.
+      `CREATE TABLE crypto_profile (
+  id INTEGER NOT NULL PRIMARY KEY,
+  profile TEXT NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  fields TEXT NOT NULL DEFAULT 'null',
+  attachments_left TEXT NOT NULL DEFAULT '{}'
+)`,
+    ],
+  },
+  tables: {
+    config_versions: {
+      retention: {
+        custom: 'Kinds that change in small steps keep their last 50 versions, and the others all.',
+      },
+      merge: 'review',
+      restore: 'separately',
+      encrypted: ['config_versions.json'],
+    },
+    flow_drafts: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'never',
+      encrypted: [],
+    },
+    crypto_profile: {
+      retention: 'bounded',
+      merge: { order: 301, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+  },
+});

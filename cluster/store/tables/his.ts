@@ -1,0 +1,250 @@
+/**
+ * The tables of the HIS integration (appliance/business/patients/his). A `ref`, `key`, `digest` or `target` is a keyed hash.
+ * `sealed` and `result` are encrypted, and `fields` is a JSON object of encrypted values.
+ */
+import { DAY_MS } from '../../base/durations.js';
+import { OUTBOX_RANK } from '../outbox-rank.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+const keysOf = (row: 'OLD' | 'NEW'): string => `SELECT value FROM json_each(${row}.fields, '$.phoneKeys')
+  UNION SELECT value FROM json_each(${row}.fields, '$.idKeys')`;
+const ADD_KEYS = `INSERT INTO his_lookup (key, ref) SELECT value, NEW.ref FROM (${keysOf('NEW')});`;
+
+export const HIS_TABLES = defineTables({
+  migrations: {
+    17: [
+      `CREATE TABLE his_patients (
+  ref TEXT NOT NULL PRIMARY KEY,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  synced TEXT NOT NULL DEFAULT '{}',
+  merged_into TEXT,
+  merged_wall_ms INTEGER NOT NULL DEFAULT 0)`,
+      'CREATE INDEX his_patients_merged ON his_patients (merged_into) WHERE merged_into IS NOT NULL',
+      // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+      'CREATE TABLE his_lookup (key TEXT NOT NULL, ref TEXT NOT NULL, PRIMARY KEY (key, ref)) WITHOUT ROWID',
+      `CREATE TRIGGER his_patients_added AFTER INSERT ON his_patients BEGIN ${ADD_KEYS} END`,
+      `CREATE TRIGGER his_patients_changed AFTER UPDATE OF fields ON his_patients BEGIN
+  DELETE FROM his_lookup WHERE ref = OLD.ref AND key IN (${keysOf('OLD')}); ${ADD_KEYS} END`,
+      `CREATE TABLE his_items (
+  ref TEXT NOT NULL PRIMARY KEY,
+  patient_ref TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  day INTEGER,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL)`,
+      'CREATE INDEX his_items_patient ON his_items (patient_ref, kind, day)',
+      'CREATE INDEX his_items_changed ON his_items (changed_wall_ms)',
+      `CREATE TABLE his_messages (
+  id INTEGER PRIMARY KEY,
+  digest TEXT NOT NULL UNIQUE,
+  interface_id TEXT NOT NULL,
+  node_id TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  direction TEXT NOT NULL,
+  type TEXT NOT NULL,
+  outcome TEXT NOT NULL,
+  duration_ms INTEGER,
+  sealed TEXT NOT NULL)`,
+      'CREATE INDEX his_messages_time ON his_messages (wall_ms)',
+      `CREATE TABLE his_identity_checks (
+  id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  number_key TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  outcome TEXT NOT NULL,
+  is_failure INTEGER NOT NULL,
+  patient_ref TEXT)`,
+      'CREATE INDEX his_identity_checks_call ON his_identity_checks (call_id)',
+      'CREATE INDEX his_identity_checks_number ON his_identity_checks (number_key)',
+      'CREATE INDEX his_identity_checks_time ON his_identity_checks (wall_ms)',
+      `CREATE TABLE his_outbox (
+  id TEXT NOT NULL PRIMARY KEY,
+  interface_id TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  call_id TEXT NOT NULL,
+  target TEXT NOT NULL,
+  state TEXT NOT NULL,
+  claim TEXT NOT NULL,
+  attempts INTEGER NOT NULL,
+  created_wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER NOT NULL,
+  failure TEXT,
+  problem TEXT,
+  sealed TEXT NOT NULL,
+  result TEXT)`,
+      'CREATE INDEX his_outbox_state ON his_outbox (state, due_wall_ms)',
+      'CREATE INDEX his_outbox_target ON his_outbox (target)',
+      'CREATE INDEX his_outbox_call ON his_outbox (call_id)',
+    ],
+    36: [
+      // The ID is the message's digest. A closed entry keeps its row without `sealed`, so that a restore does not reopen it.
+      `CREATE TABLE his_reviews (
+  id TEXT NOT NULL PRIMARY KEY,
+  interface_id TEXT NOT NULL,
+  type TEXT NOT NULL,
+  reason TEXT NOT NULL,
+  problem TEXT NOT NULL,
+  can_replay INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT)`,
+      'CREATE INDEX his_reviews_open ON his_reviews (reason, wall_ms) WHERE sealed IS NOT NULL',
+      'CREATE INDEX his_reviews_time ON his_reviews (wall_ms)',
+      `CREATE TABLE his_input_counts (
+  interface_id TEXT NOT NULL,
+  day INTEGER NOT NULL,
+  kind TEXT NOT NULL,
+  name TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (interface_id, day, kind, name))`,
+    ],
+    40: [
+      // The old site's versions of patients and items, from a DR merge until the business process has joined them.
+      `CREATE TABLE his_conflicts (
+  ref TEXT NOT NULL,
+  patient_ref TEXT NOT NULL,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (ref, changed_wall_ms))`,
+      // What a merge or a restore must not bring back: an item, or a card that was given to another `person` (a keyed hash).
+      'CREATE TABLE his_removals (ref TEXT NOT NULL PRIMARY KEY, person TEXT, wall_ms INTEGER NOT NULL)',
+      'CREATE INDEX his_removals_time ON his_removals (wall_ms)',
+      // The rest of a refused message that is too large for one Raft entry.
+      `CREATE TABLE his_review_parts (
+  id TEXT NOT NULL,
+  position INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL,
+  PRIMARY KEY (id, position))`,
+      `CREATE TRIGGER his_reviews_closed AFTER UPDATE OF sealed ON his_reviews WHEN NEW.sealed IS NULL
+  BEGIN DELETE FROM his_review_parts WHERE id = NEW.id; END`,
+    ],
+    41: [
+      // `claimed_ref` is the patient whose details were entered. It becomes `patient_ref` once the check has a `level`.
+      // `code_request` is the key of the request that used the code.
+      ...[
+        'level TEXT',
+        'claimed_ref TEXT',
+        'code_wall_ms INTEGER',
+        'code_guesses INTEGER NOT NULL DEFAULT 0',
+        'code_request TEXT',
+      ].map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}`),
+    ],
+  },
+  tables: {
+    his_patients: {
+      retention: 'forever',
+      merge: {
+        order: 118,
+        since: 'changed_wall_ms >= ?',
+        version: ['event_wall_ms'],
+        separate: ['merged_wall_ms', 'merged_into'],
+        isJoined: () => true,
+      },
+      restore: 'records',
+      encrypted: ['his_patients.fields'],
+    },
+    his_lookup: {
+      retention: 'forever',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    his_items: {
+      retention: {
+        expire: [
+          { days: 400, after: 'changed_wall_ms', where: `(COALESCE(day, 0) + 1) * ${String(DAY_MS)} <= ?1` },
+        ],
+      },
+      merge: {
+        order: 119,
+        since: 'changed_wall_ms >= ?',
+        version: ['event_wall_ms'],
+        isJoined: ({ kind }) => kind !== 'holder',
+        pageRows: 100,
+      },
+      restore: 'records',
+      encrypted: ['his_items.fields'],
+    },
+    his_messages: {
+      retention: {
+        expire: [
+          { where: 'id <= (SELECT MAX(id) FROM his_messages) - 50000' },
+          { days: 7, after: 'wall_ms' },
+        ],
+      },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['his_messages.sealed'],
+    },
+    his_identity_checks: {
+      retention: { expire: [{ days: 7, after: 'wall_ms' }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    his_outbox: {
+      retention: {
+        expire: [{ days: 30, after: 'due_wall_ms', where: "state IN ('done', 'failed', 'discarded')" }],
+      },
+      merge: { order: 200, since: 'MAX(created_wall_ms, due_wall_ms) >= ?', rank: OUTBOX_RANK, version: [] },
+      restore: 'records',
+      // The HIS may have received these since, so only an operator may send them again.
+      beforeRestore:
+        "UPDATE his_outbox SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
+      encrypted: ['his_outbox.sealed'],
+    },
+    his_reviews: {
+      retention: {
+        expire: [
+          { days: 90, after: 'wall_ms' },
+          {
+            where: `rowid IN (SELECT rowid FROM his_reviews WHERE sealed IS NOT NULL AND reason IN ('invalid', 'unsupported')
+              ORDER BY reason, wall_ms DESC LIMIT -1 OFFSET 10000)`,
+          },
+        ],
+      },
+      merge: { order: 317, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'], pageRows: 10 },
+      restore: 'records',
+      encrypted: ['his_reviews.sealed'],
+    },
+    his_input_counts: {
+      retention: { expire: [{ days: 30, after: 'wall_ms' }] },
+      merge: { order: 318, since: 'wall_ms >= ?', version: ['count'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    his_conflicts: {
+      retention: 'bounded',
+      merge: { order: 120, since: ALWAYS, pageRows: 100, version: [] },
+      restore: 'records',
+      encrypted: ['his_patients.fields', 'his_items.fields'],
+    },
+    his_removals: {
+      retention: { expire: [{ days: 400, after: 'wall_ms', where: 'person IS NULL' }] },
+      merge: { order: 121, since: 'wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: [],
+    },
+    his_review_parts: {
+      retention: {
+        expire: [
+          // The parts are written before their entry.
+          {
+            days: 1,
+            after: 'wall_ms',
+            where: 'id NOT IN (SELECT id FROM his_reviews WHERE sealed IS NOT NULL)',
+          },
+        ],
+      },
+      merge: { order: 319, since: 'wall_ms >= ?', pageRows: 2, version: [] },
+      restore: 'records',
+      encrypted: ['his_reviews.sealed'],
+    },
+  },
+});

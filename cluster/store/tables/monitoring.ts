@@ -1,0 +1,53 @@
+/** Alerts and the replica check. `replica_samples` is scratch space in which each replica holds its own rows. */
+import { defineTables } from '../table-rules.js';
+
+export const MONITORING_TABLES = defineTables({
+  migrations: {
+    11: [
+      'CREATE TABLE alert_channels (channel_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+      `CREATE TABLE alerts (
+    alert_id TEXT NOT NULL PRIMARY KEY,
+    raised_wall_ms INTEGER NOT NULL,
+    severity TEXT NOT NULL,
+    progress INTEGER NOT NULL,
+    search_text TEXT NOT NULL,
+    body TEXT NOT NULL
+  )`,
+      'CREATE INDEX alerts_by_time ON alerts (raised_wall_ms)',
+      'CREATE TABLE replica_samples (node TEXT NOT NULL PRIMARY KEY, sample_id TEXT NOT NULL, content TEXT NOT NULL)',
+      'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+    ],
+  },
+  tables: {
+    alert_channels: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'settings',
+      encrypted: ['alert_channels.sealed'],
+      // Otherwise a writer could keep the alarm about its own changes from being sent.
+      seal: { key: ['channel_id'] },
+    },
+    alerts: {
+      retention: 'forever',
+      merge: 'review',
+      restore: 'records',
+      beforeRestore:
+        "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",
+      encrypted: [],
+    },
+    replica_samples: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+      reencryption: { skipsTable: true },
+    },
+    replica_checks: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+      reencryption: { skipsTable: true },
+    },
+  },
+});

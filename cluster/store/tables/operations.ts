@@ -1,0 +1,70 @@
+/** Drills, promotions and other operations (ops/runner), their signed reports, and the drill schedule. */
+import { DAY_MS } from '../../base/durations.js';
+import { findJsonField, greatest } from '../compare-rows.js';
+import { defineTables } from '../table-rules.js';
+
+/** A migration indexes this expression. */
+export const OPERATION_START = "iif(json_valid(record), record ->> 'startedWallMs', NULL)";
+
+export const OPERATIONS_TABLES = defineTables({
+  migrations: {
+    8: [
+      `CREATE TABLE operations (
+  operation_id TEXT NOT NULL PRIMARY KEY,
+  kind TEXT NOT NULL,
+  state TEXT NOT NULL,
+  term INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  record TEXT NOT NULL
+)`,
+      'CREATE INDEX operations_state ON operations (state)',
+      `CREATE TABLE operation_reports (
+  operation_id TEXT NOT NULL,
+  format TEXT NOT NULL,
+  base64 TEXT NOT NULL,
+  PRIMARY KEY (operation_id, format)
+)`,
+      'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+      // One row, which the health check writes to measure replication.
+      'CREATE TABLE drill_marker (id INTEGER NOT NULL PRIMARY KEY, marker TEXT NOT NULL)',
+    ],
+  },
+  tables: {
+    operations: {
+      retention: 'forever',
+      merge: 'review',
+      restore: 'records',
+      beforeRestore: "DELETE FROM operations WHERE state IN ('running', 'undoing')",
+      encrypted: [],
+      seal: {
+        key: ['operation_id'],
+        merge: greatest(({ term, revision }) => [term, revision]),
+        window: {
+          ms: 30 * DAY_MS,
+          sql: `${OPERATION_START} >= ?`,
+          timeOf: ({ record }) => Number(findJsonField(record, 'startedWallMs')),
+        },
+        findRestorable: (row) => (row['state'] === 'running' || row['state'] === 'undoing' ? undefined : row),
+      },
+    },
+    operation_reports: {
+      retention: 'forever',
+      merge: 'review',
+      restore: 'records',
+      encrypted: [],
+    },
+    drill_schedules: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'settings',
+      encrypted: [],
+      seal: { key: ['kind'] },
+    },
+    drill_marker: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'never',
+      encrypted: [],
+    },
+  },
+});

@@ -1,0 +1,61 @@
+/** The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields. */
+import { defineTables } from '../table-rules.js';
+
+const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
+
+export const RECORDINGS_TABLES = defineTables({
+  migrations: {
+    5: [
+      `CREATE TABLE recording_parts (
+  part_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  node TEXT NOT NULL,
+  retention_class TEXT NOT NULL,
+  started_wall_ms INTEGER NOT NULL,
+  ended_wall_ms INTEGER NOT NULL,
+  duration_ms INTEGER NOT NULL,
+  bytes INTEGER NOT NULL,
+  manifest_sha256 TEXT NOT NULL
+)`,
+      'CREATE INDEX recording_parts_call ON recording_parts (call_id)',
+      'CREATE INDEX recording_parts_started ON recording_parts (started_wall_ms)',
+      // The holder is a node ID or "s3".
+      `CREATE TABLE recording_copies (
+  part_id TEXT NOT NULL,
+  holder TEXT NOT NULL,
+  PRIMARY KEY (part_id, holder)
+) WITHOUT ROWID`,
+      // The vault key to which each part's session key is encrypted.
+      `CREATE TABLE recording_keys (
+  part_id TEXT NOT NULL,
+  vault_id TEXT NOT NULL,
+  fingerprint TEXT NOT NULL,
+  PRIMARY KEY (part_id, vault_id)
+) WITHOUT ROWID`,
+      'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
+    ],
+  },
+  tables: {
+    recording_parts: {
+      retention: { custom: 'Until the recording expires and is erased.' },
+      merge: { order: 311, since: 'started_wall_ms >= ?', version: ['duration_ms'] },
+      restore: 'records',
+      encrypted: [],
+      reencryption: { skipsTable: true },
+    },
+    recording_copies: {
+      retention: { custom: 'Until the recording expires and is erased.' },
+      merge: { order: 312, since: OF_RECENT_PART, version: [] },
+      restore: 'records',
+      encrypted: [],
+      reencryption: { skipsTable: true },
+    },
+    recording_keys: {
+      retention: { custom: 'Until the recording expires and is erased.' },
+      merge: { order: 313, since: OF_RECENT_PART, version: [] },
+      restore: 'records',
+      encrypted: [],
+      reencryption: { skipsTable: true },
+    },
+  },
+});

@@ -1,0 +1,117 @@
+/** The tables of the fraud and risk rules (docs/developer/risk.md). `number_key` is a keyed hash, and `number` and `sealed` are encrypted. */
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+const countChanges = (change: string): string =>
+  `CREATE TRIGGER risk_numbers_${change.toLowerCase()} AFTER ${change} ON risk_numbers BEGIN
+  UPDATE risk_revision SET revision = revision + 1; END`;
+
+export const RISK_TABLES = defineTables({
+  migrations: {
+    32: [
+      // A removed entry keeps its row with a null list, so that a restore or a failback does not revive it.
+      `CREATE TABLE risk_numbers (
+  number_key TEXT NOT NULL PRIMARY KEY,
+  list TEXT,
+  sealed TEXT NOT NULL,
+  expires_wall_ms INTEGER,
+  changed_by TEXT NOT NULL,
+  changed_wall_ms INTEGER NOT NULL) WITHOUT ROWID`,
+      'CREATE INDEX risk_numbers_list ON risk_numbers (list, changed_wall_ms)',
+      'CREATE INDEX risk_numbers_expiry ON risk_numbers (expires_wall_ms) WHERE expires_wall_ms IS NOT NULL',
+      // One row, which tells call control when to read the lists again.
+      'CREATE TABLE risk_revision (id INTEGER NOT NULL PRIMARY KEY, revision INTEGER NOT NULL)',
+      'INSERT INTO risk_revision VALUES (1, 0)',
+      ...['INSERT', 'UPDATE', 'DELETE'].map(countChanges),
+      // `rule` is a copy as JSON. `subject` is a `calls.party_hash`, a seat ID, an IP address or an account ID.
+      `CREATE TABLE risk_events (
+  event_id TEXT NOT NULL PRIMARY KEY,
+  pack_id TEXT NOT NULL,
+  rule_id TEXT NOT NULL,
+  rule TEXT NOT NULL,
+  is_shadow INTEGER NOT NULL,
+  subject TEXT NOT NULL,
+  number_key TEXT,
+  number TEXT,
+  count INTEGER NOT NULL,
+  has_case INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  until_wall_ms INTEGER NOT NULL,
+  lifted_by TEXT,
+  changed_wall_ms INTEGER NOT NULL)`,
+      'CREATE INDEX risk_events_time ON risk_events (wall_ms)',
+      'CREATE INDEX risk_events_until ON risk_events (until_wall_ms)',
+      // `pack` and `trial` are JSON. The columns that end in `_by` are account IDs; the feed's is empty.
+      `CREATE TABLE risk_packs (
+  pack_id TEXT NOT NULL PRIMARY KEY,
+  key_id TEXT NOT NULL,
+  version INTEGER NOT NULL,
+  state TEXT NOT NULL,
+  received_by TEXT NOT NULL,
+  received_wall_ms INTEGER NOT NULL,
+  shadow_by TEXT,
+  shadow_wall_ms INTEGER,
+  approved_by TEXT,
+  approved_wall_ms INTEGER,
+  changed_wall_ms INTEGER NOT NULL,
+  trial TEXT,
+  pack TEXT NOT NULL)`,
+      'CREATE TABLE risk_settings (name TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL, changed_wall_ms INTEGER NOT NULL)',
+      'CREATE INDEX call_patients_time ON call_patients (wall_ms)',
+      `CREATE TABLE sip_login_failures (
+  wall_ms INTEGER NOT NULL,
+  node TEXT NOT NULL,
+  address TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  PRIMARY KEY (wall_ms, node, address))`,
+    ],
+  },
+  tables: {
+    risk_numbers: {
+      retention: {
+        expire: [{ days: 400, after: 'changed_wall_ms', where: 'list IS NULL', key: 'number_key' }],
+      },
+      merge: { order: 329, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: ['risk_numbers.sealed'],
+      // The triggers tell call control to read the changed hashes.
+      reencryption: { keepsTriggers: true },
+      hashes: {
+        columns: ['number_key'],
+        fields: ['risk_numbers.sealed'],
+        property: 'number',
+        version: 'changed_wall_ms',
+      },
+    },
+    risk_revision: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+    risk_events: {
+      retention: { expire: [{ days: 180, after: 'wall_ms' }] },
+      merge: { order: 330, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: ['risk_events.number'],
+      hashes: { columns: ['number_key', 'subject'], fields: ['risk_events.number'] },
+    },
+    risk_packs: {
+      retention: 'forever',
+      merge: { order: 331, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    risk_settings: {
+      retention: 'bounded',
+      merge: { order: 332, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    sip_login_failures: {
+      retention: { expire: [{ days: 8, after: 'wall_ms' }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+  },
+});

@@ -1,0 +1,46 @@
+/** The patient that an agent chose for a call or a conversation, and the agents' notes. */
+import { defineTables } from '../table-rules.js';
+
+export const SCREEN_POP_TABLES = defineTables({
+  migrations: {
+    19: [
+      `CREATE TABLE call_patients (
+  call_id TEXT NOT NULL PRIMARY KEY,
+  patient_ref TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL
+) WITHOUT ROWID`,
+      'CREATE INDEX call_patients_patient ON call_patients (patient_ref)',
+      // The text is encrypted. The outbox ID is null if no HIS interface took call notes.
+      `CREATE TABLE call_notes (
+  note_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  patient_ref TEXT NOT NULL,
+  author TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  text TEXT NOT NULL,
+  outbox_id TEXT
+)`,
+      'CREATE INDEX call_notes_call ON call_notes (call_id)',
+      'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
+    ],
+    22: [
+      // A note is open while it is in its author's notes box (appliance/business/patients/screen-pop/note-drafts.ts).
+      'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
+      'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
+    ],
+  },
+  tables: {
+    call_patients: {
+      retention: 'withCall',
+      merge: { order: 304, since: 'wall_ms >= ?', version: ['wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    call_notes: {
+      retention: 'withCall',
+      merge: { order: 305, since: 'wall_ms >= ?', version: ['wall_ms'] },
+      restore: 'records',
+      encrypted: ['call_notes.text'],
+    },
+  },
+});

@@ -1,0 +1,48 @@
+/** The authentic versions of the rows that grant authority (cluster/store/seals). */
+import type { Row, Statement } from '../store-port.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+import { OPERATION_START } from './operations.js';
+
+const COLUMNS = ['table_name', 'row_id', 'body', 'seal'];
+
+function planCopySeal(row: Row): Statement {
+  return [
+    `INSERT OR IGNORE INTO sealed_rows (${COLUMNS.join(', ')}) VALUES (?, ?, ?, ?)`,
+    ...COLUMNS.map((column) => String(row[column])),
+  ];
+}
+
+export const SEALS_TABLES = defineTables({
+  migrations: {
+    42: [
+      `CREATE TABLE sealed_rows (
+  seq INTEGER PRIMARY KEY AUTOINCREMENT,
+  table_name TEXT NOT NULL,
+  row_id TEXT NOT NULL,
+  body TEXT NOT NULL,
+  seal TEXT NOT NULL UNIQUE
+)`,
+      'CREATE INDEX sealed_rows_row ON sealed_rows (table_name, row_id)',
+      `CREATE INDEX operations_started ON operations (${OPERATION_START})`,
+      'ALTER TABLE panel_nodes ADD COLUMN signature TEXT',
+    ],
+  },
+  tables: {
+    sealed_rows: {
+      retention: { custom: "Until a later version replaces it, or its row leaves the seal's window." },
+      // The panels verify these versions, decide between them, and then update the plain rows.
+      merge: {
+        order: 100,
+        since: ALWAYS,
+        key: ['seal'],
+        pageRows: 100,
+        plan: (row, known) => (known === undefined ? [planCopySeal(row)] : []),
+        version: [],
+      },
+      restore: 'separately',
+      encrypted: ['accounts.totpKey', 'alert_channels.sealed', 'sharing_consents.sealed'],
+      // A change in SQL would break the seals.
+      reencryption: { skipsTable: true },
+    },
+  },
+});

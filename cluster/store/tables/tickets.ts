@@ -1,0 +1,130 @@
+/** The tables of tickets and voicemail (docs/developer/tickets.md). */
+import { endedBy } from '../compare-rows.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+export const TICKETS_TABLES = defineTables({
+  migrations: {
+    21: [
+      // The number is not unique, because a promoted DR site may reuse one that it had not received.
+      `CREATE TABLE tickets (
+  ticket_id TEXT NOT NULL PRIMARY KEY,
+  number INTEGER NOT NULL,
+  revision INTEGER NOT NULL DEFAULT 1,
+  type TEXT NOT NULL,
+  priority TEXT NOT NULL,
+  status TEXT NOT NULL DEFAULT 'open',
+  department TEXT NOT NULL,
+  assignee TEXT,
+  channel TEXT NOT NULL,
+  contact_id TEXT,
+  patient_ref TEXT,
+  phone_hash TEXT,
+  created_by TEXT NOT NULL,
+  created_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  response_due_wall_ms INTEGER NOT NULL,
+  responded_wall_ms INTEGER,
+  resolution_due_wall_ms INTEGER NOT NULL,
+  resolved_wall_ms INTEGER,
+  closed_wall_ms INTEGER,
+  rating INTEGER,
+  escalation INTEGER NOT NULL DEFAULT 0,
+  escalated_wall_ms INTEGER,
+  phone TEXT NOT NULL,
+  subject TEXT NOT NULL,
+  description TEXT NOT NULL)`,
+      // This index covers every filter of the list, so that no search reads the encrypted text of other tickets.
+      `CREATE INDEX tickets_list ON tickets
+  (created_wall_ms, department, status, type, priority, assignee, response_due_wall_ms, resolution_due_wall_ms)`,
+      'CREATE INDEX tickets_number ON tickets (number)',
+      'CREATE INDEX tickets_contact ON tickets (contact_id)',
+      'CREATE INDEX tickets_patient ON tickets (patient_ref)',
+      'CREATE INDEX tickets_phone ON tickets (phone_hash)',
+      "CREATE INDEX tickets_response ON tickets (response_due_wall_ms) WHERE status = 'open' AND escalation < 1",
+      'CREATE INDEX tickets_resolution ON tickets (resolution_due_wall_ms) WHERE resolved_wall_ms IS NULL AND escalation < 2',
+      'CREATE INDEX tickets_escalated ON tickets (escalated_wall_ms) WHERE escalated_wall_ms IS NOT NULL',
+      "CREATE INDEX tickets_voicemail ON tickets (department, contact_id) WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL",
+      `CREATE TABLE ticket_events (
+  ticket_id TEXT NOT NULL,
+  event_id TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  actor TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  detail TEXT NOT NULL DEFAULT '{}',
+  text TEXT,
+  PRIMARY KEY (ticket_id, event_id))`,
+      // The hash names the encrypted file. `sealed` holds its name and key, and is emptied when it is removed.
+      `CREATE TABLE ticket_attachments (
+  sha256 TEXT NOT NULL PRIMARY KEY,
+  ticket_id TEXT NOT NULL,
+  bytes INTEGER NOT NULL,
+  added_by TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  removed_wall_ms INTEGER,
+  sealed TEXT NOT NULL)`,
+      'CREATE INDEX ticket_attachments_ticket ON ticket_attachments (ticket_id, removed_wall_ms)',
+      `CREATE TABLE ticket_targets (
+  priority TEXT NOT NULL PRIMARY KEY,
+  response_minutes INTEGER NOT NULL,
+  resolution_minutes INTEGER NOT NULL)`,
+      `CREATE TABLE voicemail_grants (
+  grant_id TEXT NOT NULL PRIMARY KEY,
+  department TEXT NOT NULL,
+  statement TEXT NOT NULL,
+  approval TEXT NOT NULL,
+  expires_wall_ms INTEGER NOT NULL,
+  revoked_wall_ms INTEGER)`,
+      // The hash of the external party's number, by which a missed call is matched with later calls.
+      'ALTER TABLE calls ADD COLUMN party_hash TEXT',
+      'CREATE INDEX calls_party ON calls (party_hash, opened_wall_ms) WHERE party_hash IS NOT NULL',
+    ],
+    39: [
+      // A grant of release 1.0 names no listeners, so it is limited to the department's members at the upgrade.
+      'ALTER TABLE voicemail_grants ADD COLUMN approved_by TEXT',
+      'ALTER TABLE voicemail_grants ADD COLUMN legacy_listeners TEXT',
+      `UPDATE voicemail_grants SET legacy_listeners = (SELECT json_group_array(account_id) FROM accounts
+    WHERE account_id <> json_extract(statement, '$.requesterId')
+      AND department IN (SELECT value FROM json_each(accounts.json, '$.departments'))
+      AND EXISTS (SELECT 1 FROM json_each(accounts.json, '$.roles') WHERE value IN ('agent', 'supervisor', 'dutyManager')))`,
+    ],
+  },
+  tables: {
+    tickets: {
+      retention: 'forever',
+      merge: {
+        order: 320,
+        since: 'MAX(changed_wall_ms, COALESCE(escalated_wall_ms, 0)) >= ?',
+        version: ['changed_wall_ms'],
+        separate: ['escalated_wall_ms', 'escalation'],
+      },
+      restore: 'records',
+      encrypted: ['tickets.description', 'tickets.phone', 'tickets.subject'],
+      hashes: { columns: ['phone_hash'], fields: ['tickets.phone'] },
+    },
+    ticket_events: {
+      retention: 'forever',
+      merge: { order: 321, since: 'wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: ['ticket_events.text'],
+    },
+    ticket_attachments: {
+      retention: 'forever',
+      merge: { order: 114, since: ALWAYS, version: ['removed_wall_ms'] },
+      restore: 'records',
+      encrypted: ['ticket_attachments.sealed'],
+    },
+    ticket_targets: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'settings',
+      encrypted: [],
+    },
+    voicemail_grants: {
+      retention: 'forever',
+      merge: { order: 109, since: ALWAYS, version: ['revoked_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+      seal: { key: ['grant_id'], merge: endedBy('revoked_wall_ms') },
+    },
+  },
+});
