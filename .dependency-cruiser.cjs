@@ -57,6 +57,76 @@ const CALL_CONTROL_FOLDERS = [
 const BUSINESS = '^appliance/business/';
 /** The folders of the business process, lowest first. A folder reaches a later one only through a port. */
 const BUSINESS_FOLDERS = ['base', 'patients', 'channels', 'workforce', 'governance'];
+/** The folders of the shared layers, lowest first. A folder may import only the folders listed before it. */
+const LAYER_FOLDERS = {
+  'firmware-config': [
+    'schema',
+    'intent',
+    'knowledge',
+    'sms',
+    'speech',
+    'derive',
+    'flows',
+    'paths',
+    'secrets',
+    'defaults',
+    'services',
+    'validate',
+    'load',
+    'changes',
+    'render',
+    'preflight',
+  ],
+  cluster: [
+    'base',
+    'sm',
+    'sms',
+    'files',
+    'hl7',
+    'node-link',
+    'pdf',
+    'pki',
+    'surveys',
+    'tabular',
+    'contracts',
+    'openpgp',
+    'recording',
+    'store',
+    'conversations',
+    'dr',
+    'health',
+    'jobs',
+    'outbound',
+    'qualifications',
+    'risk',
+    'audit',
+    'ownership',
+    'site-role',
+    'live-state',
+  ],
+  ops: [
+    'package',
+    'prompts',
+    'risk',
+    'runner',
+    'schedule',
+    'setup',
+    'softphone',
+    'speech',
+    'witness',
+    'backup',
+    'dr',
+    'drill',
+    'membership',
+    'report',
+    'init',
+    'shadow',
+    'upgrade',
+    'cli',
+    'host',
+    'lab',
+  ],
+};
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
@@ -232,8 +302,31 @@ function featureOrderRule(folder, index) {
   };
 }
 
+/** No folder may import an unlisted one, so a new folder cannot be part of a cycle either. */
+function layerOrderRules([layer, folders]) {
+  const rule = (from, allowed) => ({
+    name: 'layer-folder-order',
+    comment: `A folder of ${layer} imports only the folders before it in LAYER_FOLDERS.`,
+    severity: 'error',
+    from: { path: `^${layer}/${from}/` },
+    to: { path: `^${layer}/[^/]+/`, pathNot: `^${layer}/(${allowed.join('|')})/` },
+  });
+  return [
+    ...folders.map((folder, index) => rule(folder, folders.slice(0, index + 1))),
+    rule(`(?!(?:${folders.join('|')})/)([^/]+)`, [...folders, '$1']),
+  ];
+}
+
 module.exports = {
   forbidden: [
+    ...Object.entries(LAYER_FOLDERS).flatMap(layerOrderRules),
+    {
+      name: 'no-import-of-lab',
+      comment: 'Product code does not import the lab.',
+      severity: 'error',
+      from: { path: ROOMS, pathNot: '^ops/lab/' },
+      to: { path: '^ops/lab/' },
+    },
     roomRule('base-stands-alone', 'cluster/base imports no other project code.', { path: BASE }, [BASE]),
     roomRule(
       'firmware-config-imports',

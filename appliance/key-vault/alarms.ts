@@ -1,8 +1,8 @@
 /** Derives the vault's alarms from its state. Pure. */
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { VaultAlarmCode, VaultKey, VaultStatus } from '#cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
 
 const WARNING_DAYS = [1, 7, 30];
 const CONSOLE_PIN_ALARM_MS = 7 * DAY_MS;

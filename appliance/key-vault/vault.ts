@@ -4,6 +4,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
 import { implement, type Handlers } from '#cluster/base/contract.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import {
   KEY_VAULT_CONTRACT,
   type KeyVaultContract,
@@ -11,7 +12,6 @@ import {
   type VaultStatus,
 } from '#cluster/contracts/key-vault.js';
 import type { InvalidParam } from '#cluster/base/params.js';
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
 import { VAULT_CONSOLE_CONTRACT, type VaultConsoleContract } from '#cluster/contracts/vault-console.js';
 import {
   expiresWallMsOf,

@@ -5,13 +5,13 @@
  * A recording is identified by its call ID. It consists of parts, each written by one recorder process under one
  * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts), or of transcript lines.
  */
+import { RETENTION_CLASSES } from '../base/recording-policy.js';
 import type { Signature } from '../pki/signature.js';
 import { method } from '../base/contract.js';
 import { array, integer, object, oneOf, optional, text, type Schema } from '../base/params.js';
 import type { CryptoProfile } from './crypto-profiles.js';
 import { transcriptLine } from './transcript.js';
 
-export const RETENTION_CLASSES = ['emergency', 'outpatient', 'inpatient'] as const;
 export type RetentionClass = (typeof RETENTION_CLASSES)[number];
 
 export const retentionClass = oneOf(...RETENTION_CLASSES);

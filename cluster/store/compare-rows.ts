@@ -1,4 +1,5 @@
 /** Compares two versions of a row, for the rules in tables/ and the merge that applies them. Pure. */
+import { fieldsOf, findJson } from '../base/json.js';
 import type { Row, SqlValue } from './store-port.js';
 import type { SealRule } from './table-rules.js';
 

@@ -1,4 +1,4 @@
-/** What a file in tables/ declares about each of its tables (docs/adr/0079-table-catalogue.md). */
+/** What a file in tables/ declares about each of its tables (docs/adr/0075-table-catalogue.md). */
 import type { Row, Statement } from './store-port.js';
 
 export interface TableRules<Field extends string = string> {
@@ -130,10 +130,10 @@ type Created<List extends readonly string[]> = {
 /** Declares a feature's tables. The call does not compile if a migration creates a table that has no rules. */
 export function defineTables<
   const M extends Migrations,
-  const T extends Readonly<Record<string, TableRules>>,
+  const T extends Record<string, TableRules> & Record<Created<M[keyof M & number]>, TableRules>,
 >(feature: {
   readonly migrations: M;
-  readonly tables: T & NoInfer<Record<Created<M[keyof M & number]>, unknown>>;
+  readonly tables: T;
 }): { readonly migrations: Migrations; readonly tables: T } {
   return feature;
 }

@@ -56,7 +56,12 @@ const DATA_FOLDERS = {
     backup: { none: 'A node learns the epoch from the others.' },
     encryption: 'none',
   },
-  prompts: { retention: 'forever', merge: 'copied', backup: 'files', encryption: 'none' },
+  prompts: {
+    retention: { custom: 'Until ten minutes have passed and no prompt uses the file.' },
+    merge: 'copied',
+    backup: 'files',
+    encryption: 'none',
+  },
   recordings: {
     retention: { custom: 'The period of the retention class, unless a legal hold applies.' },
     merge: 'copied',

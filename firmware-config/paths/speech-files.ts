@@ -15,7 +15,7 @@ export interface SpeechFiles {
 }
 
 export function speechFiles(node: NodeConfig): SpeechFiles {
-  const { run, data } = node.paths;
+  const { run } = node.paths;
   return {
     socket: `${run}/speech/admin.sock`,
     folder: dataPath(node.paths, 'speech'),

@@ -6,7 +6,7 @@ import Type, { type Static } from 'typebox';
 import {
   DEFAULT_RECORDING_POLICY,
   RECORDING_MODES,
-  RETENTION_ORDER,
+  RETENTION_CLASSES,
 } from '#cluster/base/recording-policy.js';
 import { id, names, strict, version } from './fields.js';
 
@@ -54,7 +54,7 @@ const recordingPolicy = Type.Optional(
   Type.Object(
     {
       mode: Type.Enum(RECORDING_MODES, { description: 'Use "always", "onDemand" or "never".' }),
-      retentionClass: Type.Enum(RETENTION_ORDER, {
+      retentionClass: Type.Enum(RETENTION_CLASSES, {
         default: DEFAULT_RECORDING_POLICY.retentionClass,
         description: 'Use "outpatient", "inpatient" or "emergency".',
       }),

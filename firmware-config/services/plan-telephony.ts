@@ -83,7 +83,7 @@ export function planSipEngine(site: Site, node: NodeConfig): ServiceSpec {
 const CALLS_WATCHDOG_SECONDS = 20;
 
 export function planCalls(site: Site, node: NodeConfig): ServiceSpec {
-  const { config, run, data } = node.paths;
+  const { config, run } = node.paths;
   const [telephony, routing] = [`${config}/telephony.json`, `${config}/routing.json`];
   const [runFolder, dataFolder] = [`${run}/calls`, dataPath(node.paths, 'calls')];
   return {

@@ -7,9 +7,9 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { overlap, parseSubnet } from '#firmware-config/derive/ipv4.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import { opsErrors } from '../errors.js';
 import { applyBatch } from './box-network.js';
 import { BRIDGE, type BoxPlan } from './box-plan.js';
+import { badArgument } from './command/parse-command-line.js';
 import type { IpBatch } from './network-commands.js';
 import { inNamespace, run } from './shell.js';
 
@@ -127,10 +127,6 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
 interface LinkEntry {
   readonly ifname: string;
   readonly flags: readonly string[];
-}
-
-function badArgument(argument: string, problem: string, fix: string): Error {
-  return opsErrors.LAB_BAD_ARGUMENT({ argument, problem, fix });
 }
 
 /**

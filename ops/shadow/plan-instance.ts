@@ -1,7 +1,7 @@
 /** Derives the configuration, keys and services of the isolated instance from those of the DR node. */
 import { randomBytes } from 'node:crypto';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { Configs } from '#firmware-config/load/read-config.js';
 import { pkiFolder, recorderFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';

@@ -1,15 +1,11 @@
 /** The order in which a user agent tries its servers for a new call (RFC 3263 4.3). */
 import type { Clock } from '#cluster/base/clock.js';
-import type { HostPort } from './sip-wire.js';
+import { nameOf, type HostPort } from './sip-wire.js';
 
 /** A server that sends no response for this long is skipped. Carriers and desk phones use 1 to 4 s instead of timer B. */
 export const FAILOVER_MS = 1500;
 /** How long a server that did not respond is tried last. */
 const SILENT_MS = 30_000;
-
-function nameOf({ address, port }: HostPort): string {
-  return `${address}:${String(port)}`;
-}
 
 export class ServerList {
   readonly #configured: readonly HostPort[];

@@ -191,7 +191,7 @@ class StreamWire implements Wire {
   }
 }
 
-function nameOf({ address, port }: HostPort): string {
+export function nameOf({ address, port }: HostPort): string {
   return `${address}:${String(port)}`;
 }
 

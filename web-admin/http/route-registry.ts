@@ -49,7 +49,7 @@ export interface PanelDependencies {
   readonly backupHost: BackupHost;
   /** Holds the encrypted attachments of tickets. It is created on first use. */
   readonly attachmentFolder: string;
-  /** For a feature's own tables (cluster/store/migrations.ts). */
+  /** For a feature's own tables (cluster/store/tables). */
   readonly store: Store;
   /** For patient data in those tables. */
   readonly dataKey: DataKeyPort;

@@ -1,7 +1,8 @@
 /** The names and lifetimes of the vault's keys. Pure. */
 import { DAY_MS } from '#cluster/base/durations.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { VaultKey } from '#cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES, type RetentionClass } from '#cluster/contracts/recorder.js';
+import type { RetentionClass } from '#cluster/contracts/recorder.js';
 
 /** A quarter's key is generated this long before the quarter, and recorders use it from then on. */
 const LEAD_MS = 14 * DAY_MS;

@@ -1,8 +1,9 @@
 /** The vault's keys and certificates. The private halves are in the token; the journal holds the public parts. */
 import { createECDH } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { DestructionCertificate } from '#cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES, type KeyPacket } from '#cluster/contracts/recorder.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import {
   armourCertificate,
   describePublicKey,

@@ -1,12 +1,12 @@
 /** The retention periods, and the destruction of keys whose period has ended. */
 import type { Clock } from '#cluster/base/clock.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type {
   Approval,
   DestructionCertificate,
   RetentionChange,
   VaultKey,
 } from '#cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
 import type { Approvers } from '../access/approvers.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { Journal } from '../journal/journal.js';

@@ -1,7 +1,8 @@
 /** Encrypts a part's session key to another key, without revealing it to the caller. */
 import type { ParamsOf } from '#cluster/base/contract.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { KeyVaultContract, VaultCertificates } from '#cluster/contracts/key-vault.js';
-import { RETENTION_CLASSES, type KeyPacket } from '#cluster/contracts/recorder.js';
+import type { KeyPacket } from '#cluster/contracts/recorder.js';
 import { findRecipient, readFingerprint } from '#cluster/openpgp/certificate.js';
 import { wrapSessionKey } from '#cluster/openpgp/segment.js';
 import { isWrappedKeyPacket } from '#cluster/sm/recording-envelope.js';

@@ -1,5 +1,5 @@
 /** The test that ends the key ceremony. */
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import { findRecipient } from '#cluster/openpgp/certificate.js';
 import { createSessionKey } from '#cluster/openpgp/segment.js';
 import { vaultErrors } from '../errors.js';

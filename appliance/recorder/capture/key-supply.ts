@@ -4,14 +4,10 @@ import type { Clock } from '#cluster/base/clock.js';
 import { replaceFile } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
-import {
-  RETENTION_CLASSES,
-  type CaptureAlarmCode,
-  type RetentionClass,
-  type ServiceAlarm,
-} from '#cluster/contracts/recorder.js';
+import type { CaptureAlarmCode, RetentionClass, ServiceAlarm } from '#cluster/contracts/recorder.js';
 import {
   createSessionKey,
   readRecipient,

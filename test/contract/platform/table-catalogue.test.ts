@@ -9,6 +9,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { defineTables } from '#cluster/store/table-rules.js';
 import { FEATURE_TABLES } from '#cluster/store/tables/index.js';
+import { readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
@@ -164,5 +165,26 @@ spec('the table catalogue', { deadlineMs: DEADLINE_MS }, (it, before) => {
       assert.ok(left.includes(name), name);
   });
 
-  it('has valid statements for a restore', () => run(outdated, BEFORE_RESTORE));
+  it('has a planned destruction dropped from a backup, each table before the one that selects its rows', async () => {
+    await run(outdated, [
+      'UPDATE key_destructions SET certificate = NULL',
+      'UPDATE expired_recordings SET erased_wall_ms = NULL, call_id = (SELECT call_id FROM key_destruction_calls)',
+      ...BEFORE_RESTORE,
+    ]);
+    const left = await listFilled(outdated);
+    for (const name of ['key_destruction_calls', 'key_destructions', 'expired_recordings'])
+      assert.not.ok(left.includes(name), name);
+  });
+});
+
+spec('the catalogue of data folders', { deadlineMs: DEADLINE_MS }, (it) => {
+  it('is the only product code that builds a path on the data disk', () => {
+    const builders = [...readProjectFiles()].filter(
+      ([path, text]) => /^(?!test\/).*\.ts$/.test(path) && /[{.]data\}\/|join\([\w.]*paths\.data,/.test(text),
+    );
+    assert.equal(
+      builders.map(([path]) => path),
+      ['firmware-config/paths/data-folders.ts'],
+    );
+  });
 });

@@ -3,12 +3,12 @@
  * product, including planned ones, satisfies all rules. Each forbidden import is then added in turn, and the named rule
  * must report it. A rule without an example also fails.
  */
+import extractOptions from 'dependency-cruiser/config-utl/extract-depcruise-options';
+import { cruise, type ICruiseOptions, type ICruiseResult } from 'dependency-cruiser';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { cruise, type ICruiseOptions, type ICruiseResult } from 'dependency-cruiser';
-import extractOptions from 'dependency-cruiser/config-utl/extract-depcruise-options';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -132,7 +132,7 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   'appliance/business/patients/tickets/sla.ts': [],
   'appliance/business/patients/tickets/index.ts': ['appliance/business/patients/tickets/sla.ts'],
   'web-admin/features/patients/tickets/routes.ts': ['appliance/business/patients/tickets/index.ts'],
-  'ops/schedule/drill-schedule.ts': ['ops/drill/plan-drill.ts'],
+  'ops/cli/drill-schedule.ts': ['ops/drill/plan-drill.ts'],
   'ops/lab/shuttle-main.ts': ['cluster/base/clock.ts'],
   'ops/setup/runner.mjs': ['node:child_process'],
   'ops/setup/bootstrap.mjs': ['ops/setup/runner.mjs', 'node:fs'],
@@ -190,6 +190,14 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'appliance/sip-engine/engine.ts',
     how: 'type',
   },
+  { rule: 'layer-folder-order', from: 'cluster/contracts/key-vault.ts', to: 'cluster/store/store-port.ts' },
+  {
+    rule: 'layer-folder-order',
+    from: 'firmware-config/schema/site.ts',
+    to: 'firmware-config/render/keepalived.ts',
+  },
+  { rule: 'layer-folder-order', from: 'ops/runner/plan.ts', to: 'ops/drill/plan-drill.ts' },
+  { rule: 'no-import-of-lab', from: 'web-admin/server.ts', to: 'ops/lab/shuttle-main.ts' },
   { rule: 'no-loose-appliance-file', from: 'appliance/loose.ts', to: 'cluster/base/clock.ts' },
   {
     rule: 'call-control-unlisted-folder',

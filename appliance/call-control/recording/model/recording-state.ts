@@ -9,7 +9,7 @@
  *
  * An emergency or a voicemail is `recording` from any of these. The policy `never` overrides everything.
  */
-import { RETENTION_ORDER } from '#cluster/base/recording-policy.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import type { RecordingStatus } from '#cluster/contracts/call-control-status.js';
 import type { RecordedCall, RetentionClass } from '#cluster/contracts/recorder.js';
 import { isTakingMessage, isTwoWayAudio, tappedLegs } from '../../calls/model/call-media.js';
@@ -56,7 +56,7 @@ export function findAudience(call: CallState): string | undefined {
 }
 
 function higherClass(one: RetentionClass, other: RetentionClass = one): RetentionClass {
-  return RETENTION_ORDER.indexOf(one) >= RETENTION_ORDER.indexOf(other) ? one : other;
+  return RETENTION_CLASSES.indexOf(one) >= RETENTION_CLASSES.indexOf(other) ? one : other;
 }
 
 /** Starts or stops the recording, or raises its retention class. Returns undefined if nothing is due. */

@@ -1,9 +1,9 @@
 /** API contract for the key vaults and approval keys. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
-import { RETENTION_CLASSES } from '#cluster/contracts/recorder.js';
-import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import { ENDORSER_ROLES, KEY_HOLDER_ROLES, KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
 const SIGN = 'Sign with an approval key.';
 const credentialId = text(1024, 'Enter the ID of an approval key.');
