@@ -8,6 +8,7 @@
  * (PostgreSQL's fsync errors of 2018) and nothing may be appended to a torn line. An entry can therefore appear twice;
  * its sequence number identifies the duplicate.
  */
+import { sum } from '../base/lists.js';
 import type { Log } from '../base/log.js';
 import type { AppendableFile, JournalFiles } from './journal-files.js';
 import {
@@ -288,7 +289,7 @@ class Findings {
     const { damagedLines, tornLines, unreadable } = this;
     if (damagedLines > 0) log.error({ damagedLines }, 'skipped corrupt journal lines');
     if (tornLines > 0) log.warn({ tornLines }, 'the journal ends with an incomplete line');
-    const bytes = open.reduce((sum, size) => sum + size, 0);
+    const bytes = sum(open);
     return {
       entries: open.length,
       bytes,

@@ -1,6 +1,6 @@
 /** Time hooks and formatting in the hospital's time zone. */
 import { useEffect, useState } from 'react';
-import { dateTimeText, dayOf } from '#cluster/base/calendar.ts';
+import { dateTimeText } from '#cluster/base/calendar.ts';
 import { nodeNowMs, useLivePart } from './live.ts';
 
 /** Returns the nodes' current time, updated every second. */
@@ -37,8 +37,4 @@ export function durationText(ms: number): string {
 
 export function timeText(wallMs: number, zone: string, withDate = false): string {
   return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);
-}
-
-export function dateText(wallMs: number, zone: string): string {
-  return dayOf(wallMs, zone);
 }

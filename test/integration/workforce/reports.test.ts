@@ -4,6 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';
 import { parse } from 'csv-parse/sync';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { Contact, Report, Schedule } from '#web-admin/features/workforce/reports/api.js';
 import { COUNT_NAMES } from '#web-admin/features/workforce/reports/model/measures.js';
@@ -53,9 +54,12 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
   let manager: User;
 
   const partsIn = (zone: string, on = store) =>
-    ({ store: on, clock: a.clock, live: a.live, settings: { zone } }) as unknown as Parameters<
-      typeof readReport
-    >[0];
+    ({
+      store: new Store(on, a.clock),
+      clock: a.clock,
+      live: a.live,
+      settings: { zone },
+    }) as unknown as Parameters<typeof readReport>[0];
   async function rollUp(zone = 'Asia/Shanghai', on = store): Promise<void> {
     const worker = new RollUp(partsIn(zone, on));
     while (await worker.step());

@@ -1,6 +1,7 @@
 /** Registers the plans for promotion, failback and the full-site drill, starts them on the DR node, and reports the evidence for them. */
 import { isOperatingError } from '#cluster/base/errors.js';
 import { createClient } from '#cluster/base/contract.js';
+import { sum } from '#cluster/base/lists.js';
 import type { DrStatus } from '#cluster/contracts/node-service.js';
 import {
   assertMayFailBack,
@@ -180,7 +181,7 @@ function servicesOf({ commands, peers, live, store, settings, clock }: RoutePart
     countCalls: async () => {
       const nodes = live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
       const counts = await Promise.all(nodes.map(({ nodeId }) => countOpened(nodeId)));
-      return counts.reduce((sum, count) => sum + count, 0);
+      return sum(counts);
     },
     countCdrs: (sinceWallMs) => countCdrs(store, sinceWallMs),
     clock,

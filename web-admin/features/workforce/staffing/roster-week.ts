@@ -1,4 +1,5 @@
 /** One week's roster together with everything that it is checked against. */
+// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 import { setImmediate } from 'node:timers/promises';
 import { addDays, periodOf } from '#cluster/base/calendar.js';
 import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
@@ -21,7 +22,6 @@ import {
 } from './model/shifts.js';
 import { datesOf, range, WEEK_SLOTS } from './model/week.js';
 import { readRosters, type RosterRow } from './roster-store.js';
-// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 
 /** The rules belong to no department, so their document has an empty key. */
 export const SITE_WIDE = '';

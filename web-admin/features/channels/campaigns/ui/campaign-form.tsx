@@ -1,6 +1,7 @@
 /** The dialog that creates or changes a reminder campaign or a broadcast. */
 import { Button, Checkbox, Flex, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.ts';
 import {
   CAMPAIGN_CHANNELS,
@@ -10,7 +11,6 @@ import {
 } from '#firmware-config/schema/campaign-states.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import {
   CheckboxField,
   Field,
@@ -115,7 +115,7 @@ function FileField({
   const t = useTexts();
   const { settings } = useSite();
   const saveSample = (): void => {
-    const row = `13800138000,张三,${dateText(Date.now() + WEEK_MS, settings.zone)},09:30,心内科,陈明,门诊楼302,请空腹,,`;
+    const row = `13800138000,张三,${dayOf(Date.now() + WEEK_MS, settings.zone)},09:30,心内科,陈明,门诊楼302,请空腹,,`;
     saveFile(
       new Blob([`\ufeff${LIST_COLUMNS.join(',')}\r\n${row}\r\n`], { type: 'text/csv' }),
       'reminders.csv',

@@ -1,12 +1,12 @@
 /** Survey results for a period: totals, charts, and tables by department, agent, channel and question. */
 import { Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { lastDays, periodOf } from '#cluster/base/calendar.ts';
+import { dayOf, lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { DAY_MS } from '#cluster/base/durations.ts';
+import { sum } from '#cluster/base/lists.ts';
 import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
 import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -23,7 +23,6 @@ import { useDepartmentOptions } from './settings-form.tsx';
 const DEFAULT_DAYS = 30;
 const SCORES = [1, 2, 3, 4, 5] as const;
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const percent = (ratio: number): string => `${(100 * ratio).toFixed(0)}%`;
 
 /** A figure is NaN if there are no answers. */
@@ -101,7 +100,7 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
   };
   const trend = days.map(SATISFIED.of).map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio)));
   const dayName = ({ key }: Tally): string =>
-    dateText(from + (Number(key) + 0.5) * DAY_MS, settings.zone).slice(5);
+    dayOf(from + (Number(key) + 0.5) * DAY_MS, settings.zone).slice(5);
   return (
     <>
       <Card size="small" className="gap-below">

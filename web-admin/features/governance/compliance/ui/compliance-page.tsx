@@ -2,9 +2,9 @@
 import { DownloadOutlined } from '@ant-design/icons';
 import { Badge, Button, Flex } from 'antd';
 import type { ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { download } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
@@ -72,7 +72,7 @@ export default function CompliancePage(): ReactNode {
       download(
         'GET /api/compliance/report.pdf',
         { query: { language } },
-        `compliance-${dateText(wallMs, settings.zone)}-${language}.pdf`,
+        `compliance-${dayOf(wallMs, settings.zone)}-${language}.pdf`,
       ),
     );
   return (

@@ -1,13 +1,13 @@
 /** The block, watch and allow lists. */
 import { Alert, Button, Flex, Input, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { decodeText } from '#cluster/base/decode-text.ts';
 import { RISK_LISTS, type RiskList } from '#firmware-config/schema/risk.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { RadioField, TextField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
@@ -140,9 +140,9 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
             column(t('risk.list'), (entry) => t(`riskList.${entry.list}`)),
             column(t('risk.note'), 'note'),
             column(t('risk.lastDay'), ({ expiresWallMs }) =>
-              expiresWallMs === null ? '–' : dateText(expiresWallMs - 1, zone),
+              expiresWallMs === null ? '–' : dayOf(expiresWallMs - 1, zone),
             ),
-            column(t('risk.added'), (entry) => `${dateText(entry.changedWallMs, zone)} ${entry.changedBy}`),
+            column(t('risk.added'), (entry) => `${dayOf(entry.changedWallMs, zone)} ${entry.changedBy}`),
             column(
               t('risk.handle'),
               ({ entryId }) => (

@@ -1,10 +1,10 @@
 /** The partners, their keys and their co-signatures of the audit log. */
 import { Button, Empty, Flex, Form, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
@@ -118,7 +118,7 @@ export function PartnerList(props: {
             ),
             column(t('sharing.certificateExpires'), ({ certificateExpiresWallMs: wallMs }) => (
               <Tag color={wallMs - nodeNowMs() < EXPIRY_WARNING_MS ? 'red' : 'default'}>
-                {dateText(wallMs, settings.zone)}
+                {dayOf(wallMs, settings.zone)}
               </Tag>
             )),
             column(t('sharing.witnessed'), ({ witnessed }) =>

@@ -2,10 +2,10 @@
 import { App, Divider } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ConsentDraft } from '#appliance/business/patients/consents/schemas.ts';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -26,7 +26,7 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
   const [withdrawnId, setWithdrawnId] = useState<string>();
   const query = useApi('GET /api/calls/:callId/patients/:patientRef/consents', { params });
   const columns: Column<ConsentRow>[] = [
-    column(t('consents.sent'), (one) => dateText(one.createdWallMs, zone)),
+    column(t('consents.sent'), (one) => dayOf(one.createdWallMs, zone)),
     column(t('consents.form'), (one) => one.titles[language]),
     column(t('consents.state'), ({ id, state }) => (
       <>

@@ -7,10 +7,10 @@ import {
   type ArticleAction,
 } from '#appliance/business/patients/knowledge/model/articles.ts';
 import type { ArticleView } from '#appliance/business/patients/knowledge/schemas.ts';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -63,7 +63,7 @@ function Actions({
               t('article.version', { number: one.number }),
               t(`articleState.${one.state}`),
               one.author,
-              dateText(one.savedWallMs, settings.zone),
+              dayOf(one.savedWallMs, settings.zone),
             ].join(' · '),
           }))}
         />
@@ -150,7 +150,7 @@ export function ArticleDetail({
         const { title, state, category, author, reviewer, savedWallMs, expiresOn, keywords } = article;
         const facts = [
           category,
-          t('article.savedBy', { name: author, date: dateText(savedWallMs, zone) }),
+          t('article.savedBy', { name: author, date: dayOf(savedWallMs, zone) }),
           state === 'published' && reviewer !== null && t('article.approvedBy', { name: reviewer }),
           expiresOn !== null && t('common.validUntil', { date: expiresOn }),
         ];

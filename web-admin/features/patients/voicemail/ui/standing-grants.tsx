@@ -1,11 +1,11 @@
 /** Plays a message under its department's standing grant, and requests and revokes such grants. */
 import { Checkbox, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { Field } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -83,7 +83,7 @@ function GrantSummary({ grant }: { readonly grant: GrantView | undefined }): Rea
   return (
     <>
       <div>{listenerNames.join(', ')}</div>
-      <div className="hint">{t('voicemail.grantedBy', { name, date: dateText(expiresWallMs, zone) })}</div>
+      <div className="hint">{t('voicemail.grantedBy', { name, date: dayOf(expiresWallMs, zone) })}</div>
       {renewalReason === null ? null : <Tag color="gold">{t(`voicemailRenewal.${renewalReason}`)}</Tag>}
     </>
   );

@@ -2,11 +2,11 @@
 import { DownloadOutlined } from '@ant-design/icons';
 import { Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { Operation } from '#ops/runner/plan.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { download } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 
@@ -16,7 +16,7 @@ export function ReportButtons({ operation }: { readonly operation: Operation }):
   const t = useTexts();
   const { settings } = useSite();
   const { operationId, kind, startedWallMs, endedWallMs } = operation;
-  const name = `${kind}-${dateText(startedWallMs, settings.zone)}-${operationId.slice(-8)}`;
+  const name = `${kind}-${dayOf(startedWallMs, settings.zone)}-${operationId.slice(-8)}`;
   const { isBusy, send } = useAction();
   const [chosen, setChosen] = useState<string>();
   const save = (format: (typeof FORMATS)[number]) =>

@@ -1,11 +1,11 @@
 /** The Keys page: the key vaults, their encryption keys, and everyone's approval keys. */
 import { App, Button, Card, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { DAY_MS } from '#cluster/base/durations.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
@@ -49,9 +49,9 @@ function KeyTable({ keys }: Pick<VaultView, 'keys'>): ReactNode {
         column(t('vault.ageDays'), (key) =>
           Math.max(0, Math.floor((nodeNowMs() - key.createdWallMs) / DAY_MS)),
         ),
-        column(t('vault.encryptsUntil'), (key) => dateText(key.expiresWallMs, zone)),
+        column(t('vault.encryptsUntil'), (key) => dayOf(key.expiresWallMs, zone)),
         column(t('retention.destruction'), (key) =>
-          dateText(key.destroyedWallMs ?? key.destroyableWallMs, zone),
+          dayOf(key.destroyedWallMs ?? key.destroyableWallMs, zone),
         ),
         column(t('vault.fingerprint'), ({ fingerprint }) => (
           <code title={fingerprint}>{fingerprint.slice(0, 16)}</code>

@@ -1,9 +1,9 @@
 /** A recording's retention class, expiry and holds, for the recording's page. */
 import { Card } from 'antd';
 import type { ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { RetentionClass } from '#cluster/contracts/recorder.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { RadioField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -46,9 +46,9 @@ function Summary({ view }: { readonly view: CallRetentionView }): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
   const { retentionClass, keptUntilWallMs, expiredWallMs, holds } = view;
-  if (expiredWallMs !== null) return t('retention.expired', { date: dateText(expiredWallMs, zone) });
+  if (expiredWallMs !== null) return t('retention.expired', { date: dayOf(expiredWallMs, zone) });
   if (retentionClass === null || keptUntilWallMs === null) return t('retention.noVault');
-  const params = { name: t(`retentionClass.${retentionClass}`), date: dateText(keptUntilWallMs, zone) };
+  const params = { name: t(`retentionClass.${retentionClass}`), date: dayOf(keptUntilWallMs, zone) };
   return t(holds.length > 0 ? 'retention.keptAndHeld' : 'retention.keptUntil', params);
 }
 

@@ -1,10 +1,10 @@
 /** The Retention page: periods, legal holds, what expires next, and destruction certificates. */
 import { Button, Card, Dropdown } from 'antd';
 import type { ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { download } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -66,7 +66,7 @@ function Upcoming({ upcoming }: Pick<Expiry, 'upcoming'>): ReactNode {
         rowKey="fingerprint"
         rows={upcoming}
         columns={[
-          column(t('retention.destruction'), (key) => dateText(key.destroyableWallMs, zone)),
+          column(t('retention.destruction'), (key) => dayOf(key.destroyableWallMs, zone)),
           ...keyColumns<Expiry['upcoming'][number]>(t),
           column(t('retention.parts'), 'parts'),
         ]}

@@ -1,5 +1,6 @@
 /** Forecasts when a node's resources run out, from a straight line through their daily peaks. Pure. */
 import { DAY_MS } from '#cluster/base/durations.js';
+import { sum } from '#cluster/base/lists.js';
 import type { UsageSample } from '#cluster/contracts/host.js';
 
 export const RESOURCES = ['dataDisk', 'systemDisk', 'memory', 'liveState', 'cpu', 'calls'] as const;
@@ -17,8 +18,7 @@ const DAYS_MIN = 7;
 const FIT_MIN = 0.8;
 const DAYS_MAX = 3650;
 
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
+const mean = (values: readonly number[]): number => sum(values) / values.length;
 
 /** @param peaks Percentages, keyed by day; the last 24 hours are day 0. */
 function forecastOne(peaks: ReadonlyMap<number, number>): Omit<Forecast, 'resource'> {

@@ -2,11 +2,11 @@
 import { Button, Card, Col, Input, Progress, Row, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { RestartScope } from '#cluster/contracts/host.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
@@ -63,7 +63,7 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
       label: t(`machine.certificate.${of}`),
       children:
         expiresWallMs < NO_END_WALL_MS
-          ? t('machine.expires', { date: dateText(expiresWallMs, zone) })
+          ? t('machine.expires', { date: dayOf(expiresWallMs, zone) })
           : t('machine.neverExpires'),
     })),
     {
@@ -74,7 +74,7 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
             ? t('machine.capacity.none')
             : t(`machine.capacity.${capacity.limit}`, {
                 count: capacity.callsMax,
-                date: dateText(capacity.measuredWallMs, zone),
+                date: dayOf(capacity.measuredWallMs, zone),
               })}
           <SmallButton loading={isBusy} onClick={measure}>
             {t('machine.measure')}
@@ -172,7 +172,7 @@ function BundleButton({ node }: { readonly node: string }): ReactNode {
       download(
         'GET /api/nodes/:node/support-bundle',
         { params: { node } },
-        `wardline-${siteId}-${node}-${dateText(nodeNowMs(), zone)}.json.gz`,
+        `wardline-${siteId}-${node}-${dayOf(nodeNowMs(), zone)}.json.gz`,
       ),
     );
   return (

@@ -3,11 +3,11 @@ import { UploadOutlined } from '@ant-design/icons';
 import { Card, Collapse, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
+import { dayOf } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -145,7 +145,7 @@ function Attempts({ agent: { agentId, isOwn }, overview }: DetailProps): ReactNo
     );
   };
   const columns: Column<Attempt>[] = [
-    column(t('course.date'), ({ wallMs }) => dateText(wallMs, settings.zone)),
+    column(t('course.date'), ({ wallMs }) => dayOf(wallMs, settings.zone)),
     column(
       t('course.title'),
       ({ courseId }) => overview.courses.find((one) => one.courseId === courseId)?.title,
@@ -184,7 +184,7 @@ function Courses({ agent, overview }: DetailProps): ReactNode {
     if (completion === undefined) return <Tag>{t('course.notTaken')}</Tag>;
     const { isValid, validUntilWallMs } = completion;
     if (validUntilWallMs === null) return <Tag color="green">{t('course.completed')}</Tag>;
-    const date = dateText(validUntilWallMs, settings.zone);
+    const date = dayOf(validUntilWallMs, settings.zone);
     return (
       <Tag color={isValid ? 'green' : 'red'}>
         {t(isValid ? 'common.validUntil' : 'course.expiredOn', { date })}

@@ -1,9 +1,9 @@
 /** Dialogs for taking, editing and recording a course. */
 import { Alert, Button, Form, Input, Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import {
   CheckboxField,
   Field,
@@ -184,7 +184,7 @@ export function CompletionDialog(props: DialogProps & { readonly agentId: string
   return (
     <FormFrame<{ completedOn: string }>
       title={t('course.record')}
-      initial={{ completedOn: dateText(nodeNowMs(), settings.zone) }}
+      initial={{ completedOn: dayOf(nodeNowMs(), settings.zone) }}
       send={({ completedOn }) =>
         change(
           callApi('POST /api/qualifications/agents/:agentId/attempts', {

@@ -3,6 +3,7 @@ import { DownloadOutlined, UploadOutlined } from '@ant-design/icons';
 import { Alert, Button, Form, Modal, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.ts';
+import { dayOf } from '#cluster/base/calendar.ts';
 import {
   LICENCE_SCOPES,
   OVERRIDE_HOURS_MAX,
@@ -10,7 +11,6 @@ import {
 } from '#firmware-config/schema/qualifications.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download, urlOf } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { Field, IntegerField, RadioField, TextField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
@@ -112,14 +112,14 @@ function LicenceFacts({
   const { settings } = useSite();
   const { decidedBy, registryResult, registryWallMs, recheckWallMs } = licence;
   const dateOf = (wallMs: number | null): string | null =>
-    wallMs === null ? null : dateText(wallMs, settings.zone);
+    wallMs === null ? null : dayOf(wallMs, settings.zone);
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('common.agent'), `${agent(agentId)} · ${agentId}`],
     [t('licence.state'), <LicenceTag key="state" licence={licence} />],
     [t('licence.number'), licence.number],
     [t('licence.scope'), t(`licenceScope.${licence.scope}`)],
     [t('licence.expiresOn'), licence.expiresOn],
-    [t('licence.uploaded'), `${licence.uploadedBy} · ${dateText(licence.uploadedWallMs, settings.zone)}`],
+    [t('licence.uploaded'), `${licence.uploadedBy} · ${dayOf(licence.uploadedWallMs, settings.zone)}`],
     [t('licence.decidedBy'), decidedBy === '' ? t('licence.registry') : decidedBy],
     [t('licence.verifiedOn'), dateOf(licence.verifiedWallMs)],
     [t('licence.recheckBy'), dateOf(recheckWallMs)],

@@ -3,9 +3,9 @@ import { keepPreviousData } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
+import { dayOf } from '#cluster/base/calendar.ts';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -45,7 +45,7 @@ export function useReasons(): (queue: QueueStanding) => string {
     if (untilWallMs !== null && exemption === 'override')
       reasons.push(t('qualifications.overrideUntil', { time: dateTime(untilWallMs).slice(0, -3) }));
     if (untilWallMs !== null && exemption === 'transition')
-      reasons.push(t('qualifications.transitionUntil', { date: dateText(untilWallMs - 1, zone) }));
+      reasons.push(t('qualifications.transitionUntil', { date: dayOf(untilWallMs - 1, zone) }));
     return reasons.join(t('qualifications.separator'));
   };
 }

@@ -1,9 +1,8 @@
 /** Scores and weekly trends for each agent, and the reviews behind them. */
 import { Button, Card } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
-import { lastDays, periodOf } from '#cluster/base/calendar.ts';
+import { dayOf, lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -32,7 +31,7 @@ function Trend({ agents }: { readonly agents: readonly AgentScores[] }): ReactNo
       grid: { left: 36, right: 12, top: 34, bottom: 24 },
       legend: { top: 0, left: 0 },
       tooltip: { trigger: 'axis' },
-      xAxis: { type: 'category', data: starts.map((wallMs) => dateText(wallMs, settings.zone).slice(5)) },
+      xAxis: { type: 'category', data: starts.map((wallMs) => dayOf(wallMs, settings.zone).slice(5)) },
       yAxis: { type: 'value', scale: true, max: 100, splitNumber: 3 },
       series: shown.map(({ agentId, weeks }) => ({
         type: 'line',

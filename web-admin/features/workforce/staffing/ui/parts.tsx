@@ -3,11 +3,10 @@ import { LeftOutlined, RightOutlined } from '@ant-design/icons';
 import { Button, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { toApiError } from '#web-admin/ui/api.ts';
-import { dateText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { addDays, weekdayOf } from '#cluster/base/calendar.ts';
+import { addDays, dayOf, weekdayOf } from '#cluster/base/calendar.ts';
 import type { Hours } from '../model/shifts.ts';
 import { mondayOf } from '../model/week.ts';
 import './staffing.css';
@@ -20,7 +19,7 @@ export function retryTimeout(failures: number, error: Error): boolean {
 }
 
 export function useToday(): string {
-  return dateText(nodeNowMs(), useSite().settings.zone);
+  return dayOf(nodeNowMs(), useSite().settings.zone);
 }
 
 /** Returns the selected week, which is initially the one that contains the day `daysAhead` from today. */
