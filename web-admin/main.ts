@@ -13,6 +13,7 @@ import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
+import { every } from '#cluster/base/every.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
@@ -21,7 +22,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import { systemRng, type Rng } from '#cluster/base/rng.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { DEMO_LOGIN_FLAG } from '#cluster/contracts/demo-login.js';
-import type { Job } from '#cluster/jobs/job.js';
+import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import { Scheduler } from '#cluster/jobs/scheduler.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
@@ -68,7 +69,7 @@ import { Identity, type IdentityProviders } from './auth/identity.js';
 import { LdapDirectory } from './auth/ldap-directory.js';
 import { OidcSignIn } from './auth/oidc-sign-in.js';
 import { openSeals } from './auth/open-seals.js';
-import { openPanelKeys, PublicKeys, keepRepeating } from './auth/panel-keys.js';
+import { openPanelKeys, PublicKeys } from './auth/panel-keys.js';
 import { PanelNodes } from './auth/panel-nodes.js';
 import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
@@ -110,6 +111,8 @@ const RECORDS_TIMEOUT_MS = 5000;
 /** A playback begins with `parts` and `status`, so their deadline is how long a user waits for a host that has just failed. */
 const SERVICE_DEADLINES = { deadlineMs: 10_000, methodDeadlinesMs: { parts: 3000, status: 3000 } };
 const GATHER_MS = 200;
+const PUBLISH_INTERVAL_MS = 10_000;
+const PUBLISH_RETRY_MS = 2000;
 
 interface Parts extends Configs {
   readonly clock: Clock;
@@ -201,7 +204,12 @@ async function openIdentity(
     await applyMigrations(seals.options.store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
     await accounts.putNode(record);
   };
-  void keepRepeating(() => panelNodes.publish({ putNode }, ownRecord, cache.findNode(own.id)), clock, stop);
+  const publisher = new JobRunner(parts, {
+    name: 'panel-keys',
+    pauseMs: PUBLISH_RETRY_MS,
+    run: () => panelNodes.publish({ putNode }, ownRecord, cache.findNode(own.id)),
+  });
+  every(PUBLISH_INTERVAL_MS, { clock, signal: stop, startsNow: true }, () => publisher.run());
   const firstCode = new FirstCode(firstCodeKey);
   const identity = new Identity({
     approvalRules: APPROVAL_ACTIONS,
@@ -422,8 +430,8 @@ async function main(): Promise<void> {
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
-  const changes = new ChangeFeed(store).start(clock, stop.signal);
-  dataKey.follow(store, clock);
+  const changes = new ChangeFeed(store).start(clock);
+  dataKey.follow(store, changes, { clock, log });
   const connector = openConnector({ site, nodeId: own.id, store, clock, log });
   const parts: Parts = { ...configs, clock, rng, log, dataKey, connector, hasDemoLogin };
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
@@ -472,6 +480,8 @@ async function main(): Promise<void> {
   const fields = new FieldUpkeep({ store, dataKey, isOurs, clock, log });
   live.addAlarms(() => decideDataKeyAlarms(own.id, dataKey.problem, fields.unknownKeyIds));
   const scheduled: Job[] = [
+    fields,
+    audit.inboxJob,
     testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
   ];
@@ -520,11 +530,10 @@ async function main(): Promise<void> {
   );
   live.start();
   audit.start();
-  void fields.run(stop.signal);
   vaults.start();
   archives.start();
   await alerts.start();
-  await prompts.start();
+  await prompts.start(changes);
   // The features add their tasks while the server loads.
   await server.ready();
   await serveShadow(parts, vaults);
@@ -547,7 +556,7 @@ async function main(): Promise<void> {
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready(`panel on port ${String(port)}`);
   machine.start();
-  void host.run(stop.signal);
+  host.start(stop.signal);
   notify.startWatchdog(() => answersHealthz(port, node.loopbackAddress));
 
   process.once('SIGTERM', () => {

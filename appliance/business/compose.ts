@@ -2,9 +2,8 @@
 import { every } from '#cluster/base/every.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import { STATUS_CONTRACT, type BusinessStatus } from '#cluster/contracts/business.js';
-import type { Job } from '#cluster/jobs/job.js';
+import type { Changes, Job } from '#cluster/jobs/job.js';
 import { Scheduler } from '#cluster/jobs/scheduler.js';
-import type { Changes } from '#cluster/store/changes.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from './base/feature.js';
 
 export interface Business {

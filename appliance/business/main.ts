@@ -49,7 +49,7 @@ async function main(): Promise<void> {
   const store = openStore(own, { site, login: storeLogin(node, 'business'), isClosed, clock });
   const dataKey = await DataKey.read(dataKeyFile(node, 'business'));
   const changes = new ChangeFeed(store).start(clock);
-  dataKey.follow(store, clock);
+  dataKey.follow(store, changes, { clock, log });
   const context = {
     nodeId: own.id,
     timeZone: site.timeZone,

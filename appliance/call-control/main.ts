@@ -20,9 +20,11 @@ import type { SelfServiceContract } from '#cluster/contracts/business.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import { socketClient } from '#cluster/base/contract.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
+import type { Changes } from '#cluster/jobs/job.js';
 import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import { findSiteRole, isDrServing, isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '#firmware-config/derive/media-networks.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
@@ -305,6 +307,7 @@ async function openDurable(
   readonly store: OpenedRecords;
   readonly runtimeConfig: RuntimeConfig;
   readonly riskLists: RiskLists;
+  readonly changes: Changes;
 }> {
   const folder = dataPath(node.paths, 'calls');
   const dataKey = await DataKey.read(dataKeyFile(node, 'calls'));
@@ -319,7 +322,8 @@ async function openDurable(
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
-  dataKey.follow(database, clock);
+  const changes = new ChangeFeed(database).start(clock);
+  dataKey.follow(database, changes, { clock, log });
   const store = await openRecords({
     dataKey,
     node: own.id,
@@ -343,10 +347,10 @@ async function openDurable(
     log,
     check: checkInWorker,
   });
-  return { store, runtimeConfig, riskLists: new RiskLists(store.tables, dataKey) };
+  return { store, changes, runtimeConfig, riskLists: new RiskLists(store.tables, dataKey) };
 }
 
-async function followQualifications(
+async function openQualifications(
   { node }: ApplianceConfigs,
   { control, store, clock, log }: Omit<StoredParts, 'takeover'>,
 ): Promise<QualificationFollower> {
@@ -359,7 +363,6 @@ async function followQualifications(
     log,
   });
   await follower.open();
-  follower.start();
   return follower;
 }
 
@@ -427,13 +430,17 @@ async function main(): Promise<void> {
     control,
     stored,
   }));
-  const { store, runtimeConfig, riskLists } = await openDurable(configs, { clock, rng, log }, (...now) => {
-    control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
-    secrets.setTrunks(now[1].trunks);
-    pinningRule = createPinningRule(site, now[1]);
-    control.onTelephonyChanged();
-    enginePeers.start();
-  });
+  const { store, changes, runtimeConfig, riskLists } = await openDurable(
+    configs,
+    { clock, rng, log },
+    (...now) => {
+      control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
+      secrets.setTrunks(now[1].trunks);
+      pinningRule = createPinningRule(site, now[1]);
+      control.onTelephonyChanged();
+      enginePeers.start();
+    },
+  );
   const [telephony, { config: routing }] = [runtimeConfig.telephony, runtimeConfig.routing.status()];
   secrets.setTrunks(telephony.trunks);
   let pinningRule = createPinningRule(site, telephony);
@@ -496,7 +503,8 @@ async function main(): Promise<void> {
         own.publicAddress === undefined ? undefined : own.serviceAddress,
       ),
   });
-  const qualifications = await followQualifications(configs, { control, store, clock, log });
+  const qualifications = await openQualifications(configs, { control, store, clock, log });
+  qualifications.start(changes);
   await media.start();
   startCalls(control, clock);
   await Promise.all([liveRecords.open(), generation.open()]);
@@ -570,7 +578,8 @@ async function main(): Promise<void> {
   });
   const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
   const risk = openRiskSync(configs, riskLists, store, { clock, log });
-  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk])
+  runtimeConfig.start(changes);
+  for (const part of [enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk])
     void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 

@@ -13,6 +13,7 @@ import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { socketClient } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
 import { followCredentials, type Credentials } from '#cluster/pki/credentials.js';
@@ -104,10 +105,7 @@ async function main(): Promise<void> {
     vault.close();
     void operatorConsole.close().then(() => process.exit(0));
   });
-  for (;;) {
-    await clock.sleep(MAINTENANCE_INTERVAL_MS);
-    await vault.maintain();
-  }
+  every(MAINTENANCE_INTERVAL_MS, { clock }, () => vault.maintain());
 }
 
 main().catch(exitOnError);

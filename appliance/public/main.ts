@@ -13,6 +13,7 @@ import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import type { PublicContract } from '#cluster/contracts/chat.js';
 import { socketClient } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { publicFiles } from '#firmware-config/paths/public-files.js';
@@ -43,9 +44,7 @@ async function main(): Promise<void> {
   listener.server.on('error', (error) => {
     log.warn({ err: error }, 'failed to accept a connection');
   });
-  const refresh = (): Promise<void> =>
-    listener.refresh().then(() => void clock.schedule(REFRESH_MS, () => void refresh()));
-  void refresh();
+  every(REFRESH_MS, { clock, startsNow: true }, () => listener.refresh());
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });

@@ -18,11 +18,13 @@ import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { implement, type Client } from '#cluster/base/contract.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import { RECORDER_CONTRACT, type RecorderStatus } from '#cluster/contracts/recorder.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import { sealSegment } from '#cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
-import { followProfile } from '#cluster/store/crypto-profile.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
+import { profileJob } from '#cluster/store/crypto-profile.js';
 import { openStore } from '#cluster/store/open-store.js';
 import { findPartner, recorderAddressOf } from '#firmware-config/derive/site-nodes.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
@@ -44,6 +46,8 @@ import { MirrorReplica } from './mirror/mirror-replica.js';
 import { MirrorSender } from './mirror/mirror-sender.js';
 
 const TICK_MS = 100;
+/** The recorder follows only the cryptography profile, which hardly ever changes. */
+const CHANGE_INTERVAL_MS = 5000;
 const MIRROR_DEADLINE_MS = 2000;
 const VAULT_DEADLINE_MS = 5000;
 const LISTEN_RETRY_MS = 2000;
@@ -214,7 +218,9 @@ async function main(): Promise<void> {
   };
   tick();
   await keys.start();
-  followProfile(store, clock, (profile) => keys.useProfile(profile));
+  const changes = new ChangeFeed(store).start(clock, CHANGE_INTERVAL_MS);
+  const followProfile = profileJob(store, (profile) => keys.useProfile(profile));
+  void new JobRunner({ clock, log }, followProfile).follow(changes);
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });

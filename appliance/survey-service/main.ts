@@ -10,6 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { every } from '#cluster/base/every.js';
 import { openLog } from '#cluster/base/log.js';
 import { HospitalFolder } from './hospital-folder.js';
 import { createSurveyServer } from './survey-server.js';
@@ -45,15 +46,14 @@ async function serve(
     log.warn({ err: error }, 'failed to accept a connection');
   });
   log.info({ port: (server.address() as AddressInfo).port }, 'survey service is ready');
-  for (;;) {
+  every(UPKEEP_INTERVAL_MS, { clock, startsNow: true }, async () => {
     for (const id of readdirSync(dataFolder))
       await HospitalFolder.find(dataFolder, id)
         ?.deleteExpired(clock.wallMs())
         .catch((error: unknown) => {
           log.warn({ err: error, hospital: id }, 'failed to delete expired links');
         });
-    await clock.sleep(UPKEEP_INTERVAL_MS);
-  }
+  });
 }
 
 async function main(): Promise<void> {

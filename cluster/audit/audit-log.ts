@@ -6,6 +6,7 @@ import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
 import { implement } from '../base/contract.js';
 import { every } from '../base/every.js';
+import type { Job } from '../jobs/job.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { StorePort } from '../store/store-port.js';
 import type {
@@ -64,7 +65,6 @@ export interface AuditAlarm {
 const COSIGNATURE_WAIT_MS = 1000;
 const LOOKUP_WAIT_MS = 8000;
 const ACCESSES_MAX = 500;
-const INBOX_INTERVAL_MS = 2000;
 const CHECK_INTERVAL_MS = 5 * 60_000;
 /** Shorter failures of the store have their own alarms. */
 const FAILURE_GRACE_MS = 10 * 60_000;
@@ -132,6 +132,16 @@ export class AuditLog implements AuditPort {
     );
   }
 
+  /** The job that imports the entries of other processes. */
+  get inboxJob(): Job {
+    return {
+      name: 'audit-inbox',
+      topics: ['audit_inbox'],
+      pauseMs: 1000,
+      run: () => this.#replicator.importInbox(),
+    };
+  }
+
   start(): void {
     const { local, clock } = this.#options;
     const loop = { clock, signal: this.#stopping.signal };
@@ -141,7 +151,6 @@ export class AuditLog implements AuditPort {
     };
     void this.#heads.collect();
     void this.#replicator.importInbox();
-    every(INBOX_INTERVAL_MS, loop, () => this.#replicator.importInbox());
     // A failure is kept in `verification`, and raises an alarm.
     every(CHECK_INTERVAL_MS, loop, () => this.#auditor.verify('new').catch(() => undefined));
   }

@@ -6,6 +6,7 @@
 import { findFileText } from '../base/durable-file.js';
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
+import { every } from '../base/every.js';
 import type { Log } from '../base/log.js';
 import type { EpochReport, PeerStatus } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
@@ -59,11 +60,14 @@ export class EpochKeeper {
   }
 
   start(): void {
-    const { topology } = this.#options;
+    const { topology, clock } = this.#options;
+    const loop = { clock, signal: this.#stopping.signal };
+    const noteProblem = this.#noteProblem.bind(this);
     this.#firstPoll = Promise.all(topology.peers.map((peer) => this.query(peer)));
     // Each peer has its own loop, so that a dead one does not make the others look silent.
-    for (const peer of topology.peers) void this.#repeat(POLL_INTERVAL_MS, () => this.query(peer));
-    void this.#repeat(WORK_INTERVAL_MS, () => this.#work());
+    for (const peer of topology.peers)
+      every(POLL_INTERVAL_MS, loop, () => this.query(peer).catch(noteProblem));
+    every(WORK_INTERVAL_MS, loop, () => this.#work().catch(noteProblem));
   }
 
   stop(): void {
@@ -110,17 +114,6 @@ export class EpochKeeper {
       log.warn({ epoch }, 'the store of this node is outdated; joining the new epoch');
     if (isFenced !== before.isFenced) onFenceChanged(isFenced);
     return report;
-  }
-
-  async #repeat(intervalMs: number, work: () => Promise<unknown>): Promise<void> {
-    const { signal } = this.#stopping;
-    for (;;) {
-      await this.#options.clock.sleep(intervalMs, signal).catch(() => undefined);
-      if (signal.aborted) return;
-      await work().catch((error: unknown) => {
-        this.#noteProblem(error);
-      });
-    }
   }
 
   #noteProblem(error: unknown): void {

@@ -25,7 +25,12 @@ export interface Job {
   readonly run: () => Promise<number | void>;
 }
 
-interface JobContext {
+export interface Changes {
+  /** Calls the listener when one of the tables may have changed, and at least once a minute. It must not throw. */
+  subscribe(topics: readonly string[], listener: () => void): void;
+}
+
+export interface JobContext {
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -40,10 +45,11 @@ export class JobRunner {
   readonly #job: Job;
   #last: Promise<void> = Promise.resolve();
   #isQueued = false;
+  #isRunning = false;
   #isStopped = false;
   #isTriggered = false;
   #dueWallMs = IDLE;
-  /** When the pause after the last run ends. Infinity during a run. */
+  /** When the pause after the last run ends. */
   #readyMs = -Infinity;
   #timer: Timer | undefined;
   #failure: { readonly problem: string; readonly sinceMs: number; readonly isLogged: boolean } | undefined;
@@ -60,7 +66,7 @@ export class JobRunner {
   }
 
   get isBusy(): boolean {
-    return this.#isQueued || this.#readyMs === Infinity;
+    return this.#isQueued || this.#isRunning;
   }
 
   /** Starts a run now or after the current one, and resolves when it has ended. Never rejects. */
@@ -70,10 +76,16 @@ export class JobRunner {
     return this.#last;
   }
 
+  /** Runs the job now and whenever one of its topics changes. Resolves after the first run. */
+  follow(changes: Changes): Promise<void> {
+    changes.subscribe(this.#job.topics ?? [], this.trigger);
+    return this.run();
+  }
+
   /** Like `run`, but waits for the end of the job's pause, so that a busy table does not keep the job running. */
   readonly trigger = (): void => {
     this.#isTriggered = true;
-    this.#arm();
+    if (!this.#isRunning) this.#arm();
   };
 
   /** Resolves when no run is in progress. */
@@ -94,7 +106,7 @@ export class JobRunner {
     if (this.#isStopped) return;
     this.#timer?.cancel();
     this.#isTriggered = false;
-    this.#readyMs = Infinity;
+    this.#isRunning = true;
     try {
       this.#dueWallMs = (await run()) ?? IDLE;
       if (this.#failure?.isLogged === true)
@@ -106,6 +118,7 @@ export class JobRunner {
       this.#dueWallMs = isRetried ? AGAIN : IDLE;
       this.#noteFailure(error);
     }
+    this.#isRunning = false;
     this.#readyMs = this.#context.clock.monotonicMs() + pauseMs;
     this.#arm();
   }

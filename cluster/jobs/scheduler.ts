@@ -4,8 +4,7 @@ import type { Clock } from '../base/clock.js';
 import { every } from '../base/every.js';
 import type { Log } from '../base/log.js';
 import { SteadyClock } from '../base/steady-clock.js';
-import type { Changes } from '../store/changes.js';
-import { JobRunner, type Job } from './job.js';
+import { JobRunner, type Changes, type Job } from './job.js';
 
 interface SchedulerOptions {
   readonly changes: Changes;
@@ -40,9 +39,7 @@ export class Scheduler {
   async start(): Promise<void> {
     const { changes, isResponsible, clock } = this.#options;
     const followers = this.#entries.filter(({ job }) => job.topics !== undefined);
-    const runFollowers = () => Promise.all(followers.map(({ runner }) => runner.run()));
     this.#startCrons();
-    for (const { job, runner } of followers) changes.subscribe(job.topics ?? [], runner.trigger);
     const steady = new SteadyClock(clock);
     let wasResponsible = isResponsible();
     every(CHECK_INTERVAL_MS, { clock, signal: this.#stopping.signal }, () => {
@@ -51,10 +48,11 @@ export class Scheduler {
       if (hasStepped) this.#startCrons();
       const isNowResponsible = isResponsible();
       // Either event can make work due without a change in the store.
-      if (hasStepped || isNowResponsible !== wasResponsible) void runFollowers();
+      if (hasStepped || isNowResponsible !== wasResponsible)
+        for (const { runner } of followers) void runner.run();
       wasResponsible = isNowResponsible;
     });
-    await runFollowers();
+    await Promise.all(followers.map(({ runner }) => runner.follow(changes)));
   }
 
   /** Returns the error of a job that has been failing for at least `forMs`. A cron job is not retried, and does not count. */

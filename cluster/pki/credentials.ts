@@ -9,6 +9,7 @@ import { dirname } from 'node:path';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import type { Clock } from '../base/clock.js';
 import { sha256Of } from '../base/sha256.js';
+import { every } from '../base/every.js';
 import { pkiErrors } from './errors.js';
 
 export interface ServiceName {
@@ -97,13 +98,11 @@ export async function readCredentials(paths: Credentials): Promise<Credentials> 
  */
 export async function followCredentials(paths: Credentials, clock: Clock): Promise<Credentials> {
   const credentials = await readCredentials(paths);
-  const reload = async (): Promise<void> => {
+  every(RELOAD_INTERVAL_MS, { clock }, async () => {
     // The expiry alarm reports files that stay unreadable.
     const next = await readCredentials(paths).catch(() => credentials);
     if (JSON.stringify(next) !== JSON.stringify(credentials)) Object.assign(credentials, next);
-    clock.schedule(RELOAD_INTERVAL_MS, () => void reload());
-  };
-  clock.schedule(RELOAD_INTERVAL_MS, () => void reload());
+  });
   return credentials;
 }
 

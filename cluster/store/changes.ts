@@ -6,12 +6,8 @@
  */
 import type { Clock } from '../base/clock.js';
 import { every } from '../base/every.js';
+import type { Changes } from '../jobs/job.js';
 import type { StorePort } from './store-port.js';
-
-export interface Changes {
-  /** Calls the listener when one of the tables may have changed, and at least once a minute. It must not throw. */
-  subscribe(topics: readonly string[], listener: () => void): void;
-}
 
 const READ_INTERVAL_MS = 1000;
 const DEADLINE_MS = 2000;
@@ -42,8 +38,9 @@ export class ChangeFeed implements Changes {
     this.#store = store;
   }
 
-  start(clock: Clock, signal?: AbortSignal): this {
-    every(READ_INTERVAL_MS, { clock, startsNow: true, ...(signal && { signal }) }, () => this.read());
+  /** Reads for the life of the process. A longer interval delays every notification in proportion. */
+  start(clock: Clock, intervalMs = READ_INTERVAL_MS): this {
+    every(intervalMs, { clock, startsNow: true }, () => this.read());
     return this;
   }
 

@@ -12,12 +12,13 @@ import {
   type KeyObject,
 } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '../base/clock.js';
 import { dataKeyId } from '../base/data-key-file.js';
+import { every } from '../base/every.js';
 import type { CryptoProfile } from '../contracts/crypto-profiles.js';
 import { clusterErrors } from '../errors.js';
+import { JobRunner, type Changes, type JobContext } from '../jobs/job.js';
 import { RELOAD_INTERVAL_MS } from '../pki/credentials.js';
-import { followProfile } from './crypto-profile.js';
+import { profileJob } from './crypto-profile.js';
 import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
 import type { StorePort } from './store-port.js';
@@ -98,14 +99,12 @@ export class DataKey implements DataKeyPort {
   }
 
   /** Follows the site's profile and the key file from now on, so that a rotation needs no restart. */
-  follow(store: StorePort, clock: Clock): void {
-    followProfile(store, clock, (profile) => {
+  follow(store: StorePort, changes: Changes, context: JobContext): void {
+    const job = profileJob(store, (profile) => {
       this.profile = profile;
     });
-    const reloadLater = (): void => {
-      clock.schedule(RELOAD_INTERVAL_MS, () => void this.#load().then(reloadLater));
-    };
-    reloadLater();
+    void new JobRunner(context, job).follow(changes);
+    every(RELOAD_INTERVAL_MS, context, () => this.#load());
   }
 
   encrypt(field: EncryptedField, text: string, profile = this.profile): string {

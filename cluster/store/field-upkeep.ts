@@ -4,7 +4,7 @@
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { PersistentErrorLog } from '../base/persistent-error-log.js';
+import type { Job } from '../jobs/job.js';
 import { encryptCallNumbers } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
 import type { Row, Statement, StorePort } from './store-port.js';
@@ -23,7 +23,6 @@ const DEADLINE_MS = 5000;
 /** Kept small because a write blocks all others. */
 const BATCH = 200;
 const BUSY_PAUSE_MS = 500;
-const IDLE_PAUSE_MS = 15_000;
 
 const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id FROM (
   SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
@@ -69,7 +68,10 @@ const CONVERSIONS: readonly Conversion[] = [
   },
 ];
 
-export class FieldUpkeep {
+export class FieldUpkeep implements Job {
+  readonly name = 'field-upkeep';
+  readonly topics = ['calls'];
+  readonly pauseMs = 15_000;
   readonly #options: FieldUpkeepOptions;
   #unknownKeyIds: readonly string[] = [];
 
@@ -82,21 +84,9 @@ export class FieldUpkeep {
     return this.#unknownKeyIds;
   }
 
-  /** Repeats `turn` until `stop` is aborted. Never rejects. */
-  async run(stop: AbortSignal): Promise<void> {
-    const { clock, log } = this.#options;
-    const errorLog = new PersistentErrorLog(clock);
-    while (!stop.aborted) {
-      let hasMore = false;
-      try {
-        hasMore = await this.turn();
-        errorLog.end();
-      } catch (error) {
-        if (errorLog.isDue()) log.warn({ err: error }, 'cannot check the store for unencrypted fields');
-      }
-      await clock.sleep(hasMore ? BUSY_PAUSE_MS : IDLE_PAUSE_MS, stop).catch(() => undefined);
-    }
-  }
+  readonly run = async (): Promise<void> => {
+    while (await this.turn()) await this.#options.clock.sleep(BUSY_PAUSE_MS);
+  };
 
   /**
    * Checks the key, then converts one batch of each table. Nothing is converted while this node's key may be wrong.

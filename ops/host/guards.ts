@@ -1,6 +1,7 @@
 /** Runs the firewall guard and the freeze guard for the life of the process. */
 import { readFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
+import { every } from '#cluster/base/every.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { HostServiceStatus, HostStatus } from '#cluster/contracts/host.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
@@ -48,14 +49,10 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
     if (hasUnitFailed && firewall.status.problem === null) await manager.control(FIREWALL_UNIT, 'restart');
     await freezes.check((await Promise.all(daemons.map((one) => findWatched(context, one)))).flat());
   };
-  const repeat = async (): Promise<never> => {
-    for (;;) {
-      await check().catch((error: unknown) => {
-        log.warn({ err: error }, 'cannot restart a service');
-      });
-      await clock.sleep(CHECK_INTERVAL_MS);
-    }
-  };
-  void repeat();
+  every(CHECK_INTERVAL_MS, { clock, startsNow: true }, () =>
+    check().catch((error: unknown) => {
+      log.warn({ err: error }, 'cannot restart a service');
+    }),
+  );
   return () => ({ firewall: { ...firewall.status, isUnused }, frozen: freezes.restarts });
 }

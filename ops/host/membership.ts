@@ -1,6 +1,7 @@
 /** Connects the membership service (ops/membership) and the upgrade service (ops/upgrade) to this machine. */
 import { runCommand } from '#cluster/base/run-command.js';
 import { implement, type Handlers } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
 import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
 import { followCredentials } from '#cluster/pki/credentials.js';
@@ -75,13 +76,11 @@ export async function openMembership({
   server.on('error', (error) => {
     log.error({ err: error }, 'cannot serve the other hosts; retrying');
   });
-  const maintain = async (): Promise<void> => {
+  every(MAINTENANCE_INTERVAL_MS, { clock, startsNow: true }, async () => {
     if (!server.listening) server.listen(site.ports.host, getHost(site, node.nodeId).address);
     await service.maintain().catch((error: unknown) => {
       log.warn({ err: error }, "cannot update this host's membership; retrying");
     });
-    clock.schedule(MAINTENANCE_INTERVAL_MS, () => void maintain());
-  };
-  void maintain();
+  });
   return handlers;
 }

@@ -4,6 +4,7 @@ import { cpus, freemem, totalmem } from 'node:os';
 import { replaceFile } from '#cluster/base/durable-file.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import { socketClient } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { UsageSample } from '#cluster/contracts/host.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import type { HostContext, HostHandlers } from './host-context.js';
@@ -68,12 +69,14 @@ export function usageMonitor(context: HostContext): HostHandlers<'usageHistory'>
   const { node, clock, log } = context;
   const file = `${hostFiles(node).folder}/usage.json`;
   let history = NO_HISTORY;
-  const repeat = async (): Promise<never> => {
+  const start = async (): Promise<void> => {
     history = await readFile(file, 'utf8')
       .then((text) => JSON.parse(text) as UsageHistory)
       .catch(() => NO_HISTORY);
     let before: Counters | undefined;
-    for (let count = 1; ; count += 1) {
+    let count = 0;
+    every(SAMPLE_INTERVAL_MS, { clock, startsNow: true }, async () => {
+      count += 1;
       try {
         const now = await readCounters(context);
         if (before !== undefined) history = addSample(history, await takeSample(context, before, now));
@@ -82,10 +85,9 @@ export function usageMonitor(context: HostContext): HostHandlers<'usageHistory'>
       } catch (error) {
         log.warn({ err: error }, "cannot record the machine's usage");
       }
-      await clock.sleep(SAMPLE_INTERVAL_MS);
-    }
+    });
   };
   // Only a node with a panel can show its history.
-  if (context.services.includes('admin')) void repeat();
+  if (context.services.includes('admin')) void start();
   return { usageHistory: ({ range }) => history[range] };
 }

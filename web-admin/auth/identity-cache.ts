@@ -6,7 +6,8 @@
  * Invariant: a change, revocation or decision made on this node is never dropped because the store does not have it
  * yet.
  */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import {
@@ -102,8 +103,7 @@ export class IdentityCache {
   #data: IdentitySnapshot = EMPTY;
   #written = '';
   #followedAtMs: number | undefined;
-  #timer: Timer | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
   readonly #errorLog: PersistentErrorLog;
 
   constructor(options: IdentityCacheOptions) {
@@ -115,12 +115,13 @@ export class IdentityCache {
   async open(): Promise<void> {
     this.#data = (await this.#options.file.read()) ?? EMPTY;
     this.#written = JSON.stringify(this.#data);
-    void this.#poll();
+    // Not the change feed: a writer of the store could silence that, and so delay a revocation.
+    const loop = { clock: this.#options.clock, signal: this.#stopping.signal, startsNow: true };
+    every(POLL_INTERVAL_MS, loop, () => this.refresh());
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
   }
 
   get accounts(): readonly AccountRecord[] {
@@ -229,12 +230,6 @@ export class IdentityCache {
     return this.#data.revocations.filter(
       (one) => one.beforeWallMs >= revokedWallMs || this.findAccount(one.subject) !== undefined,
     );
-  }
-
-  async #poll(): Promise<void> {
-    await this.refresh();
-    if (this.#isStopped) return;
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#poll());
   }
 
   #update(snapshot: IdentitySnapshot): void {

@@ -3,7 +3,6 @@
  */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
-import type { Clock } from '#cluster/base/clock.js';
 
 export interface PanelKeys {
   readonly privateKey: KeyObject;
@@ -19,24 +18,6 @@ export async function openPanelKeys(path: string): Promise<PanelKeys> {
     await writeFile(path, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
   const publicKey = createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }).toString();
   return { privateKey, publicKey };
-}
-
-const RETRY_MS = 2000;
-const REPEAT_MS = 10_000;
-
-/** Repeats `work` until `signal` is aborted, and sooner after a failure. It keeps this panel's keys published. */
-export async function keepRepeating(
-  work: () => Promise<void>,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<void> {
-  while (!signal.aborted) {
-    const pauseMs = await work().then(
-      () => REPEAT_MS,
-      () => RETRY_MS,
-    );
-    await clock.sleep(pauseMs, signal).catch(() => undefined);
-  }
 }
 
 const KEYS_MAX = 100;

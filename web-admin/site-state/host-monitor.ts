@@ -1,6 +1,7 @@
 /** Polls this node's host service, and raises the alarms for what it has found. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { HostStatus } from '#cluster/contracts/host.js';
 
 export interface HostMonitorOptions {
@@ -29,14 +30,13 @@ export class HostMonitor {
     return this.#status;
   }
 
-  async run(signal: AbortSignal): Promise<void> {
+  start(signal: AbortSignal): void {
     const { ask, clock } = this.#options;
-    while (!signal.aborted) {
+    every(POLL_INTERVAL_MS, { clock, signal, startsNow: true }, async () => {
       const status = await ask().catch(() => undefined);
       this.#misses = status === undefined ? this.#misses + 1 : 0;
       this.#status = status ?? this.#status;
-      await clock.sleep(POLL_INTERVAL_MS, signal).catch(() => undefined);
-    }
+    });
   }
 
   alarms(): readonly FeatureAlarm[] {

@@ -1,7 +1,8 @@
 /** The panel's clients for all recorders or all key vaults of the site, each with a polled status. */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Client, Contract } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { ArchiveContract, RecorderStatus } from '#cluster/contracts/recorder.js';
 
@@ -36,8 +37,7 @@ const POLL_INTERVAL_MS = 3000;
 export class ServiceGroup<C extends Contract, Status> {
   readonly #options: ServiceGroupOptions<C, Status>;
   readonly #services = new Map<string, RemoteService<C, Status>>();
-  readonly #timers = new Map<string, Timer>();
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: ServiceGroupOptions<C, Status>) {
     this.#options = options;
@@ -63,19 +63,12 @@ export class ServiceGroup<C extends Contract, Status> {
   }
 
   start(): void {
-    for (const host of this.#options.hosts) void this.#pollLoop(host);
+    const loop = { clock: this.#options.clock, signal: this.#stopping.signal, startsNow: true };
+    for (const host of this.#options.hosts) every(POLL_INTERVAL_MS, loop, () => this.#poll(host));
   }
 
   stop(): void {
-    this.#isStopped = true;
-    for (const timer of this.#timers.values()) timer.cancel();
-  }
-
-  async #pollLoop(host: ServiceHost<C>): Promise<void> {
-    await this.#poll(host);
-    if (this.#isStopped) return;
-    const timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#pollLoop(host));
-    this.#timers.set(host.id, timer);
+    this.#stopping.abort();
   }
 
   async #poll(host: ServiceHost<C>): Promise<void> {

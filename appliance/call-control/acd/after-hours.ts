@@ -3,7 +3,8 @@
  * there. After that they move to the covering department or hear the closed announcement.
  */
 import type { LocalTime } from '#cluster/base/calendar.js';
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import { planClosing } from '../routing/model/plan-route.js';
 import type { DispatchState } from './model/dispatch-types.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
@@ -23,21 +24,20 @@ const POLL_INTERVAL_MS = 60_000;
 
 export class AfterHours {
   readonly #options: AfterHoursOptions;
-  #timer: Timer | undefined;
+  readonly #stopping = new AbortController();
 
   constructor(options: AfterHoursOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
+    every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () => {
       this.#poll();
-      this.start();
     });
   }
 
   stop(): void {
-    this.#timer?.cancel();
+    this.#stopping.abort();
   }
 
   #poll(): void {

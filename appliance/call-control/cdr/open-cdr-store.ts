@@ -82,7 +82,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     log,
   });
   const stopping = new AbortController();
-  void recordAlive({ path, stopped: stopping.signal, clock, log });
+  recordAlive({ path, stopped: stopping.signal, clock, log });
   writer.start();
   return {
     records,

@@ -1,5 +1,5 @@
 /**
- * Tracks the active version of a configuration that administrators can change at run time. Each node polls its
+ * Tracks the active version of a configuration that administrators can change at run time. Each node follows its
  * local replica of the store and saves the accepted version in a signed file, from which it starts when the store is
  * unavailable (continuity rule 21). A version that is incompatible with the node's other configuration is rejected, and
  * the previous version stays active.
@@ -55,7 +55,6 @@ export interface ConfigStatus<T> {
   readonly isFollowing: boolean;
 }
 
-const POLL_INTERVAL_MS = 1000;
 const VERSION_WAIT_TIMEOUT_MS = 1500;
 const VERSION_WAIT_RETRY_MS = 50;
 
@@ -67,7 +66,6 @@ export class ActiveConfig<T extends object> {
   #isFollowing = false;
   #keyProblem: string | undefined;
   readonly #errorLog: PersistentErrorLog;
-  #isStopped = false;
   /** Serialises polls of the store. */
   #polling: Promise<void> = Promise.resolve();
 
@@ -86,6 +84,11 @@ export class ActiveConfig<T extends object> {
   /** 0 means that the initial setup is in use. */
   get version(): number {
     return this.#accepted.version;
+  }
+
+  /** Whether the last read of the store succeeded. */
+  get isFollowing(): boolean {
+    return this.#isFollowing;
   }
 
   /** Why this node does not use the store's active version: it is invalid here, or cannot be decrypted. */
@@ -120,14 +123,6 @@ export class ActiveConfig<T extends object> {
       else this.#reject(saved, error);
     }
     return this.#config;
-  }
-
-  start(): void {
-    void this.#follow();
-  }
-
-  stop(): void {
-    this.#isStopped = true;
   }
 
   status(): ConfigStatus<T> {
@@ -166,15 +161,6 @@ export class ActiveConfig<T extends object> {
       const hasVersion = [this.#accepted.version, this.#refused?.version.version].includes(version);
       if (hasVersion || !this.#isFollowing || clock.monotonicMs() >= untilMs) return;
       await clock.sleep(VERSION_WAIT_RETRY_MS);
-    }
-  }
-
-  async #follow(): Promise<void> {
-    const { clock } = this.#options;
-    while (!this.#isStopped) {
-      await this.poll();
-      // Poll in step with the other configs so that one store query serves them all.
-      await clock.sleep(POLL_INTERVAL_MS - (clock.monotonicMs() % POLL_INTERVAL_MS));
     }
   }
 

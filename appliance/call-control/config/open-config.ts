@@ -1,6 +1,7 @@
 /** Connects the run-time configuration to the store, the local disk and the validators. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
+import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import {
   encryptedConfigVersions,
@@ -59,8 +60,8 @@ export interface RuntimeConfig {
    * @throws CONFIG_INVALID, or any error from the store. Nothing is activated in that case.
    */
   replaceAll(configs: ChangedConfigs, by: string): Promise<number>;
-  /** Starts polling the store. */
-  start(): void;
+  /** Starts following the store. */
+  start(changes: Changes): void;
   stop(): void;
 }
 
@@ -106,6 +107,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   readonly #encrypted: ConfigVersionsPort;
   readonly #routingVersions: ConfigVersionsPort;
   #isOpen = false;
+  #follower: JobRunner | undefined;
   #current: Telephony;
 
   constructor(options: OpenConfigOptions, files: Files) {
@@ -288,12 +290,22 @@ class StoredRuntimeConfig implements RuntimeConfig {
     return devices.version;
   }
 
-  start(): void {
-    for (const config of [...this.#configs, this.flows]) config.start();
+  start(changes: Changes): void {
+    const configs = [...this.#configs, this.flows].map(({ accepted }) => accepted);
+    this.#follower = new JobRunner(this.#options, {
+      name: 'config',
+      topics: ['config_versions'],
+      pauseMs: 500,
+      run: async () => {
+        await Promise.all(configs.map((config) => config.poll()));
+        return configs.every(({ isFollowing }) => isFollowing) ? IDLE : AGAIN;
+      },
+    });
+    void this.#follower.follow(changes);
   }
 
   stop(): void {
-    for (const config of [...this.#configs, this.flows]) config.stop();
+    void this.#follower?.stop();
   }
 
   /**
@@ -319,6 +331,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   #onAccepted(): void {
     if (this.#set.isActivating || !this.#isOpen) return;
     for (const config of this.#configs) config.reconsider();
+    this.#follower?.trigger();
     this.#current = this.#currentTelephony();
     this.#options.onChange(this.#rules, this.#current);
   }

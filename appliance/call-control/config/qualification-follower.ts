@@ -2,9 +2,10 @@
  * Follows the agents' licences and training in the store. The last version is kept in a signed file, so the rules still
  * apply after a restart without the store (continuity rule 21).
  */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
-import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
+import { JobRunner, type Changes } from '#cluster/jobs/job.js';
 import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
 import type { SignedFile } from '#cluster/store/config/signed-file.js';
@@ -13,25 +14,35 @@ import type { ReadLevel, StorePort } from '#cluster/store/store-port.js';
 export interface QualificationFollowerOptions {
   readonly store: Pick<StorePort, 'query'>;
   readonly file: Pick<SignedFile, 'read' | 'write'>;
-  /** Receives the current facts after every poll, including one that has failed. */
+  /** Receives the current facts after each read, and every few seconds, because licences expire. */
   readonly onPoll: (qualifications: Qualifications) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const POLL_INTERVAL_MS = 5000;
+const TOPICS = [
+  'licences',
+  'courses',
+  'course_attempts',
+  'qualification_overrides',
+  'qualification_settings',
+];
+const DECISION_INTERVAL_MS = 5000;
 const QUERY_TIMEOUT_MS = 2000;
 
 export class QualificationFollower {
   readonly #options: QualificationFollowerOptions;
-  readonly #errorLog: PersistentErrorLog;
+  readonly #reader: JobRunner;
   #current = NO_QUALIFICATIONS;
-  #timer: Timer | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: QualificationFollowerOptions) {
     this.#options = options;
-    this.#errorLog = new PersistentErrorLog(options.clock);
+    this.#reader = new JobRunner(options, {
+      name: 'qualifications',
+      topics: TOPICS,
+      run: () => this.#load(),
+    });
   }
 
   /** Reports the saved facts. Never rejects. */
@@ -48,26 +59,28 @@ export class QualificationFollower {
     onPoll(this.#current);
   }
 
-  start(): void {
-    void this.#follow();
+  start(changes: Changes): void {
+    const { onPoll, clock } = this.#options;
+    void this.#reader.follow(changes);
+    every(DECISION_INTERVAL_MS, { clock, signal: this.#stopping.signal }, () => {
+      onPoll(this.#current);
+    });
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
+    void this.#reader.stop();
   }
 
   /** Checks the store once. Never rejects. */
-  async poll(): Promise<void> {
+  poll(): Promise<void> {
+    return this.#reader.run();
+  }
+
+  async #load(): Promise<void> {
     const { file, onPoll, log } = this.#options;
     const before = this.#current;
-    try {
-      this.#current = await this.#read(before);
-      this.#errorLog.end();
-    } catch (error) {
-      if (this.#errorLog.isDue())
-        log.warn({ err: error }, 'failed to read the qualifications; using the last known');
-    }
+    this.#current = await this.#read(before);
     onPoll(this.#current);
     if (this.#current === before) return;
     await file.write(this.#current).catch((error: unknown) => {
@@ -76,12 +89,6 @@ export class QualificationFollower {
         'failed to save the qualifications; a restart without the store will use older ones',
       );
     });
-  }
-
-  async #follow(): Promise<void> {
-    await this.poll();
-    if (!this.#isStopped)
-      this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#follow());
   }
 
   /** A replica that has just started may be days old, so only the leader can replace the facts with older ones. */

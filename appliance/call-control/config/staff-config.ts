@@ -81,14 +81,6 @@ export class StaffConfig {
     return this.telephony;
   }
 
-  start(): void {
-    this.accepted.start();
-  }
-
-  stop(): void {
-    this.accepted.stop();
-  }
-
   /** Retries a rejected version after the routing has changed. */
   reconsider(): void {
     this.accepted.reconsider();

@@ -40,14 +40,6 @@ export class VersionedConfig<T extends object> {
     return this.accepted.open();
   }
 
-  start(): void {
-    this.accepted.start();
-  }
-
-  stop(): void {
-    this.accepted.stop();
-  }
-
   status(): ConfigStatus<T> {
     return this.accepted.status();
   }

@@ -10,6 +10,7 @@
  *   alone also calls back its partner's callers.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
@@ -126,11 +127,13 @@ export class SiteRecovery {
   }
 
   start(): void {
-    void this.#repeat(POLL_INTERVAL_MS, () => {
-      this.#followRole();
-      this.#finishFailback();
-      this.#restoreLogins();
-    });
+    every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
+      this.#attempt(() => {
+        this.#followRole();
+        this.#finishFailback();
+        this.#restoreLogins();
+      }),
+    );
     void this.#readLoop();
   }
 
@@ -138,16 +141,11 @@ export class SiteRecovery {
     this.#stopping.abort();
   }
 
-  async #repeat(intervalMs: number, act: () => void | Promise<void>): Promise<void> {
-    const { clock, log } = this.#options;
-    const { signal } = this.#stopping;
-    while (!signal.aborted) {
-      try {
-        await clock.sleep(intervalMs, signal);
-        await act();
-      } catch (error) {
-        log.debug({ err: error }, 'failed to recover from the store; retrying');
-      }
+  async #attempt(act: () => void | Promise<void>): Promise<void> {
+    try {
+      await act();
+    } catch (error) {
+      this.#options.log.debug({ err: error }, 'failed to recover from the store; retrying');
     }
   }
 
@@ -203,15 +201,17 @@ export class SiteRecovery {
     await settled();
     const settledMs = clock.monotonicMs();
     let nextReadMs = 0;
-    await this.#repeat(POLL_INTERVAL_MS, async () => {
-      const nowMs = clock.monotonicMs();
-      if (!this.#isInService || nowMs < nextReadMs) return;
-      if (!this.#isReadDue && !this.#isPowerCutOpen && nowMs > this.#readUntilMs) return;
-      // The previous process's records must be in the store first; they may show the work as done.
-      if (oldestUnwrittenMs() > nowMs - settledMs) return;
-      nextReadMs = nowMs + READ_INTERVAL_MS;
-      await this.#read();
-    });
+    every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
+      this.#attempt(async () => {
+        const nowMs = clock.monotonicMs();
+        if (!this.#isInService || nowMs < nextReadMs) return;
+        if (!this.#isReadDue && !this.#isPowerCutOpen && nowMs > this.#readUntilMs) return;
+        // The previous process's records must be in the store first; they may show the work as done.
+        if (oldestUnwrittenMs() > nowMs - settledMs) return;
+        nextReadMs = nowMs + READ_INTERVAL_MS;
+        await this.#read();
+      }),
+    );
   }
 
   async #read(): Promise<void> {

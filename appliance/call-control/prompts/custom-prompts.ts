@@ -4,6 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { PanelFiles } from '#firmware-config/paths/panel-files.js';
 
@@ -19,7 +20,7 @@ export class CustomPrompts {
   readonly #options: CustomPromptsOptions;
   #text = '';
   #index: ReadonlyMap<string, string> = new Map();
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   private constructor(options: CustomPromptsOptions) {
     this.#options = options;
@@ -29,24 +30,19 @@ export class CustomPrompts {
   static async start(options: CustomPromptsOptions): Promise<CustomPrompts> {
     const recorded = new CustomPrompts(options);
     await recorded.#poll();
-    void recorded.#follow();
+    every(POLL_INTERVAL_MS, { clock: options.clock, signal: recorded.#stopping.signal }, () =>
+      recorded.#poll(),
+    );
     return recorded;
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
   }
 
   /** Returns the file of the custom recording for a prompt such as `zh-CN/greeting`, if there is one. */
   find(prompt: string): string | undefined {
     return this.#index.get(prompt);
-  }
-
-  async #follow(): Promise<void> {
-    while (!this.#isStopped) {
-      await this.#options.clock.sleep(POLL_INTERVAL_MS);
-      await this.#poll();
-    }
   }
 
   async #poll(): Promise<void> {

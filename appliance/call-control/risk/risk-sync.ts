@@ -1,8 +1,9 @@
 /** Refreshes the risk lists, and stores the SIP engine's failed logins for the `sipGuessing` detector. */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Client } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { RiskLists } from './risk-lists.js';
@@ -29,8 +30,7 @@ export class RiskSync {
   readonly #options: RiskSyncOptions;
   readonly #errorLog: PersistentErrorLog;
   #polls = 0;
-  #timer: Timer | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: RiskSyncOptions) {
     this.#options = options;
@@ -38,12 +38,11 @@ export class RiskSync {
   }
 
   start(): void {
-    if (!this.#isStopped) this.#timer = this.#options.clock.schedule(POLL_MS, () => void this.#poll());
+    every(POLL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () => this.#poll());
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
   }
 
   async #poll(): Promise<void> {
@@ -57,7 +56,6 @@ export class RiskSync {
       if (this.#errorLog.isDue())
         log.warn({ err: error }, 'cannot update the risk lists; the last ones stay in use');
     }
-    this.start();
   }
 
   /** Counts that cannot be stored are logged and given up, because an attack that continues produces new ones. */

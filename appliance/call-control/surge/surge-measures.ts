@@ -2,9 +2,10 @@
  * Reports the site's load to the business process, which starts and ends the surge plan, and applies the plan's measures
  * to this node's calls (docs/developer/dialer.md). Emergency calls are never affected.
  */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Client } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { CallMeasures, LoadContract } from '#cluster/contracts/surge.js';
 import type { Telephony } from '#firmware-config/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
@@ -38,20 +39,18 @@ export class SurgeMeasures {
   readonly #offered = new WeakSet<CallSession>();
   #measures: CallMeasures | null = null;
   #answeredMs = 0;
-  #timer: Timer | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: SurgeMeasuresOptions) {
     this.#options = options;
   }
 
   start(): void {
-    if (!this.#isStopped) this.#timer = this.#options.clock.schedule(POLL_MS, () => void this.#poll());
+    every(POLL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () => this.#poll());
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
   }
 
   async #poll(): Promise<void> {
@@ -66,7 +65,6 @@ export class SurgeMeasures {
     } catch (error) {
       log.error({ err: error }, 'failed to apply the surge measures');
     }
-    this.start();
   }
 
   async #fetchMeasures(): Promise<CallMeasures | null> {

@@ -2,6 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { ArchiveAlarmCode, RecorderStatus, ServiceAlarm } from '#cluster/contracts/recorder.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { ChangeLog } from './change-log.js';
 import { predictFullWallMs, type DailyUsage, type DiskSpace } from './disk-space.js';
 import type { PartWriters } from './part-writers.js';
@@ -10,7 +11,6 @@ import type { Repair } from './repair.js';
 import { confirmedBy } from './replication.js';
 import type { S3Config } from './s3-config.js';
 import { S3_READER } from './s3-tier.js';
-import type { FindFailure } from './tasks.js';
 
 const FAILING_ALARM_MS = 60_000;
 const INDEX_ALARM_MS = 5 * 60_000;
@@ -28,11 +28,11 @@ export interface StatusSources {
   readonly writers: PartWriters;
   readonly repair: Repair;
   readonly s3Config: S3Config;
-  readonly failures: {
-    readonly index: FindFailure;
-    readonly s3: readonly FindFailure[];
+  readonly jobs: {
+    readonly index: JobRunner;
+    readonly s3: readonly JobRunner[];
     /** Keyed by node ID. */
-    readonly peers: ReadonlyMap<string, FindFailure>;
+    readonly peers: ReadonlyMap<string, JobRunner>;
   };
   readonly clock: Clock;
 }
@@ -68,13 +68,13 @@ function findDiskLow({ disk, clock }: StatusSources, usage: RecorderStatus['disk
 }
 
 function findPeerProblems(
-  { failures }: StatusSources,
+  { jobs }: StatusSources,
   backlog: readonly Backlog[],
 ): { readonly unreachable: string; readonly behind: string } {
   const unreachable: string[] = [];
   const behind: string[] = [];
   for (const { target, parts, oldestAgeMs } of backlog) {
-    const problem = failures.peers.get(target)?.(FAILING_ALARM_MS);
+    const problem = jobs.peers.get(target)?.findFailure(FAILING_ALARM_MS);
     if (problem !== undefined) unreachable.push(`node ${target}: ${problem}`);
     if (target === 's3' || oldestAgeMs < BEHIND_ALARM_MS) continue;
     const minutes = Math.floor(oldestAgeMs / 60_000);
@@ -86,17 +86,15 @@ function findPeerProblems(
 export async function readArchiveStatus(
   sources: StatusSources,
 ): Promise<Pick<RecorderStatus, 'disk' | 'backlog' | 'alarms'>> {
-  const { changes, progress, writers, repair, failures } = sources;
+  const { changes, progress, writers, repair, jobs } = sources;
   const nowWallMs = sources.clock.wallMs();
   const ageDays = sources.s3Config.current.settings?.ageDays;
-  const s3Problem = failures.s3
-    .map((find) => find(FAILING_ALARM_MS))
+  const s3Problem = jobs.s3
+    .map((job) => job.findFailure(FAILING_ALARM_MS))
     .find((problem) => problem !== undefined);
 
   const backlog = await Promise.all([
-    ...[...failures.peers.keys()].map((nodeId) =>
-      readBacklog(sources, nodeId, confirmedBy(nodeId), nowWallMs),
-    ),
+    ...[...jobs.peers.keys()].map((nodeId) => readBacklog(sources, nodeId, confirmedBy(nodeId), nowWallMs)),
     ...(ageDays === undefined ? [] : [readBacklog(sources, 's3', S3_READER, nowWallMs - ageDays * DAY_MS)]),
   ]);
   const usage = {
@@ -120,7 +118,7 @@ export async function readArchiveStatus(
       damagedCallId && `call ${damagedCallId} (${String(progress.damagedCallIds.size)} in total)`,
     recordingRepaired: repair.repairedCallId && `call ${repair.repairedCallId}`,
     recordingS3Failing: s3Problem,
-    recordingIndexBehind: failures.index(INDEX_ALARM_MS),
+    recordingIndexBehind: jobs.index.findFailure(INDEX_ALARM_MS),
   };
   const alarms = Object.entries(details).flatMap(([code, detail]): ServiceAlarm<ArchiveAlarmCode>[] =>
     typeof detail === 'string' && detail !== '' ? [{ code: code as ArchiveAlarmCode, detail }] : [],

@@ -20,7 +20,7 @@ import { archiveErrors } from './errors.js';
 import { ensureFolder, readAt } from './files.js';
 import { bytesOf } from './merge-parts.js';
 import type { Progress } from './progress.js';
-import { KeyedMutex } from './tasks.js';
+import { KeyedMutex } from './keyed-mutex.js';
 
 export type PartIds = Pick<PartManifest, 'callId' | 'partId'>;
 

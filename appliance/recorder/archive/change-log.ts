@@ -7,7 +7,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
 import { readAt, writeAt } from './files.js';
-import { KeyedMutex } from './tasks.js';
+import { KeyedMutex } from './keyed-mutex.js';
 
 export interface Totals {
   /** Parts and bytes ever added. They never decrease. */

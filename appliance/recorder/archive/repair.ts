@@ -9,7 +9,6 @@ import type { ChangeLog } from './change-log.js';
 import type { CallCopier, Peer } from './copy-call.js';
 import type { PartReader } from './part-reader.js';
 import type { Progress } from './progress.js';
-import type { Tasks } from './tasks.js';
 
 const SCRUB_READER = 'scrub';
 /** Reads 3 TB in about 18 days. */
@@ -29,7 +28,8 @@ export interface RepairOptions {
   readonly reader: PartReader;
   readonly copier: CallCopier;
   readonly peers: readonly Peer[];
-  readonly tasks: Tasks;
+  /** Rejects when the archive stops, which ends the current step. */
+  readonly sleep: (delayMs: number) => Promise<void>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -50,11 +50,11 @@ export class Repair {
 
   /** Verifies the next call in the change log. After the last one, it rests for a day and starts again. */
   async scrubNext(): Promise<void> {
-    const { progress, changes, tasks } = this.#options;
+    const { progress, changes, sleep } = this.#options;
     const position = progress.position(SCRUB_READER);
     if (position >= changes.length) {
       progress.setPosition(SCRUB_READER, 0);
-      await tasks.sleep(DAY_MS);
+      await sleep(DAY_MS);
       return;
     }
     const [change] = await changes.read(position, 1);
@@ -64,16 +64,16 @@ export class Repair {
         // Damage has been queued for repair, and a failing S3 server has its own alarm.
         if (!isOperatingError(error)) throw error;
       });
-      await tasks.sleep(SCRUB_PAUSE_MS);
+      await sleep(SCRUB_PAUSE_MS);
     }
     progress.setPosition(SCRUB_READER, position + 1);
   }
 
   async repairAll(): Promise<void> {
-    const { progress, tasks } = this.#options;
+    const { progress, sleep } = this.#options;
     for (const callId of [...progress.damagedCallIds]) {
       await this.repair(callId);
-      await tasks.sleep(SCRUB_PAUSE_MS);
+      await sleep(SCRUB_PAUSE_MS);
     }
   }
 
@@ -106,10 +106,10 @@ export class Repair {
   }
 
   async #scrub(callId: string): Promise<void> {
-    const { reader, tasks } = this.#options;
+    const { reader, sleep } = this.#options;
     for (const range of (await this.#readParts(callId)).flatMap(scrubRangesOf)) {
       await reader.read(range);
-      await tasks.sleep(range.bytes / SCRUB_BYTES_PER_MS);
+      await sleep(range.bytes / SCRUB_BYTES_PER_MS);
     }
   }
 

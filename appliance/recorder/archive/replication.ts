@@ -16,7 +16,6 @@ import { manifestOf, type OpenPart, type OpenParts } from './open-parts.js';
 import type { PartReader } from './part-reader.js';
 import type { Progress } from './progress.js';
 import type { S3Config } from './s3-config.js';
-import type { Tasks } from './tasks.js';
 
 type OpenPartsReply = ResultOf<ReplicationContract['openParts']>;
 type ListedPart = OpenPartsReply['parts'][number];
@@ -44,7 +43,8 @@ export interface ReplicationOptions {
   readonly copier: CallCopier;
   readonly disk: DiskSpace;
   readonly s3Config: S3Config;
-  readonly tasks: Tasks;
+  /** Rejects when the archive stops, which ends the current step. */
+  readonly sleep: (delayMs: number) => Promise<void>;
   readonly clock: Clock;
 }
 
@@ -113,7 +113,7 @@ export class Puller {
   #caughtUp: { readonly revision: string; readonly atMs: number } | undefined;
 
   constructor(options: ReplicationOptions, peer: Peer) {
-    const { clock, tasks } = options;
+    const { clock, sleep } = options;
     this.#options = options;
     this.#peer = peer;
     this.#answeredAtMs = clock.monotonicMs();
@@ -122,7 +122,7 @@ export class Puller {
       request: async (name, ...args) => {
         const startMs = clock.monotonicMs();
         const result = await peer.request(name, ...args);
-        await tasks.sleep(clock.monotonicMs() - startMs);
+        await sleep(clock.monotonicMs() - startMs);
         return result;
       },
     };

@@ -6,7 +6,7 @@ import type { DatedS3Settings } from '#cluster/contracts/recorder-replication.js
 import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { archiveErrors } from './errors.js';
 import type { BucketSettings } from './s3-bucket.js';
-import { KeyedMutex } from './tasks.js';
+import { KeyedMutex } from './keyed-mutex.js';
 
 function isEndpoint(text: string): boolean {
   return /^https?:\/\/[^/?#@\s]+\/?$/.test(text) && URL.canParse(text);

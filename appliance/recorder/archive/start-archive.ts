@@ -1,11 +1,14 @@
 /** Wires the archive together and starts its background loops. See docs/developer/recording.md. */
+import { setMaxListeners } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
 import { implement } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import type { InvalidParam } from '#cluster/base/params.js';
 import { REPLICATION_CONTRACT } from '#cluster/contracts/recorder-replication.js';
 import { ARCHIVE_CONTRACT, type PartManifest, type RecorderStatus } from '#cluster/contracts/recorder.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { Credentials, ServiceName } from '#cluster/pki/credentials.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -27,7 +30,6 @@ import { Repair } from './repair.js';
 import { Puller, replicationHandlers } from './replication.js';
 import { S3Config } from './s3-config.js';
 import { S3Tier } from './s3-tier.js';
-import { Tasks } from './tasks.js';
 
 const POLL_MS = 1000;
 const SAVE_MS = 5000;
@@ -66,16 +68,26 @@ export function invalidParam({ field, expected }: InvalidParam): Error {
   return archiveErrors.RECORDING_BAD_PARAM({ field, expected });
 }
 
-/** Adapts work that is always followed by a pause to `Tasks.repeat`. */
-function thenPause(work: () => Promise<unknown>): () => Promise<boolean> {
-  return () => work().then(() => false);
-}
-
 /** Waits for the local disk, but never for the store, a peer or S3. */
 export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const { folder, nodeId, peers, store, credentials, connector, clock, log } = options;
   await ensureFolder(folder);
-  const tasks = new Tasks(clock, log);
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  // Each loop and each sleeping step listens to it.
+  setMaxListeners(0, signal);
+  const sleep = (delayMs: number): Promise<void> => clock.sleep(delayMs, signal);
+  const runners: JobRunner[] = [];
+  /** @param step Resolves to true if there is more to do at once. */
+  const repeat = (name: string, intervalMs: number, step: () => Promise<unknown>): JobRunner => {
+    const run = async (): Promise<void> => {
+      if ((await step()) === true) void runner.run();
+    };
+    const runner = new JobRunner({ clock, log }, { name, run, pauseMs: Infinity });
+    every(intervalMs, { clock, signal, startsNow: true }, () => runner.run().then(() => runner.settle()));
+    runners.push(runner);
+    return runner;
+  };
   const disk = new DiskSpace(options.measureDisk);
   await disk.refresh();
   const changes = await ChangeLog.open(`${folder}/changes.log`);
@@ -87,7 +99,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, connector, clock });
   const reader = new PartReader({ calls, openParts, s3 });
   const copier = new CallCopier({ calls, disk, getCa: () => credentials?.ca ?? '' });
-  const repair = new Repair({ calls, changes, progress, reader, copier, peers, tasks, clock, log });
+  const repair = new Repair({ calls, changes, progress, reader, copier, peers, sleep, clock, log });
   const replication = {
     nodeId,
     calls,
@@ -98,7 +110,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     copier,
     disk,
     s3Config,
-    tasks,
+    sleep,
     clock,
   };
   const index = (callIds: readonly string[]): Promise<void> => indexCalls({ store, calls, nodeId }, callIds);
@@ -111,34 +123,15 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   };
   const startPuller = (peer: Peer) => {
     const puller = new Puller(replication, peer);
-    tasks.repeat(`copy open parts from ${peer.nodeId}`, POLL_MS, () => puller.pullOpenParts());
-    return [
-      peer.nodeId,
-      tasks.repeat(`copy from ${peer.nodeId}`, POLL_MS, () => puller.pullChanges()),
-    ] as const;
+    repeat(`copy open parts from ${peer.nodeId}`, POLL_MS, () => puller.pullOpenParts());
+    return [peer.nodeId, repeat(`copy from ${peer.nodeId}`, POLL_MS, () => puller.pullChanges())] as const;
   };
-  tasks.repeat('close interrupted parts', RETRY_MS, thenPause(closeAbandoned));
-  tasks.repeat(
-    'measure the disk',
-    POLL_MS,
-    thenPause(() => disk.refresh()),
-  );
-  tasks.repeat(
-    'retry writes',
-    POLL_MS,
-    thenPause(() => writers.retry()),
-  );
-  tasks.repeat(
-    'save progress',
-    SAVE_MS,
-    thenPause(() => progress.save()),
-  );
-  tasks.repeat(
-    'repair',
-    RETRY_MS,
-    thenPause(() => repair.repairAll()),
-  );
-  tasks.repeat('scrub', RETRY_MS, () => repair.scrubNext().then(() => true));
+  repeat('close interrupted parts', RETRY_MS, closeAbandoned);
+  repeat('measure the disk', POLL_MS, () => disk.refresh());
+  repeat('retry writes', POLL_MS, () => writers.retry());
+  repeat('save progress', SAVE_MS, () => progress.save());
+  repeat('repair', RETRY_MS, () => repair.repairAll());
+  repeat('scrub', RETRY_MS, () => repair.scrubNext().then(() => true));
   const sources: StatusSources = {
     changes,
     progress,
@@ -147,18 +140,14 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     writers,
     repair,
     s3Config,
-    failures: {
-      index: tasks.repeat('index', POLL_MS, () => progress.consume('index', BATCH_CALLS, index)),
+    jobs: {
+      index: repeat('index', POLL_MS, () => progress.consume('index', BATCH_CALLS, index)),
       s3: [
-        tasks.repeat('move to S3', RETRY_MS, () => s3.moveNext()),
-        tasks.repeat('erase in S3', RETRY_MS, () =>
+        repeat('move to S3', RETRY_MS, () => s3.moveNext()),
+        repeat('erase in S3', RETRY_MS, () =>
           progress.consume('s3Erase', BATCH_CALLS, (callIds) => s3.removeErased(callIds)),
         ),
-        tasks.repeat(
-          'probe S3',
-          S3_PROBE_MS,
-          thenPause(() => s3.probe()),
-        ),
+        repeat('probe S3', S3_PROBE_MS, () => s3.probe()),
       ],
       peers: new Map(peers.map(startPuller)),
     },
@@ -187,7 +176,8 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     },
     stop: async () => {
       await writers.stop();
-      await tasks.stop();
+      stopping.abort();
+      await Promise.all(runners.map((runner) => runner.stop()));
       await progress.save().catch((error: unknown) => {
         log.warn({ err: error }, 'cannot save the progress of the archive; some work will be repeated');
       });

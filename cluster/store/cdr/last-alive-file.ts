@@ -5,6 +5,7 @@
 import { open, readFile } from 'node:fs/promises';
 import { constants } from 'node:fs';
 import type { Clock } from '../../base/clock.js';
+import { every } from '../../base/every.js';
 import type { Log } from '../../base/log.js';
 
 const INTERVAL_MS = 1000;
@@ -23,17 +24,14 @@ export interface RecordAliveOptions {
   readonly log: Log;
 }
 
-/** Runs until `stopped` is aborted. Never rejects. */
-export async function recordAlive({ path, stopped, clock, log }: RecordAliveOptions): Promise<void> {
-  while (!stopped.aborted) {
-    try {
-      await clock.sleep(INTERVAL_MS, stopped);
-      await writeTime(path, clock.wallMs());
-    } catch (error) {
+/** Runs until `stopped` is aborted. */
+export function recordAlive({ path, stopped, clock, log }: RecordAliveOptions): void {
+  every(INTERVAL_MS, { clock, signal: stopped }, () =>
+    writeTime(path, clock.wallMs()).catch((error: unknown) => {
       // The journal is on the same disk, and its failure raises the alarm.
       log.debug({ err: error }, 'failed to record the last-alive time');
-    }
-  }
+    }),
+  );
 }
 
 async function writeTime(path: string, wallMs: number): Promise<void> {

@@ -7,6 +7,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { openLog } from '#cluster/base/log.js';
 import { RELOAD_INTERVAL_MS } from '#cluster/pki/credentials.js';
 import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { Store } from '#cluster/store/store.js';
 import { openBackupFile, writeBackupFile } from '#ops/backup/backup-file.js';
@@ -93,7 +94,10 @@ spec('data after a key rotation', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('closes the CDR of a call in progress with the new key, without a restart', async () => {
     const [clock, outbox] = [new FakeClock(), new FakeOutbox()];
     const dataKey = await DataKey.read(old.host.dataKeyFile);
-    dataKey.follow(old.store, clock);
+    dataKey.follow(old.store, new ChangeFeed(old.store), {
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    });
     const cdrs = new OutboxCdrs({
       outbox,
       dataKey,

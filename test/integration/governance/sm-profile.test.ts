@@ -96,9 +96,9 @@ async function openSite(t: TestContext) {
     /** Returns every row of the store as text. */
     dump: async (): Promise<string> => {
       const tables = await query(
-        "SELECT name FROM pragma_table_list WHERE type = 'table' AND name <> 'crypto_profile' ORDER BY name",
+        "SELECT name FROM pragma_table_list WHERE type = 'table' AND name NOT IN ('crypto_profile', 'change_revisions') ORDER BY name",
       );
-      const rows = [];
+      const rows = [await query("SELECT * FROM change_revisions WHERE topic <> 'crypto_profile'")];
       for (const { name } of tables)
         if (!String(name).startsWith('sqlite_')) rows.push(await query(`SELECT * FROM ${String(name)}`));
       return JSON.stringify([await query('SELECT name, sql FROM sqlite_master ORDER BY name'), rows]);

@@ -442,7 +442,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     });
     await follower.poll();
     isDown = true;
-    follower.start();
+    follower.start({ subscribe: () => undefined });
     t.defer(() => follower.stop());
     node.register('8009');
     await control.phones.command('seat-8009', { kind: 'login', agentId: '1010', pin: '4010' });

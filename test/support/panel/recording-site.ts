@@ -127,6 +127,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     vaults: vaults.map(({ vaultId, panel: ask }) => ({ id: vaultId, location: 'site', ask })),
     archives: recorders.map(({ ask }, index) => ({ id: index === 0 ? 'a' : 'b', location: 'site', ask })),
   });
+  await panel.tasks.find(({ name }) => name === 'break-glass')?.run();
 
   /** Stores a part on both recorders and indexes it. */
   async function storePart(

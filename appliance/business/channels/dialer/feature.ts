@@ -14,7 +14,7 @@ import {
   type OutboundPurpose,
   type OutboundState,
 } from '#cluster/contracts/dialer.js';
-import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';

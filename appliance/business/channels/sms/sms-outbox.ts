@@ -3,7 +3,7 @@
  * A claim that expires makes the outcome unknown; it never makes the message due again.
  */
 import { DAY_MS } from '#cluster/base/durations.js';
-import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';

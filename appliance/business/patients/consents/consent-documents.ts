@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { ConsentDocument, SignedPdf } from '#cluster/contracts/consents.js';
-import { claimDue } from '#cluster/jobs/claim.js';
+import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { DocumentKind } from '#firmware-config/schema/consent-types.js';

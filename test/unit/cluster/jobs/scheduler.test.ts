@@ -46,6 +46,14 @@ spec('job runner', (it) => {
     assert.equal(starts, [0, 100, 5200]);
   });
 
+  it('is idle after a failure if its pause is endless', async () => {
+    const clock = new FakeClock();
+    const run = (): Promise<void> => Promise.reject(new Error('failed'));
+    const runner = new JobRunner({ clock, log }, { name: 'once', pauseMs: Infinity, run });
+    await runner.run();
+    assert.equal([runner.isBusy, clock.pendingTimers], [false, 0]);
+  });
+
   it('retries a failed cron job only if it sets a pause', async () => {
     for (const [more, expected] of [
       [{}, 1],

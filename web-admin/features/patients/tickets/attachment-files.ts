@@ -12,6 +12,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
 import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
+import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
@@ -101,10 +102,10 @@ export class AttachmentFiles {
   }
 
   /** Fetches the files that this node lacks, and deletes those that have been removed. */
-  async sync(): Promise<void> {
+  async sync(): Promise<number> {
     const { context, clock } = this.#parts;
     const state = await summariseFiles(context);
-    if (state === this.#synced) return;
+    if (state === this.#synced) return IDLE;
     const here = await this.#folder.list();
     const missingSince = new Map<string, number>();
     const obsolete: string[] = [];
@@ -118,6 +119,7 @@ export class AttachmentFiles {
     const overdueWallMs = clock.wallMs() - MISSING_ALARM_MS;
     this.#missing = failures.filter(({ file }) => (missingSince.get(file) ?? 0) < overdueWallMs).length;
     this.#synced = failures.length === 0 ? state : '';
+    return failures.length === 0 ? IDLE : AGAIN;
   }
 
   async #readProfile(sha256: string): Promise<CryptoProfile> {

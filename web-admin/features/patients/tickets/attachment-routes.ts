@@ -13,7 +13,7 @@ import { AttachmentFiles } from './attachment-files.js';
 export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { context, identity, live, schedule } = parts;
   const files = new AttachmentFiles(parts);
-  schedule({ name: 'attachments', cron: '* * * * *', run: () => files.sync() });
+  schedule({ name: 'attachments', topics: ['ticket_attachments'], pauseMs: 30_000, run: () => files.sync() });
   live.addAlarms(() => files.alarms());
 
   routes.add('POST /api/tickets/:ticketId/attachments', async ({ params: { ticketId }, body, session }) => {

@@ -4,7 +4,9 @@
  */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
+import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Store } from '#cluster/store/store.js';
@@ -105,18 +107,24 @@ export class AlertService {
       log.error({ err: error }, 'cannot read the saved alerts; using those of the other nodes');
     }
     this.#startedMs = clock.monotonicMs();
-    void this.#repeat('evaluate alerts', TICK_MS, () =>
-      Promise.resolve().then(() => {
-        this.#tick();
-      }),
-    );
-    void this.#repeat('save alerts to disk', TICK_MS, () => this.#save());
-    void this.#repeat('write alerts to the store', STORE_INTERVAL_MS, async () => {
-      await this.channels.refresh();
-      await this.history.flush();
+    const loop = { clock, signal: this.#stopping.signal, startsNow: true };
+    // The loops repeat a failed run, so the runners do not.
+    const runnerOf = (name: string, run: Job['run']) =>
+      new JobRunner({ clock, log }, { name, run, pauseMs: Infinity });
+    const saver = runnerOf('save-alerts', () => this.#save());
+    const evaluator = runnerOf('evaluate-alerts', () => {
+      // A slow disk must not delay an alert.
+      void saver.run();
+      this.#tick();
+      return Promise.resolve();
     });
-    for (const id of this.panels.filter((one) => one !== node))
-      void this.#repeat(`read the alerts of node ${id}`, PEER_INTERVAL_MS, () => this.#pull(id));
+    every(TICK_MS, loop, () => evaluator.run());
+    const writer = runnerOf('store-alerts', () => this.channels.refresh().then(() => this.history.flush()));
+    every(STORE_INTERVAL_MS, loop, () => writer.run());
+    for (const id of this.panels.filter((one) => one !== node)) {
+      const reader = runnerOf(`read-alerts-of-${id}`, () => this.#pull(id));
+      every(PEER_INTERVAL_MS, loop, () => reader.run());
+    }
   }
 
   stop(): void {
@@ -167,23 +175,6 @@ export class AlertService {
       return heard?.isReady === true && clock.monotonicMs() - heard.atMs < PEER_SILENCE_MS;
     };
     return this.#isReady && !this.panels.slice(0, this.panels.indexOf(node)).some(isAvailable);
-  }
-
-  /** Repeats `work` until the service stops. Only the first of consecutive failures is logged. */
-  async #repeat(what: string, intervalMs: number, work: () => Promise<void>): Promise<void> {
-    const { clock, log } = this.#options;
-    const { signal } = this.#stopping;
-    let isFailing = false;
-    while (!signal.aborted) {
-      try {
-        await work();
-        isFailing = false;
-      } catch (error) {
-        if (!isFailing && this.#isReady) log.warn({ err: error }, `cannot ${what}; retrying`);
-        isFailing = this.#isReady;
-      }
-      await clock.sleep(intervalMs, signal).catch(() => undefined);
-    }
   }
 
   async #pull(id: string): Promise<void> {

@@ -11,6 +11,7 @@ import type { AuditPort } from '#cluster/audit/audit-port.js';
 import { baseErrors } from '#cluster/base/base-errors.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import { implement, type Contract, type Handlers } from '#cluster/base/contract.js';
+import { JobRunner } from '#cluster/jobs/job.js';
 import { digestOperation } from '#ops/runner/digest.js';
 import { runnerErrors } from '#ops/runner/errors.js';
 import { isFinished, type Operation, type Params, type Plan } from '#ops/runner/plan.js';
@@ -25,16 +26,23 @@ export interface OperationsOptions extends StoredOperationLogOptions {
   readonly peers: PeerCommandsPort;
 }
 
+const AUDIT_RETRY_MS = 600_000;
+
 export class Operations {
   readonly #options: OperationsOptions;
   readonly #plans: Record<string, Plan> = {};
   readonly #commands: RpcMethods = {};
   readonly #log: StoredOperationLog;
   readonly #runner: Runner;
-  #auditing = Promise.resolve();
+  readonly #auditor: JobRunner;
 
   constructor(options: OperationsOptions) {
     const { identity, clock, log } = options;
+    this.#auditor = new JobRunner(options, {
+      name: 'audit-operations',
+      pauseMs: AUDIT_RETRY_MS,
+      run: () => this.#auditResults(),
+    });
     this.#options = options;
     this.#log = new StoredOperationLog(options);
     this.#runner = new Runner({
@@ -43,7 +51,7 @@ export class Operations {
       nextId: identity.options.nextId,
       onFinished: ({ operationId, kind, state }) => {
         log.info({ operationId, kind, state }, 'operation finished');
-        void this.auditResults();
+        void this.#auditor.run();
       },
       operations: this.#log,
       clock,
@@ -71,12 +79,13 @@ export class Operations {
   async open(): Promise<void> {
     await this.#log.open();
     await this.#runner.open();
-    void this.auditResults();
+    void this.#auditor.run();
   }
 
   stop(): void {
     this.#runner.stop();
     this.#log.stop();
+    void this.#auditor.stop();
   }
 
   /** @throws OPERATION_UNKNOWN, or the plan's error for invalid parameters. */
@@ -141,29 +150,20 @@ export class Operations {
     return this.#runner.abort(operationId, by);
   }
 
-  /**
-   * Writes the audit entry of each operation that this node has finished, and adds its proof to the record. Never
-   * rejects; what fails is done by the next call.
-   */
-  auditResults(): Promise<void> {
-    const { identity, audit, log } = this.#options;
-    const auditAll = async (): Promise<void> => {
-      for (const operation of this.#log.own) {
-        const { operationId, kind, state, nodeId, revision } = operation;
-        if (!isFinished(operation) || operation.proof !== undefined || nodeId !== identity.options.node)
-          continue;
-        const outcome = state === 'passed' ? 'done' : 'failed';
-        const entry = identity.newAuditEntry('', 'operationFinished', operationId, outcome, {
-          operationKind: kind,
-          operationDigest: digestOperation(operation),
-        });
-        const proof = await audit.appendProven(entry, 0);
-        await this.#log.save({ ...operation, proof, revision: revision + 1 });
-      }
-    };
-    this.#auditing = this.#auditing.then(auditAll).catch((error: unknown) => {
-      log.warn({ err: error }, 'cannot write the result of an operation to the audit log yet');
-    });
-    return this.#auditing;
+  /** Writes the audit entry of each operation that this node has finished, and adds its proof to the record. */
+  async #auditResults(): Promise<void> {
+    const { identity, audit } = this.#options;
+    for (const operation of this.#log.own) {
+      const { operationId, kind, state, nodeId, revision } = operation;
+      if (!isFinished(operation) || operation.proof !== undefined || nodeId !== identity.options.node)
+        continue;
+      const outcome = state === 'passed' ? 'done' : 'failed';
+      const entry = identity.newAuditEntry('', 'operationFinished', operationId, outcome, {
+        operationKind: kind,
+        operationDigest: digestOperation(operation),
+      });
+      const proof = await audit.appendProven(entry, 0);
+      await this.#log.save({ ...operation, proof, revision: revision + 1 });
+    }
   }
 }

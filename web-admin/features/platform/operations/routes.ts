@@ -9,7 +9,7 @@ import { textsOf } from './texts.js';
 const PAGE_SIZE = 100;
 
 export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, settings, messages, schedule } = parts;
+  const { operations, settings, messages } = parts;
   routes.add('GET /api/operations', async ({ query }) => [
     ...(await operations.list({ ...query, limit: PAGE_SIZE })),
   ]);
@@ -48,11 +48,5 @@ export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): vo
       await operations.abortHere(operationId, by);
       return { done: true };
     },
-  });
-
-  schedule({
-    name: 'audit-operations',
-    cron: '*/10 * * * *',
-    run: () => operations.auditResults(),
   });
 }

@@ -3,13 +3,13 @@
  * which recording is active, and the audio is transferred between panels. A node keeps playing the previous prompt
  * until it has the complete recording. Playback needs neither the store nor the panel.
  */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { hashedCollection, type FilePeers } from '#cluster/files/hashed-files.js';
 import { pullFile } from '#cluster/files/replicate.js';
+import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { sayOf } from '#firmware-config/flows/model/flow-steps.js';
 import type { Flow } from '#firmware-config/flows/model/flow-types.js';
@@ -51,7 +51,6 @@ export interface PromptStoreOptions {
 const KIND = 'prompts';
 /** Limits the disk space to 300 MB, and the size of each version in the store. */
 const RECORDINGS_MAX = 300;
-const POLL_INTERVAL_MS = 1000;
 const REPLICA_TIMEOUT_MS = 1500;
 const REPLICA_RETRY_MS = 50;
 /** How long an unused recording is kept. It may be about to be referenced in the store, or still be playing. */
@@ -66,26 +65,25 @@ export class PromptStore implements PromptsPort {
   /** SHA-256 of the recording that this node plays for each prompt. */
   #index: Readonly<Record<string, string>> = {};
   #awaited: readonly string[] = [];
-  #timer: Timer | undefined;
-  #isStopped = false;
-  #isFailing = false;
-  readonly #errorLog: PersistentErrorLog;
-  /** Serialises synchronisation runs. */
-  #syncing: Promise<void> = Promise.resolve();
+  readonly #runner: JobRunner;
 
   constructor(options: PromptStoreOptions) {
     this.#options = options;
-    this.#errorLog = new PersistentErrorLog(options.clock);
+    this.#runner = new JobRunner(options, {
+      name: 'prompts',
+      topics: ['config_versions'],
+      pauseMs: 1000,
+      run: () => this.#sync().then(() => (this.#awaited.length > 0 ? AGAIN : IDLE)),
+    });
   }
 
-  async start(): Promise<void> {
+  async start(changes: Changes): Promise<void> {
     this.#index = await this.#options.folder.readIndex();
-    void this.#pollLoop();
+    void this.#runner.follow(changes);
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    void this.#runner.stop();
   }
 
   get awaited(): readonly string[] {
@@ -160,18 +158,7 @@ export class PromptStore implements PromptsPort {
 
   /** Synchronises this node's recordings with the store as far as possible. Never rejects. */
   sync(): Promise<void> {
-    this.#syncing = this.#syncing.then(async () => {
-      try {
-        await this.#sync();
-        this.#isFailing = false;
-        this.#errorLog.end();
-      } catch (error) {
-        if (this.#errorLog.isDue())
-          this.#options.log.warn({ err: error }, 'cannot synchronise custom prompt recordings');
-        this.#isFailing = true;
-      }
-    });
-    return this.#syncing;
+    return this.#runner.run();
   }
 
   async #refuseIfUsed(name: string): Promise<void> {
@@ -182,12 +169,6 @@ export class PromptStore implements PromptsPort {
       for (const step of flow.steps)
         if (sayOf(step).some((part) => part.kind === 'prompt' && part.prompt === name))
           throw panelErrors.PANEL_PROMPT_IN_USE({ prompt: name, flow: flow.id, step: step.id });
-  }
-
-  async #pollLoop(): Promise<void> {
-    await this.sync();
-    if (this.#isStopped) return;
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#pollLoop());
   }
 
   async #change(change: (before: Recordings) => Recordings, by: string): Promise<void> {
@@ -201,7 +182,12 @@ export class PromptStore implements PromptsPort {
     const untilMs = clock.monotonicMs() + REPLICA_TIMEOUT_MS;
     for (;;) {
       await this.sync();
-      if (this.#version === version || this.#isFailing || clock.monotonicMs() >= untilMs) return;
+      if (
+        this.#version === version ||
+        this.#runner.findFailure() !== undefined ||
+        clock.monotonicMs() >= untilMs
+      )
+        return;
       await clock.sleep(REPLICA_RETRY_MS);
     }
   }

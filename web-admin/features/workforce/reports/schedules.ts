@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { claimDue } from '#cluster/jobs/claim.js';
+import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import type { InterfaceStatus, OutboxEntry, WriteState } from '#cluster/contracts/business.js';
 import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
-import { claimDue, planExpiry, type AtMostOnce } from '#cluster/jobs/claim.js';
+import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';

@@ -15,6 +15,7 @@ import { FakeConfigVersions } from '#test/support/fakes/fake-config-versions.js'
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
+import { waitFor } from '#test/support/wait.js';
 
 const site = parseSite(exampleSite());
 const given = parseExampleCalls(site);
@@ -22,7 +23,11 @@ const KINDS = ['routing', 'staff', 'settings'] as const;
 const CLOSED = 'complaints';
 const OPENED = 'paediatrics';
 
-function openAt(folder: string, configVersions: FakeConfigVersions): Promise<RuntimeConfig> {
+function openAt(
+  folder: string,
+  configVersions: FakeConfigVersions,
+  clock = new FakeClock(),
+): Promise<RuntimeConfig> {
   return openConfig({
     given,
     site,
@@ -30,7 +35,7 @@ function openAt(folder: string, configVersions: FakeConfigVersions): Promise<Run
     configVersions,
     dataKey,
     onChange: () => undefined,
-    clock: new FakeClock(),
+    clock,
     check: (question) => Promise.resolve(question).then(checkConfigChange),
     past: { findCalls: () => Promise.resolve([]), findTriggers: () => Promise.resolve([]) },
     log: openLog({ name: 'test', level: 'silent' }),
@@ -263,5 +268,29 @@ spec('phones and trunks', (it) => {
       [config.telephony.trunks[0]?.id, routing.accepted.config.outbound[0]?.trunkIds[0]],
       ['first', 'first'],
     );
+  });
+});
+
+spec('following the store', (it) => {
+  it('activates a change whose only notification came while the store was unavailable', async (t) => {
+    const [configVersions, clock] = [new FakeConfigVersions(), new FakeClock()];
+    const runtimeConfig = await openAt(makeFolder(t), configVersions, clock);
+    await pollAll(runtimeConfig);
+    let notify = (): void => undefined;
+    runtimeConfig.start({ subscribe: (_topics, listener) => void (notify = listener) });
+    await runtimeConfig.flows.poll();
+    await clock.advance(5000);
+    await replaceDepartment(configVersions);
+    configVersions.isUnavailable = true;
+    notify();
+    await clock.advance(5000);
+    assert.not.ok(runtimeConfig.routing.status().isFollowing);
+    configVersions.isUnavailable = false;
+    await waitFor('the change is active', async () => {
+      await clock.advance(500);
+      return describeActiveConfig(runtimeConfig).join() === CHANGED.join();
+    });
+    runtimeConfig.stop();
+    await pollAll(runtimeConfig);
   });
 });

@@ -56,8 +56,7 @@ spec('staff configuration', (it) => {
     await b.versioned.open();
     await a.versioned.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
     for (const node of [a, b]) {
-      node.versioned.start();
-      node.versioned.stop();
+      await node.versioned.accepted.poll();
       await node.versioned.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
       const [first] = node.reported.at(-1)?.agents ?? [];
       assert.equal([first?.name, first?.pinHash], ['王芳芳', wang?.pinHash], 'the PIN is kept');

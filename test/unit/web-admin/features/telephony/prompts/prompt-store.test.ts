@@ -127,9 +127,9 @@ spec('custom prompt recordings', (it) => {
     const node = new Node(new FakeConfigVersions(), async () => undefined);
     await node.folder.put('0'.repeat(64), wavOf(5000));
     node.folder.index = { [KEY]: '0'.repeat(64) };
-    await node.cache.start();
-    node.cache.stop();
+    await node.cache.start({ subscribe: () => undefined });
     await node.cache.sync();
+    node.cache.stop();
     assert.equal(await node.heard(), wavOf(5000));
   });
 });

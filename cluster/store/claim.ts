@@ -3,7 +3,7 @@
  * leader, and must record the outcome with `WHERE claim = ?`.
  */
 import { randomUUID } from 'node:crypto';
-import type { Row, Statement } from '../store/store-port.js';
+import type { Row, Statement } from './store-port.js';
 
 /** Work that must never happen twice, such as an SMS. The table has the columns `claim`, `state` and `problem`. */
 export interface AtMostOnce {
