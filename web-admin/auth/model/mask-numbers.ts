@@ -1,4 +1,4 @@
-/** Decides who sees phone numbers in full, and masks them for everyone else. Pure. */
+/** Masks the phone numbers of calls, and decides who may reveal them. Pure. */
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Role } from '#firmware-config/schema/roles.js';
