@@ -21,9 +21,6 @@ interface Options {
   readonly reload?: () => unknown;
 }
 
-/** Long enough for a user who is on a call. */
-const ERROR_SECONDS = 8;
-
 function useSending(fail: (error: ApiError) => void, { reload }: Options): Action {
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
@@ -41,13 +38,16 @@ function useSending(fail: (error: ApiError) => void, { reload }: Options): Actio
   return { isBusy, send };
 }
 
-/** Shows an error as a toast, for buttons that have no room for a notice. */
-export function useAction(options: Options = {}): Action {
+/**
+ * Shows an error as a toast, for buttons that have no room for a notice.
+ * @param options.errorSeconds How long the toast stays. A user who is on a call needs more than the default.
+ */
+export function useAction(options: Options & { readonly errorSeconds?: number } = {}): Action {
   const { t, language } = useI18n();
   const { message } = App.useApp();
   return useSending((error) => {
     const fixes = (error.body.fields ?? []).map(({ fix }) => fixText(language, fix));
-    void message.error([errorText(t, error), ...fixes].join(' '), ERROR_SECONDS);
+    void message.error([errorText(t, error), ...fixes].join(' '), options.errorSeconds);
   }, options);
 }
 

@@ -24,7 +24,7 @@ type OwnCall = Pick<SnapshotCall, 'callId' | 'conference'>;
 function Guests({ callId, conference }: OwnCall): ReactNode {
   const translator = useTranslator();
   const { t, seat } = translator;
-  const { send } = useAction();
+  const { send } = useAction({ errorSeconds: 8 });
   if (conference === undefined) return null;
   const { guests, failure, isMixerDown } = conference;
   const nameOf = ({ isOnCall, party }: SnapshotGuest): string => {
@@ -80,7 +80,7 @@ interface AddDialogProps {
 
 function AddDialog({ callId, isRecorded, onClose }: AddDialogProps): ReactNode {
   const t = useTexts();
-  const { isBusy, send } = useAction();
+  const { isBusy, send } = useAction({ errorSeconds: 8 });
   const add = (to: PhoneDestination | undefined): void => {
     if (to === undefined || !('number' in to)) return;
     send(async () => {
@@ -116,7 +116,7 @@ function AddDialog({ callId, isRecorded, onClose }: AddDialogProps): ReactNode {
 export function ConferenceControls(): ReactNode {
   const t = useTexts();
   const { directory } = useSite();
-  const { isBusy, send } = useAction();
+  const { isBusy, send } = useAction({ errorSeconds: 8 });
   const [addingTo, setAddingTo] = useState<string>();
   const call = useSeatPart((seat, { calls }) => {
     const consultations = calls.map(({ consultationCallId }) => consultationCallId);

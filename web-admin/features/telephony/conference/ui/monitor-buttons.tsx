@@ -90,7 +90,7 @@ interface MonitorButtonsProps {
 export function MonitorButtons({ call, seatId }: MonitorButtonsProps): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
-  const { isBusy, send } = useAction();
+  const { isBusy, send } = useAction({ errorSeconds: 8 });
   const [asked, setAsked] = useState<MonitorMode>();
   const ownSeatId = useLivePart(
     ({ snapshot }) => snapshot && findOwnSeat(directory, snapshot, account.name)?.seatId,

@@ -24,7 +24,7 @@ import { useDevices, useDeviceStatus, useShowAnswers, type Phone } from './use-d
 function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => void }): ReactNode {
   const t = useTexts();
   const showAnswers = useShowAnswers();
-  const { send } = useAction();
+  const { send } = useAction({ errorSeconds: 8 });
   const [running, setRunning] = useState<string>();
   const [credentials, setCredentials] = useState<Credentials>();
   const input = { params: { id: phone.id } };

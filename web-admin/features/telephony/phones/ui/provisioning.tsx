@@ -30,7 +30,7 @@ interface ProvisioningProps {
 function Waiting({ phones, query, addPhone }: ProvisioningProps): ReactNode {
   const { t, dateTime } = useTranslator();
   const { message } = App.useApp();
-  const { send } = useAction();
+  const { send } = useAction({ errorSeconds: 8 });
   const phoneOf = ({ mac }: DeviceRequest): Phone | undefined => phones.find((phone) => phone.mac === mac);
   const approve = (id: string, address: string): void => {
     send(

@@ -90,7 +90,7 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
 /** Edits the trunk, or adds one if `trunkId` is absent. */
 function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
   const t = useTexts();
-  const { send } = useAction();
+  const { send } = useAction({ errorSeconds: 8 });
   const [form, setForm] = useState<{ readonly trunk?: Parameters<typeof TrunkForm>[0]['trunk'] }>();
   const edit = (): void => {
     send(
@@ -131,7 +131,7 @@ function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
 function TestButton({ id }: { readonly id: string }): ReactNode {
   const t = useTexts();
   const showAnswers = useShowAnswers();
-  const { isBusy, send } = useAction();
+  const { isBusy, send } = useAction({ errorSeconds: 8 });
   const test = (): void => send(() => callApi('POST /api/trunks/:id/test', { params: { id } }), showAnswers);
   return (
     <SmallButton loading={isBusy} onClick={test}>
