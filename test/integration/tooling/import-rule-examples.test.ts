@@ -636,10 +636,10 @@ spec('import rules', { deadlineMs: 60_000 }, (it, before) => {
   let folder = '';
   let options: ICruiseOptions = {};
 
-  const seenWith = async ({ from, to, how }: Omit<Violation, 'rule'>): Promise<string[]> => {
+  const seenWith = async ({ from, to, how }: Omit<Violation, 'rule'>, used = options): Promise<string[]> => {
     write(join(folder, from), `${importLine(from, to, how).replace('{ a }', '{ a as b }')}${codeOf(from)}`);
     try {
-      return await violationsIn(folder, options, [from]);
+      return await violationsIn(folder, used, [from]);
     } finally {
       if (from in TREE) write(join(folder, from), codeOf(from));
       else rmSync(join(folder, from));
@@ -662,7 +662,9 @@ spec('import rules', { deadlineMs: 60_000 }, (it, before) => {
   for (const violation of VIOLATIONS) {
     const { rule, from, to, how } = violation;
     it(`${rule} catches ${from} -> ${to}${how === undefined ? '' : ` (${how})`}`, async () => {
-      const seen = await seenWith(violation);
+      // Each run validates the patterns of all its rules, which is slow.
+      const forbidden = options.ruleSet?.forbidden?.filter(({ name }) => name === rule) ?? [];
+      const seen = await seenWith(violation, { ...options, ruleSet: { ...options.ruleSet, forbidden } });
       const names = seen.map((text) => text.split(':')[0] ?? '');
       assert.ok(names.includes(rule), `seen: ${seen.join('; ') || 'nothing'}`);
     });
