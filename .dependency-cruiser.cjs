@@ -56,7 +56,7 @@ const CALL_CONTROL_FOLDERS = [
 ];
 const BUSINESS = '^appliance/business/';
 /** The folders of the business process, lowest first. A folder reaches a later one only through a port. */
-const BUSINESS_FOLDERS = ['base', 'patients', 'channels', 'workforce', 'governance'];
+const BUSINESS_FOLDERS = ['base', 'telephony', 'patients', 'channels', 'workforce', 'governance'];
 /** The folders of the shared layers, lowest first. A folder may import only the folders listed before it. */
 const LAYER_FOLDERS = {
   'firmware-config': [

@@ -96,7 +96,7 @@ export function ruleOf({ rules }: Qualifications, { id, isEmergency = false }: Q
 }
 
 /** Returns why a licence is not valid, or undefined if it is. */
-export function findLicenceGap(
+function findLicenceGap(
   { state, expiresWallMs, verifiedWallMs }: LicenceFacts,
   { recheckDays, isRecheckEnforced }: QualificationPolicy,
   nowWallMs: number,

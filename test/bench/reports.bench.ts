@@ -2,6 +2,8 @@
  * Measures reports and exports through the API of a lab site with a year of contacts. Reports read only the local replica,
  * so the site has a single node, which is also quicker to fill.
  */
+import { planDay, planSegments } from '#appliance/business/workforce/reports/index.js';
+import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { seededRng } from '#cluster/base/rng.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
@@ -10,11 +12,9 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
-import type { Report } from '#web-admin/features/workforce/reports/api.js';
 import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
 import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
-import { columnOf, SEGMENT_FIELDS } from '#web-admin/features/workforce/reports/model/segment.js';
-import { planDay, planSegments } from '#web-admin/features/workforce/reports/plan-roll-up.js';
+import { columnOf, SEGMENT_FIELDS } from '#appliance/business/workforce/reports/model/segment.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
 import {
   clock,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { parse } from 'csv-parse/sync';
-import type { Report } from '#web-admin/features/workforce/reports/api.js';
+import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { PYTHON_PACKAGES } from '#test/support/interop/tools.js';
 import { projectRoot } from '#test/support/project-files.js';

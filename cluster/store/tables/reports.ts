@@ -93,7 +93,7 @@ export const REPORTS_TABLES = defineTables({
   changes INTEGER NOT NULL DEFAULT 1,
   rolled_up INTEGER NOT NULL DEFAULT 0)`,
       'CREATE INDEX report_periods_pending ON report_periods (start_wall_ms) WHERE changes > rolled_up',
-      // web-admin/features/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
+      // appliance/business/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
       `CREATE TABLE report_segments (
   wall_ms INTEGER NOT NULL,
   contact_id TEXT NOT NULL,

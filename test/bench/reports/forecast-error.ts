@@ -2,8 +2,8 @@
 import { seededRng } from '#cluster/base/rng.js';
 import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
 import { listDays } from '#cluster/base/calendar.js';
-import { backtest, HISTORY_DAYS } from '#web-admin/features/workforce/staffing/model/forecast.js';
-import { DAY_SLOTS, range } from '#web-admin/features/workforce/staffing/model/week.js';
+import { backtest, HISTORY_DAYS } from '#appliance/business/workforce/staffing/model/forecast.js';
+import { DAY_SLOTS, range } from '#appliance/business/workforce/staffing/model/week.js';
 import { DEMO_DIRECTORY } from '#test/support/staffing/staffing-site.js';
 
 const SLOT_MS = 1_800_000;

@@ -26,7 +26,7 @@ import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
 import { OidcSignIn } from '#web-admin/auth/oidc-sign-in.js';
 import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
 import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
-import { askRegistry } from '#web-admin/features/workforce/qualifications/registry.js';
+import { askRegistry } from '#appliance/business/workforce/qualifications/registry.js';
 import { downloadPack } from '#web-admin/features/governance/risk/packs.js';
 import {
   createContext,
@@ -125,7 +125,7 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     alert('wecom'),
     alert('dingtalk'),
   ],
-  'web-admin/features/workforce/qualifications/registry.ts': ({ connector, url }) =>
+  'appliance/business/workforce/qualifications/registry.ts': ({ connector, url }) =>
     askRegistry(
       connector,
       { url, authorization: '', caCertificate: '' },

@@ -186,7 +186,7 @@ interface Violation {
 const ORDER_RULE = 'call-control-order-';
 
 const VIOLATIONS: readonly Violation[] = [
-  ...['base', 'patients', 'channels', 'workforce', 'governance'].map((folder) => ({
+  ...['base', 'telephony', 'patients', 'channels', 'workforce', 'governance'].map((folder) => ({
     rule: `business-order-${folder}`,
     from: `appliance/business/${folder}/service.ts`,
     to: 'appliance/business/features.ts',

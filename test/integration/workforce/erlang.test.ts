@@ -3,7 +3,7 @@
  * wrap-up, ring time or abandonment. The seeds are fixed, because a failure must not be sampling error.
  */
 import { seededRng } from '#cluster/base/rng.js';
-import { predict } from '#web-admin/features/workforce/staffing/model/erlang.js';
+import { predict } from '#appliance/business/workforce/staffing/model/erlang.js';
 import { assert, spec } from '#test/support/spec.js';
 import { drawExponential, SurgeModel } from '#test/support/surge-model.js';
 

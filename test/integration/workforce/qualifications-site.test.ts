@@ -1,8 +1,8 @@
 /** An agent's licence expires on a lab site. The calls arrive at node A, and the supervisor uses node B. */
+import type { Notice } from '#appliance/business/workforce/qualifications/schemas.js';
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import type { Notice } from '#web-admin/features/workforce/qualifications/api.js';
 import { sampleCertificate } from '#web-admin/features/workforce/qualifications/demo-qualifications.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';

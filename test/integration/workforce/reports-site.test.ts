@@ -2,10 +2,10 @@
  * Plays a five-minute script of real calls in a lab site and compares the report with it. The expected counts are written
  * out by hand. The expected durations are timed at the phones, and never read from Wardline.
  */
+import type { Contact, Report } from '#appliance/business/workforce/reports/schemas.js';
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Contact, Report } from '#web-admin/features/workforce/reports/api.js';
-import { METRICS, type Metric } from '#web-admin/features/workforce/reports/model/metrics.js';
+import { METRICS, type Metric } from '#appliance/business/workforce/reports/model/metrics.js';
 import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

@@ -3,14 +3,13 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';
 import { parse } from 'csv-parse/sync';
+import { readReport, RollUp } from '#appliance/business/workforce/reports/index.js';
+import type { Contact, Report, Schedule } from '#appliance/business/workforce/reports/schemas.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import type { Contact, Report, Schedule } from '#web-admin/features/workforce/reports/api.js';
-import { COUNT_NAMES } from '#web-admin/features/workforce/reports/model/measures.js';
-import { METRIC_NAMES, METRICS } from '#web-admin/features/workforce/reports/model/metrics.js';
-import { readReport } from '#web-admin/features/workforce/reports/read-report.js';
-import { RollUp } from '#web-admin/features/workforce/reports/roll-up.js';
+import { COUNT_NAMES } from '#appliance/business/workforce/reports/model/measures.js';
+import { METRIC_NAMES, METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
 import { planStep } from '#test/support/panel/supervision-site.js';
 import {
   addMailServer,
@@ -53,15 +52,14 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
   let b: TicketPanel;
   let manager: User;
 
-  const partsIn = (zone: string, on = store) =>
-    ({
-      store: new Store(on, a.clock),
-      clock: a.clock,
-      live: a.live,
-      settings: { zone },
-    }) as unknown as Parameters<typeof readReport>[0];
+  const contextIn = (timeZone: string, on = store) => ({
+    store: new Store(on, a.clock),
+    clock: a.clock,
+    timeZone,
+    directory: () => a.live.directory,
+  });
   async function rollUp(zone = 'Asia/Shanghai', on = store): Promise<void> {
-    const worker = new RollUp(partsIn(zone, on));
+    const worker = new RollUp(contextIn(zone, on));
     while (await worker.step());
   }
   async function write(...statements: readonly Statement[]): Promise<void> {
@@ -167,7 +165,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
         await store.execute(...args);
       },
     };
-    await new RollUp(partsIn('Asia/Shanghai', slow)).step();
+    await new RollUp(contextIn('Asia/Shanghai', slow)).step();
     assert.is((await reportOf('2026-04-01')).totals.offered, 1);
     await b.runTask('report-roll-up');
     assert.is((await reportOf('2026-04-01')).totals.offered, 2);
@@ -277,7 +275,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     const hoursIn = async (zone: string): Promise<string[]> => {
       await rollUp(zone, own);
       const { heatMap } = await readReport(
-        partsIn(zone, own),
+        contextIn(zone, own),
         { first: '2026-10-24', last: '2026-10-26' },
         { kind: 'all' },
       );

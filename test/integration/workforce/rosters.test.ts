@@ -1,14 +1,14 @@
 /** Tests the API of forecasts, rosters and suggestions with two in-memory panels on a real rqlited. */
-import { FakeClock } from '#cluster/base/clock.js';
-import { sum } from '#cluster/base/lists.js';
-import type { StorePort } from '#cluster/store/store-port.js';
 import type {
   AdherenceView,
   ForecastView,
   OwnShiftsView,
   RosterView,
   SuggestionsView,
-} from '#web-admin/features/workforce/staffing/api.js';
+} from '#appliance/business/workforce/staffing/schemas.js';
+import { FakeClock } from '#cluster/base/clock.js';
+import { sum } from '#cluster/base/lists.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Contact, Report } from '#web-admin/features/workforce/reports/api.js';
+import type { Contact, Report } from '#appliance/business/workforce/reports/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { clock } from '#test/support/box/test-box.js';

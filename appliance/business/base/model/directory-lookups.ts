@@ -1,5 +1,5 @@
 /** Looks up agents, departments and numbers in the site directory. Pure. */
-import { badField } from '#cluster/base/request-errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { commonDigits } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import type { CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
@@ -7,6 +7,7 @@ import type { Directory } from '../directory.js';
 import { isInScope, type CallerScope } from './roles.js';
 
 type Agent = Directory['agents'][number];
+type Department = Directory['departments'][number];
 
 /**
  * Finds the agent linked to an account.
@@ -16,6 +17,21 @@ type Agent = Directory['agents'][number];
 export function findAgent({ agents }: Directory, account: string): Agent | undefined {
   // The telephony configuration stores the name as it was typed.
   return agents.find((one) => one.account?.toLowerCase() === account);
+}
+
+/** @throws PANEL_NOT_FOUND if the account is not linked to an agent. */
+export function getOwnAgent(directory: Directory, account: string): Agent {
+  const agent = findAgent(directory, account);
+  if (agent === undefined)
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
+  return agent;
+}
+
+/** @throws PANEL_NOT_FOUND, also for a department that the account may not see. */
+export function getDepartment({ departments }: Directory, id: string, isVisible = true): Department {
+  const department = departments.find((one) => one.id === id);
+  if (department === undefined || !isVisible) throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id });
+  return department;
 }
 
 /**

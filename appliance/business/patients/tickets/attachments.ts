@@ -19,7 +19,7 @@ import {
 import { planEvent, type TicketRow } from './ticket-store.js';
 
 /** Keeps the encrypted files on all nodes, named by their SHA-256. */
-interface Files {
+export interface Files {
   distribute(content: Buffer): Promise<void>;
   find(sha256: string): Promise<Buffer | undefined>;
 }

@@ -1,4 +1,4 @@
-/** API contract for today's queue metrics. model/queue-metrics.ts defines them. */
+/** API contract for today's queue metrics. */
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, strict, text, type Frozen } from '#appliance/business/base/schemas.js';

@@ -1,16 +1,15 @@
 /** Routes for today's queue metrics and the service level targets. */
-import { requestErrors } from '#cluster/base/request-errors.js';
-import { DepartmentSetting } from '#cluster/store/department-settings.js';
+import { getDepartment } from '#appliance/business/base/model/directory-lookups.js';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
+import { saveServiceTarget } from '#appliance/business/telephony/queue-metrics/index.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { supervises } from '#appliance/business/base/model/supervised.js';
-import { sumCounts, type ServiceTarget } from './model/queue-metrics.js';
+import { sumCounts } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.js';
 import { Today } from './today.js';
 
 export function addQueueMetricsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { store, live, identity } = parts;
-  const targets = new DepartmentSetting<ServiceTarget>(store, 'serviceTarget');
-  const today = new Today(parts, targets);
+  const today = new Today(parts);
   routes.add('GET /api/queue-metrics/today', async ({ query, session: { account } }) => {
     const { fromWallMs, asOfWallMs, departments, answeredBy } = await today.get();
     const scope = callerScopeOf(account);
@@ -30,12 +29,10 @@ export function addQueueMetricsRoutes(routes: RouteRegistry, parts: RouteParts):
     };
   });
   routes.add('POST /api/queue-metrics/targets/:department', async ({ params, body, session }) => {
-    const { department } = params;
-    if (!live.directory.departments.some(({ id }) => id === department))
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'department', id: department });
+    const department = getDepartment(live.directory, params.department).id;
     const { revision, percent, seconds } = body;
     try {
-      await targets.save(department, { revision, value: { percent, seconds } });
+      await saveServiceTarget(store, department, { revision, value: { percent, seconds } });
     } finally {
       // After a conflict too, so that the user sees the other change.
       today.invalidate();

@@ -2,20 +2,17 @@
  * Today's queue counts. They are computed on request and shared by all viewers of this node, so a node that has no viewers
  * does no work.
  */
+import { loadServiceTargets, readVisits } from '#appliance/business/telephony/queue-metrics/index.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
-import type { DepartmentSetting } from '#cluster/store/department-settings.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { DepartmentToday } from './api.js';
 import {
   countVisit,
-  DEFAULT_TARGETS,
   INTERVAL_MS,
   sumCounts,
   type QueueCounts,
-  type ServiceTarget,
-} from './model/queue-metrics.js';
-import type { QueueVisit } from './model/queue-visits.js';
-import { readVisits } from './read-visits.js';
+} from '#appliance/business/telephony/queue-metrics/model/queue-metrics.js';
+import type { QueueVisit } from '#appliance/business/telephony/queue-metrics/model/queue-visits.js';
 
 const CACHE_MS = 10_000;
 /** Most refreshes read only the calls that began this recently. */
@@ -33,14 +30,12 @@ export interface Day {
 
 export class Today {
   readonly #parts: RouteParts;
-  readonly #targets: DepartmentSetting<ServiceTarget>;
   #visits = new Map<string, readonly QueueVisit[]>();
   #wholeDayAtMs = -Infinity;
   #cached: { readonly day: Promise<Day>; readonly atMs: number } | undefined;
 
-  constructor(parts: RouteParts, targets: DepartmentSetting<ServiceTarget>) {
+  constructor(parts: RouteParts) {
     this.#parts = parts;
-    this.#targets = targets;
   }
 
   /** @throws The store's errors. A failure is cached too, so that viewers do not add to an overload. */
@@ -68,16 +63,15 @@ export class Today {
   }
 
   async #compute(): Promise<Day> {
-    const { clock, settings, live } = this.#parts;
+    const { store, clock, settings, live } = this.#parts;
     const asOfWallMs = Math.floor(clock.wallMs());
     const { from } = periodOf(lastDays(1, asOfWallMs, settings.zone), settings.zone);
-    const [targets] = await Promise.all([this.#targets.readAll(), this.#refreshVisits(from, asOfWallMs)]);
+    const [targetOf] = await Promise.all([loadServiceTargets(store), this.#refreshVisits(from, asOfWallMs)]);
     const visits = [...this.#visits.values()].flat().filter(({ queuedWallMs }) => queuedWallMs >= from);
     const intervalOf = (wallMs: number): number =>
       Math.floor((Math.min(wallMs, asOfWallMs) - from) / INTERVAL_MS);
     const departments = live.directory.departments.map(({ id, isEmergency }) => {
-      const fallback = DEFAULT_TARGETS[isEmergency === true ? 'emergency' : 'regular'];
-      const { revision = 0, value: target = fallback } = targets.get(id) ?? {};
+      const { revision, value: target } = targetOf(id, isEmergency);
       const groups = Array.from({ length: intervalOf(asOfWallMs) + 1 }, (): QueueCounts[] => []);
       for (const visit of visits)
         if (visit.departmentId === id)

@@ -2,15 +2,21 @@
  * The invented licences and courses of the demo hospital. Every agent qualifies for their queues, except that the licence
  * of agent 1010 has expired. None of the samples raises an alarm on the first day.
  */
+import type { DataContext } from '#appliance/business/base/context.js';
+import {
+  planAttempt,
+  planCourse,
+  planSetting,
+  prepareLicence,
+  type QualificationContext,
+} from '#appliance/business/workforce/qualifications/index.js';
+import type { CourseInput } from '#appliance/business/workforce/qualifications/schemas.js';
 import { dayOf, endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { NO_QUALIFICATIONS, type QueueRule } from '#cluster/qualifications/eligibility.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { NOTICE_DAYS, type LicenceScope } from '#firmware-config/schema/qualifications.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { planAttempt, planCourse, type CourseInput } from './course-routes.js';
-import { planSetting, prepareLicence } from './qualification-store.js';
 
 /** A licence without `verifiedDaysAgo` awaits verification. */
 type Sample = readonly [agentId: string, scope: LicenceScope, daysLeft: number, verifiedDaysAgo?: number];
@@ -106,12 +112,16 @@ export function sampleCertificate(lines: readonly string[]): Buffer {
   );
 }
 
-async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonly Statement[]> {
+async function prepareSample(
+  context: DataContext,
+  files: QualificationContext['files'],
+  sample: Sample,
+): Promise<readonly Statement[]> {
   const [agentId, scope, daysLeft, verifiedDaysAgo] = sample;
-  const { zone } = parts.settings;
-  const expiresOn = dayOf(nowOf(parts.clock) + daysLeft * DAY_MS, zone);
+  const zone = context.timeZone;
+  const expiresOn = dayOf(nowOf(context.clock) + daysLeft * DAY_MS, zone);
   const [licenceId, number] = [`demo-${agentId}`, `DEMO2021${agentId}`];
-  const add = await prepareLicence(parts, {
+  const add = await prepareLicence(context, files, {
     licenceId,
     agentId,
     scope,
@@ -129,39 +139,46 @@ async function prepareSample(parts: RouteParts, sample: Sample): Promise<readonl
   });
   if (verifiedDaysAgo === undefined) return add;
   const noticeDays = NOTICE_DAYS.find((days) => daysLeft <= days) ?? null;
-  return [...add, [VERIFY, nowOf(parts.clock) - verifiedDaysAgo * DAY_MS, licenceId, noticeDays]];
+  return [...add, [VERIFY, nowOf(context.clock) - verifiedDaysAgo * DAY_MS, licenceId, noticeDays]];
 }
 
 /** Adds the samples once, in one transaction, which also ends the transition period. */
-export async function addDemoQualifications(parts: RouteParts): Promise<void> {
+export async function addDemoQualifications(
+  context: DataContext,
+  files: QualificationContext['files'],
+): Promise<void> {
   if (
-    (await parts.store.readLatest(['SELECT 1 AS found FROM courses UNION SELECT 1 FROM licences'])).length > 0
+    (await context.store.readLatest(['SELECT 1 AS found FROM courses UNION SELECT 1 FROM licences'])).length >
+    0
   )
     return;
-  const nowWallMs = nowOf(parts.clock);
-  const licences = await Promise.all(LICENCES.map((sample) => prepareSample(parts, sample)));
+  const nowWallMs = nowOf(context.clock);
+  const licences = await Promise.all(LICENCES.map((sample) => prepareSample(context, files, sample)));
   const courses = Object.entries(COURSES).map(([courseId, course]) =>
     planCourse(courseId, { ...course, isArchived: false, revision: 0 }, nowWallMs),
   );
   const attempts = Object.entries(COMPLETIONS).flatMap(([courseId, agentIds]) =>
     agentIds.map((agentId, index) =>
-      planAttempt(parts, {
-        attemptId: `${courseId}-${agentId}`,
-        agentId,
-        courseId,
-        wallMs: nowWallMs - (20 + 17 * index) * DAY_MS,
-        percent: COURSES[courseId]?.questions.length === 0 ? null : 100,
-        isPassed: true,
-        recordedBy: 'demo-supervisor',
-      }),
+      planAttempt(
+        {
+          attemptId: `${courseId}-${agentId}`,
+          agentId,
+          courseId,
+          wallMs: nowWallMs - (20 + 17 * index) * DAY_MS,
+          percent: COURSES[courseId]?.questions.length === 0 ? null : 100,
+          isPassed: true,
+          recordedBy: 'demo-supervisor',
+        },
+        nowWallMs,
+      ),
     ),
   );
   const policy = { ...NO_QUALIFICATIONS.policy, transitionEndsWallMs: nowWallMs - 30 * DAY_MS };
-  await parts.store.write([
+  await context.store.write([
     ...licences.flat(),
     ...courses,
     ...attempts,
-    ...RULES.map((rule) => planSetting(parts, `queue:${rule.departmentId}`, JSON.stringify(rule))),
-    planSetting(parts, 'policy', JSON.stringify(policy)),
+    ...RULES.map((rule) => planSetting(context, `queue:${rule.departmentId}`, JSON.stringify(rule))),
+    planSetting(context, 'policy', JSON.stringify(policy)),
   ]);
 }

@@ -1,7 +1,7 @@
+import { retireQualifications } from '#appliance/business/workforce/qualifications/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { QUALIFICATIONS_API } from './api.js';
 import { messages } from './messages.js';
-import { retireQualifications } from './qualification-store.js';
 import { addQualificationRoutes } from './routes.js';
 
 export const qualifications: Feature = {
@@ -9,5 +9,5 @@ export const qualifications: Feature = {
   setUp: addQualificationRoutes,
   messages,
   errorStatus: { QUALIFICATION_SECOND_PERSON: 403, QUIZ_ATTEMPTS_USED: 429 },
-  onAgentRemoved: retireQualifications,
+  onAgentRemoved: ({ context }, agentId) => retireQualifications(context, agentId),
 };

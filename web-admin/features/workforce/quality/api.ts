@@ -1,9 +1,17 @@
 /** API contract for quality reviews. The recordings feature grants access to the calls and plays them. */
-import Type, { type Static } from 'typebox';
-import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import Type from 'typebox';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  AgentScores,
+  FormView,
+  ReviewInput,
+  ReviewSummary,
+  ReviewView,
+  summaryFields,
+} from '#appliance/business/workforce/quality/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
-import { RATINGS, REVIEW_READERS } from './model/review-form.js';
+import { REVIEW_READERS } from '#appliance/business/workforce/quality/model/review-form.js';
 
 const wallMs = Type.Integer({
   minimum: 0,
@@ -12,70 +20,8 @@ const wallMs = Type.Integer({
 });
 const department = text(64, 'Enter a department ID.');
 const agent = text(16, 'Enter an agent number.');
-const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
-const percent = Type.Integer({
-  minimum: 1,
-  maximum: 100,
-  description: 'Enter a whole number from 1 to 100.',
-});
-const name = text(64, 'Enter a name of at most 64 characters.');
 const callParams = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
 const departmentParams = Type.Object({ department }, strict);
-
-const formFields = {
-  passMark: percent,
-  criteria: Type.Array(
-    Type.Object(
-      {
-        names: Type.Object({ zh: name, en: name }, strict),
-        weight: percent,
-        isCritical: flag,
-      },
-      strict,
-    ),
-    { minItems: 1, maxItems: 30, description: 'List 1 to 30 criteria.' },
-  ),
-};
-const FormView = Type.Object({ ...formFields, revision }, strict);
-
-const ratings = Type.Array(Type.Enum(RATINGS, { description: 'Use met, partly, missed or notApplicable.' }), {
-  maxItems: 30,
-  description: 'Rate every criterion; at least one must apply.',
-});
-
-const summaryFields = {
-  callId: Type.String(),
-  callWallMs: Type.Number(),
-  talkedMs: Type.Number(),
-  agentId: Type.String(),
-  departmentId: Type.String(),
-  reviewer: Type.String({ description: 'Display name.' }),
-  score: nullable(Type.Integer({ description: '0 to 100; null until the call has been scored.' })),
-  passMark: Type.Integer(),
-};
-const ReviewSummary = Type.Object(summaryFields);
-export type ReviewSummary = Frozen<Static<typeof ReviewSummary>>;
-
-const ReviewView = Type.Object({
-  ...summaryFields,
-  revision,
-  criteria: formFields.criteria,
-  ratings,
-  comment: Type.String(),
-  mayScore: Type.Boolean(),
-});
-export type ReviewView = Frozen<Static<typeof ReviewView>>;
-
-const AgentScores = Type.Object({
-  agentId: Type.String(),
-  reviews: Type.Integer(),
-  passed: Type.Integer(),
-  average: Type.Number(),
-  weeks: Type.Array(Type.Object({ fromWallMs: Type.Number(), average: Type.Number() }), {
-    description: 'Average for each seven days from the start of the period, where there are reviews.',
-  }),
-});
-export type AgentScores = Frozen<Static<typeof AgentScores>>;
 
 export const QUALITY_API = {
   'GET /api/quality/forms/:department': {
@@ -136,10 +82,7 @@ export const QUALITY_API = {
     summary: 'Score a sampled call, which needs a grant for its recording, or correct the score',
     access: SUPERVISOR_ROLES,
     params: callParams,
-    body: Type.Object(
-      { ratings, comment: text(2000, 'Enter a comment of at most 2000 characters.', 0), revision },
-      strict,
-    ),
+    body: ReviewInput,
     response: Done,
   },
   'DELETE /api/quality/reviews/:callId': {

@@ -1,8 +1,12 @@
 /** Invented reviews for the demo hospital, so that its scores and trends have content. Their calls do not exist. */
+import { planChange, planSample } from '#appliance/business/workforce/quality/index.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { DEFAULT_FORM, scoreOf, type Rating } from './model/review-form.js';
-import { planChange, planSample } from './review-store.js';
+import {
+  DEFAULT_FORM,
+  scoreOf,
+  type Rating,
+} from '#appliance/business/workforce/quality/model/review-form.js';
 
 const AGENTS_MAX = 6;
 const REVIEWS_PER_AGENT = 12;
@@ -17,17 +21,17 @@ export async function addDemoReviews({ store, live, dataKey, clock }: RouteParts
   const statements = live.directory.agents.slice(0, AGENTS_MAX).flatMap(({ id, departments }, index) =>
     Array.from({ length: REVIEWS_PER_AGENT }, (_, age) => {
       const call = {
-        call_id: `demo-${id}-${String(age)}`,
-        call_wall_ms: nowWallMs - age * SPACING_MS - (index + 1) * 2_345_000,
-        talked_ms: rng.integer(45_000, 245_000),
-        agent: id,
-        department: departments.at(-1) ?? 'reception',
+        callId: `demo-${id}-${String(age)}`,
+        callWallMs: nowWallMs - age * SPACING_MS - (index + 1) * 2_345_000,
+        talkedMs: rng.integer(45_000, 245_000),
+        agentId: id,
+        departmentId: departments.at(-1) ?? 'reception',
       };
       const ratings = DEFAULT_FORM.criteria.map((): Rating =>
         rng.fraction() < 0.1 + age / 30 ? 'partly' : 'met',
       );
       const scored = {
-        call_id: call.call_id,
+        callId: call.callId,
         revision: 0,
         state: 'scored',
         ratings: JSON.stringify(ratings),

@@ -1,12 +1,11 @@
 /** Gives the demo hospital a history, so that its reports and forecasts have content. Its contacts have no CDRs. */
+import { planDay, planSegments, readQueueRules } from '#appliance/business/workforce/reports/index.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { ensureDemoSurveys } from '../../channels/surveys/demo-surveys.js';
 import { DemoDay } from './model/demo-day.js';
 import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
-import { planDay, planSegments } from './plan-roll-up.js';
-import { readQueueRules } from './roll-up.js';
 
 const DAYS = 90;
 /** Each transaction blocks the other writes for about a tenth of a second. */
@@ -34,7 +33,7 @@ async function addMissingDays(parts: RouteParts): Promise<void> {
     present.every((row) => row['day'] !== day),
   );
   await ensureDemoSurveys(parts);
-  const rules = await readQueueRules(parts);
+  const rules = await readQueueRules(store, live.directory);
   const plan = (day: string): readonly Statement[] => {
     const { from, to } = periodOf([day, day], zone);
     const demo = new DemoDay(day, from, agents, rules, seededRng(day));

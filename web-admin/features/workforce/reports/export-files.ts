@@ -1,16 +1,22 @@
 /** Produces the files of a report and of its contacts. */
 import { buffer } from 'node:stream/consumers';
+import type { DataContext } from '#appliance/business/base/context.js';
+import type { Actor } from '#appliance/business/base/model/actor.js';
+import { readContacts } from '#appliance/business/workforce/reports/index.js';
+import type {
+  Contact,
+  Drill,
+  Filter,
+  Format,
+  Report,
+} from '#appliance/business/workforce/reports/schemas.js';
 import { openSheet, type Pages } from '#cluster/tabular/sheet.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { Contact, Drill, Filter, Format, Report } from './api.js';
 import { contactColumns, reportSheets } from './model/sheets.js';
 import { Words } from './model/words.js';
-import { readContacts } from './read-contacts.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { writePdf } from './write-pdf.js';
 import { writeXlsx } from '#cluster/tabular/write-xlsx.js';
-
-type Parts = Pick<RouteParts, 'store' | 'dataKey' | 'settings' | 'live' | 'clock'>;
 
 export const MEDIA_TYPES: Readonly<Record<Format, string>> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
@@ -23,10 +29,7 @@ const PAGE_ROWS = 500;
 /** A worksheet holds 1,048,576 rows. */
 const ROWS_MAX = 1_000_000;
 
-export function wordsOf(
-  { live, messages }: Pick<RouteParts, 'live' | 'messages'>,
-  language: 'zh' | 'en',
-): Words {
+export function wordsOf({ live, messages }: RouteParts, language: 'zh' | 'en'): Words {
   const texts = messages[language];
   return new Words(
     (key, params) =>
@@ -44,13 +47,13 @@ export function fileNameOf(content: 'report' | 'contacts', { first, last }: Filt
 
 /** @throws REPORT_FONT_MISSING */
 export function exportReport(
-  { settings, clock }: Parts,
+  { timeZone, clock }: DataContext,
   report: Report,
   format: Format,
   words: Words,
 ): Promise<Buffer> {
-  if (format === 'pdf') return writePdf(report, words, settings.zone, clock.wallMs());
-  return buffer(WRITERS[format](reportSheets(report, words, settings.zone)));
+  if (format === 'pdf') return writePdf(report, words, timeZone, clock.wallMs());
+  return buffer(WRITERS[format](reportSheets(report, words, timeZone)));
 }
 
 /**
@@ -58,22 +61,22 @@ export function exportReport(
  * @throws The store's errors, if the first page cannot be read. A later failure ends the stream with that error.
  */
 export async function exportContacts(
-  parts: Parts,
+  context: DataContext,
   drill: Drill,
-  account: Parameters<typeof readContacts>[2],
+  account: Actor,
   format: keyof typeof WRITERS,
   words: Words,
 ): Promise<AsyncIterable<Uint8Array>> {
   async function* readPages(): Pages<Contact> {
     let cursor: string | undefined;
     for (let count = 0; count < ROWS_MAX; count += PAGE_ROWS) {
-      const page = await readContacts(parts, drill, account, { cursor, limit: PAGE_ROWS });
+      const page = await readContacts(context, drill, account, { cursor, limit: PAGE_ROWS });
       yield page.contacts;
       if (page.cursor === null) return;
       cursor = page.cursor;
     }
     yield words.t('reports.exportCut');
   }
-  const columns = contactColumns(words, parts.settings.zone);
+  const columns = contactColumns(words, context.timeZone);
   return WRITERS[format]([await openSheet(words.t('reports.contacts'), columns, readPages())]);
 }

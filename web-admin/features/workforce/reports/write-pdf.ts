@@ -1,10 +1,10 @@
 /** Lays out a report as a PDF with charts and the definition of each metric. */
 import { buffer } from 'node:stream/consumers';
+import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import type { Cell, Sheet } from '#cluster/tabular/sheet.js';
-import type { Report } from './api.js';
-import { METRICS } from './model/metrics.js';
+import { METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
 import { breakdownSheet, DISTRIBUTIONS, metricsSheet, sharesOf, trunksSheet } from './model/sheets.js';
 import { WEEKDAYS, type Words } from './model/words.js';
 

@@ -1,13 +1,22 @@
 /** Gives the demo hospital published rosters for the previous, the current and the next week. */
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import {
+  proposeShifts,
+  readAgentStates,
+  readRosterWeek,
+  saveRosters,
+  type Forecasts,
+  type Member,
+  type StaffingContext,
+} from '#appliance/business/workforce/staffing/index.js';
 import { addDays, periodOf } from '#cluster/base/calendar.js';
-import type { Forecasts } from './forecasts.js';
-import { readAgentStates } from './history.js';
-import type { LoggedIn } from './model/adherence.js';
-import { findViolations, spanOf, type Shift } from './model/shifts.js';
-import { datesOf, mondayOf, SLOT_MINUTES, timeOf } from './model/week.js';
-import { saveRosters } from './roster-store.js';
-import { proposeShifts, readRosterWeek, type Member } from './roster-week.js';
+import type { LoggedIn } from '#appliance/business/workforce/staffing/model/adherence.js';
+import { findViolations, spanOf, type Shift } from '#appliance/business/workforce/staffing/model/shifts.js';
+import {
+  datesOf,
+  mondayOf,
+  SLOT_MINUTES,
+  timeOf,
+} from '#appliance/business/workforce/staffing/model/week.js';
 
 const SLOT_MS = SLOT_MINUTES * 60_000;
 const SHIFT_SLOTS = 16;
@@ -37,19 +46,19 @@ function deriveShifts(
  * Fills the weeks that have no roster. Every node computes the same shifts.
  * @returns False if the demo history is not there yet.
  */
-export async function addDemoRosters(parts: RouteParts, forecasts: Forecasts): Promise<boolean> {
-  const { store, clock, settings } = parts;
+export async function addDemoRosters(context: StaffingContext, forecasts: Forecasts): Promise<boolean> {
+  const { clock, timeZone } = context;
   const today = forecasts.today();
   for (const week of [-7, 0, 7].map((days) => addDays(mondayOf(today), days))) {
-    const roster = await readRosterWeek(parts, week);
+    const roster = await readRosterWeek(context, week);
     if (roster.members.some(({ row }) => row.revision > 0)) continue;
     const { departments } = await forecasts.getWeek(week);
     if (departments.length === 0) return false;
-    const { from, to } = periodOf([week, addDays(week, 6)], settings.zone);
+    const { from, to } = periodOf([week, addDays(week, 6)], timeZone);
     const agentIds = roster.members.map(({ agentId }) => agentId);
-    const states = await readAgentStates(parts, { fromWallMs: from, toWallMs: to }, agentIds);
+    const states = await readAgentStates(context, { fromWallMs: from, toWallMs: to }, agentIds);
     const members = roster.members.map((member) => {
-      const draft = deriveShifts(week, member, states.get(member.agentId) ?? [], today, settings.zone);
+      const draft = deriveShifts(week, member, states.get(member.agentId) ?? [], today, timeZone);
       return { ...member, row: { ...member.row, draft } };
     });
     const proposed = await proposeShifts({ ...roster, members }, members, departments, today);
@@ -57,7 +66,7 @@ export async function addDemoRosters(parts: RouteParts, forecasts: Forecasts): P
       const draft = [...row.draft, ...(proposed.get(agentId) ?? [])];
       return { agentId, draft, published: draft, publishedWallMs: Math.min(clock.wallMs(), from) };
     });
-    await saveRosters(store, week, changes, 0, clock.wallMs());
+    await saveRosters(context, week, changes, 0);
   }
   return true;
 }

@@ -1,5 +1,5 @@
 /** Routes of the supervisor console and of agents' requests for help. */
-import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { getOwnAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -13,8 +13,9 @@ const COMMANDS = {
   loggedOut: { command: 'logout', success: 'loggedOut' },
 } as const;
 
-function addForcedState(routes: RouteRegistry, parts: RouteParts): void {
+export function addSupervisionRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { live, identity } = parts;
+  const { helpRequests } = live;
   routes.add(
     'POST /api/supervision/agents/:agentId/state',
     async ({ params, body, session: { account } }) => {
@@ -35,18 +36,8 @@ function addForcedState(routes: RouteRegistry, parts: RouteParts): void {
       return { done, outcome };
     },
   );
-}
-
-function addHelpRequests(routes: RouteRegistry, { live, identity }: RouteParts): void {
-  const { helpRequests } = live;
-  const getAgent = (accountName: string) => {
-    const agent = findAgent(live.directory, accountName);
-    if (agent === undefined)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: accountName });
-    return agent;
-  };
   routes.add('POST /api/help-request', ({ session: { account } }) => {
-    const { id, departments } = getAgent(account.name);
+    const { id, departments } = getOwnAgent(live.directory, account.name);
     if (helpRequests.findOpen(id) === undefined) {
       helpRequests.open(
         id,
@@ -57,7 +48,7 @@ function addHelpRequests(routes: RouteRegistry, { live, identity }: RouteParts):
     return { done: true };
   });
   routes.add('DELETE /api/help-request', ({ session: { account } }) => {
-    const request = helpRequests.findOpen(getAgent(account.name).id);
+    const request = helpRequests.findOpen(getOwnAgent(live.directory, account.name).id);
     if (request !== undefined) {
       helpRequests.close(request, 'cancelled', account.displayName);
       identity.audit(account.accountId, 'helpCancelled', request.agentId, 'done', {});
@@ -75,9 +66,4 @@ function addHelpRequests(routes: RouteRegistry, { live, identity }: RouteParts):
       return { done: true };
     },
   );
-}
-
-export function addSupervisionRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  addForcedState(routes, parts);
-  addHelpRequests(routes, parts);
 }

@@ -9,7 +9,7 @@ import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
-import { ratiosOf } from '../../../telephony/queue-metrics/model/queue-metrics.ts';
+import { ratiosOf } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { Figure, ServiceLevel, TodayFigures } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { percentText } from '../../../telephony/queue-metrics/ui/use-today.ts';
 

@@ -5,7 +5,7 @@ import { useState, type ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { SHORT_ABANDON_SECONDS } from '../model/queue-metrics.ts';
+import { SHORT_ABANDON_SECONDS } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 
 const METRICS = [
   'offered',

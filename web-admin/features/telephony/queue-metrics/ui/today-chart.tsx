@@ -5,7 +5,11 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TodayView } from '../api.ts';
-import { INTERVAL_MS, ratiosOf, type QueueCounts } from '../model/queue-metrics.ts';
+import {
+  INTERVAL_MS,
+  ratiosOf,
+  type QueueCounts,
+} from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { percentText } from './use-today.ts';
 
 const INTERVALS_PER_DAY = 48;

@@ -4,7 +4,11 @@ import { Suspense, type ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { lazyPage, PageGuard } from '#web-admin/ui/page-guard.tsx';
 import type { DepartmentToday, TodayView } from '../api.ts';
-import { isBelowTarget, ratiosOf, sumCounts } from '../model/queue-metrics.ts';
+import {
+  isBelowTarget,
+  ratiosOf,
+  sumCounts,
+} from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { currentOf, percentText, waitText, type TodayQuery } from './use-today.ts';
 
 const TodayChart = lazyPage(() => import('./today-chart.tsx'));

@@ -1,6 +1,5 @@
 /** The validation hints of licences and training, with their Chinese translations (http/model/fixes-zh.ts). */
-export const DATE_FIX = 'Enter a valid date, such as 2030-06-30.';
-export const FILE_FIX = 'Choose a complete PDF, JPEG or PNG file of at most 5 MB, without scripts.';
+import { DATE_FIX, FILE_FIX } from '#appliance/business/workforce/qualifications/model/hints.js';
 
 export const QUALIFICATION_FIXES: Readonly<Record<string, string>> = {
   [DATE_FIX]: '请填写有效日期，例如 2030-06-30。',

@@ -3,6 +3,12 @@ import { UploadOutlined } from '@ant-design/icons';
 import { Card, Collapse, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
+import type {
+  AgentView,
+  LicenceView,
+  Overview,
+  QueueStanding,
+} from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
@@ -14,7 +20,6 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AgentView, LicenceView, Overview, QueueStanding } from '../api.ts';
 import { CompletionDialog, QuizDialog, WithCourse } from './course-dialogs.tsx';
 import { OverrideDialog, ReviewDialog, UploadDialog } from './licence-dialogs.tsx';
 import { useReasons } from './notices.tsx';

@@ -1,6 +1,7 @@
 /** Dialogs for taking, editing and recording a course. */
 import { Alert, Button, Form, Input, Modal } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { CourseView } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -19,7 +20,6 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { CourseView } from '../api.ts';
 import { ConfirmField, useChange } from './parts.tsx';
 
 interface DialogProps {

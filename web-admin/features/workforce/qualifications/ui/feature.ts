@@ -2,7 +2,7 @@ import { IdcardOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { QUALIFICATION_READERS } from '../model/roles.ts';
+import { QUALIFICATION_READERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import { QualificationStrip } from './notices.tsx';
 
 export const qualifications: UiFeature = {

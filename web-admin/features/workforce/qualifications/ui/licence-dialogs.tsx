@@ -3,6 +3,9 @@ import { DownloadOutlined, UploadOutlined } from '@ant-design/icons';
 import { Alert, Button, Form, Modal, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.ts';
+import { FILE_FIX } from '#appliance/business/workforce/qualifications/model/hints.ts';
+import { VERIFIERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
+import type { LicenceView } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import {
   LICENCE_SCOPES,
@@ -20,9 +23,6 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { LicenceView } from '../api.ts';
-import { FILE_FIX } from '../model/fixes-zh.ts';
-import { VERIFIERS } from '../model/roles.ts';
 import { LicenceTag, useChange } from './parts.tsx';
 
 interface DialogProps {

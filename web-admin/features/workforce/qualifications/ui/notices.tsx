@@ -3,6 +3,8 @@ import { keepPreviousData } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
+import { QUALIFICATION_READERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
+import type { Notice, QueueStanding } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -10,8 +12,6 @@ import { useLivePart } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Notice, QueueStanding } from '../api.ts';
-import { QUALIFICATION_READERS } from '../model/roles.ts';
 
 const REFRESH_MS = 60_000;
 const DISMISSED_KEY = 'wardline.dismissedLicenceNotice';

@@ -2,6 +2,7 @@
 import { PlusOutlined } from '@ant-design/icons';
 import { Alert, Button, Drawer, Empty, Segmented, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { AgentView, Overview } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
@@ -9,8 +10,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AgentView, Overview } from '../api.ts';
-import { POLICY_EDITORS, VERIFIERS } from '../model/roles.ts';
+import { POLICY_EDITORS, VERIFIERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import { AgentDetail } from './agent-detail.tsx';
 import { CourseEditor, NEW_COURSE, WithCourse } from './course-dialogs.tsx';
 import { GapTags } from './notices.tsx';

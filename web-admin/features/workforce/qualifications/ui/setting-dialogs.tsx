@@ -1,6 +1,7 @@
 /** Dialogs for a queue's requirements, the verification policy and the registry. */
 import { Checkbox } from 'antd';
 import type { ReactNode } from 'react';
+import type { Overview } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { LICENCE_SCOPES } from '#firmware-config/schema/qualifications.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -19,7 +20,6 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Overview } from '../api.ts';
 import { ConfirmField, useChange } from './parts.tsx';
 
 interface DialogProps {

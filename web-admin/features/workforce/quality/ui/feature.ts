@@ -2,7 +2,7 @@ import { StarOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { REVIEW_READERS } from '../model/review-form.ts';
+import { REVIEW_READERS } from '#appliance/business/workforce/quality/model/review-form.ts';
 
 export const quality: UiFeature = {
   messages,

@@ -2,13 +2,13 @@
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
+import type { ReviewSummary } from '#appliance/business/workforce/quality/schemas.ts';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ReviewSummary } from '../api.ts';
 
 /** The columns that identify a reviewed call. The first links to the review. */
 export function useCallColumns<Row extends ReviewSummary>(): Column<Row>[] {

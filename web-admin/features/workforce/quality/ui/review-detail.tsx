@@ -2,6 +2,7 @@
 import { App, Button, Card, Input, Radio, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import type { ReviewView } from '#appliance/business/workforce/quality/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText } from '#web-admin/ui/clock.ts';
@@ -15,8 +16,12 @@ import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RecordingAccess } from '../../../recording/recordings/ui/recording-detail.tsx';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
-import type { ReviewView } from '../api.ts';
-import { RATINGS, scoreOf, type Criterion, type Rating } from '../model/review-form.ts';
+import {
+  RATINGS,
+  scoreOf,
+  type Criterion,
+  type Rating,
+} from '#appliance/business/workforce/quality/model/review-form.ts';
 import { Score } from './parts.tsx';
 
 type Row = Criterion & { readonly at: number };

@@ -1,16 +1,16 @@
 /** Scores and weekly trends for each agent, and the reviews behind them. */
 import { Button, Card } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
+import type { AgentScores, ReviewSummary } from '#appliance/business/workforce/quality/schemas.ts';
 import { dayOf, lastDays, periodOf } from '#cluster/base/calendar.ts';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
-import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
-import type { AgentScores, ReviewSummary } from '../api.ts';
 import { Score, useCallColumns } from './parts.tsx';
 
 /** Twelve whole weeks. */

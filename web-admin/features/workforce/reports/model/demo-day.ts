@@ -1,8 +1,8 @@
 /** Invents one day of the demo hospital's history by simulating its callers and agents. Pure. */
 import type { Rng } from '#cluster/base/rng.js';
-import type { QueueRules } from './call-segments.js';
+import type { QueueRules } from '#appliance/business/workforce/reports/model/call-segments.js';
 import { weekdayOf } from '#cluster/base/calendar.js';
-import type { Channel, Segment } from './segment.js';
+import type { Channel, Segment } from '#appliance/business/workforce/reports/model/segment.js';
 
 const HOUR_MS = 3_600_000;
 const CONTACTS_PER_DAY = 680;

@@ -1,9 +1,17 @@
 /** Arranges a report and its contacts as tables, independent of the file format. Pure. */
+import type { Contact, Report } from '#appliance/business/workforce/reports/schemas.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Cell, Column, Rows, Sheet } from '#cluster/tabular/sheet.js';
-import type { Contact, Report } from '../api.js';
 import { localMsOf } from '#cluster/base/calendar.js';
-import { BREAKDOWNS, METRIC_NAMES, METRICS, type Breakdown, type Figures, type Metric } from './metrics.js';
+import {
+  BREAKDOWNS,
+  hourText,
+  METRIC_NAMES,
+  METRICS,
+  type Breakdown,
+  type Figures,
+  type Metric,
+} from '#appliance/business/workforce/reports/model/metrics.js';
 import { WEEKDAYS, type Words } from './words.js';
 
 const cellOf = (metric: Metric, figures: Figures): Cell => [
@@ -117,10 +125,6 @@ export function reportSheets(report: Report, words: Words, zone: string): readon
     },
     trunksSheet(report, words),
   ];
-}
-
-export function hourText(hour: number): string {
-  return `${String(hour).padStart(2, '0')}:00`;
 }
 
 export const secondsOf = (ms: number | null): number | undefined => (ms === null ? undefined : ms / 1000);

@@ -1,11 +1,21 @@
 /** Words a report in one language, for the page and for the exports. Pure. */
 import type { Directory } from '#appliance/business/base/directory.js';
+import type { Contact, Filter, Report } from '#appliance/business/workforce/reports/schemas.js';
 import type { TextKey } from '#web-admin/ui/messages.js';
-import { SHORT_ABANDON_SECONDS } from '../../../telephony/queue-metrics/model/queue-metrics.js';
-import type { Contact, Filter, Report } from '../api.js';
-import { POOR_MOS, SATISFIED_SCORE_MIN, WAIT_LIMITS_SECONDS } from './measures.js';
-import { METRICS, type Breakdown, type Figures, type Metric, type Unit } from './metrics.js';
-import { CHANNELS } from './segment.js';
+import { SHORT_ABANDON_SECONDS } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.js';
+import {
+  POOR_MOS,
+  SATISFIED_SCORE_MIN,
+  WAIT_LIMITS_SECONDS,
+} from '#appliance/business/workforce/reports/model/measures.js';
+import {
+  METRICS,
+  type Breakdown,
+  type Figures,
+  type Metric,
+  type Unit,
+} from '#appliance/business/workforce/reports/model/metrics.js';
+import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.js';
 
 type Translate = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 

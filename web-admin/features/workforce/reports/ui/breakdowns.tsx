@@ -1,11 +1,11 @@
 /** A report's tables: by department, agent, channel and time, and the use of the trunks. */
 import { Card, Progress, Tabs } from 'antd';
 import type { ReactNode } from 'react';
+import type { Drill, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { HOUR_MS } from '#cluster/base/durations.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
-import type { Drill, Report } from '../api.ts';
-import { BREAKDOWNS, METRICS, type Breakdown } from '../model/metrics.ts';
-import { CHANNELS } from '../model/segment.ts';
+import { BREAKDOWNS, METRICS, type Breakdown } from '#appliance/business/workforce/reports/model/metrics.ts';
+import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.ts';
 import { trendConditions } from './charts.tsx';
 import type { SectionProps } from './contact-list.tsx';
 import { Explained, MetricValue } from './metric-tiles.tsx';

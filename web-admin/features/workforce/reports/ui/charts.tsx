@@ -1,10 +1,16 @@
 /** The charts of a report. A click on a bar or a cell lists its contacts. */
 import { Card, Empty, Select } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
+import type { Drill, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
-import type { Drill, Report } from '../api.ts';
-import { METRIC_NAMES, METRICS, type Figures, type Metric } from '../model/metrics.ts';
-import { DISTRIBUTIONS, hourText, sharesOf, type Distribution } from '../model/sheets.ts';
+import {
+  hourText,
+  METRIC_NAMES,
+  METRICS,
+  type Figures,
+  type Metric,
+} from '#appliance/business/workforce/reports/model/metrics.ts';
+import { DISTRIBUTIONS, sharesOf, type Distribution } from '../model/sheets.ts';
 import { WEEKDAYS } from '../model/words.ts';
 import type { SectionProps } from './contact-list.tsx';
 import { Explained } from './metric-tiles.tsx';

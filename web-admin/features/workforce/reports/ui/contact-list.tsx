@@ -3,13 +3,13 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { Button, Drawer, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import type { Contact, Drill, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { CallSteps } from '../../../telephony/calls/ui/cdr-list.tsx';
-import type { Contact, Drill, Report } from '../api.ts';
 import { secondsOf } from '../model/sheets.ts';
 import { useWords } from './selection.tsx';
 

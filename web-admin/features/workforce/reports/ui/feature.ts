@@ -2,7 +2,7 @@ import { BarChartOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { REPORT_READERS } from '../model/roles.ts';
+import { REPORT_READERS } from '#appliance/business/workforce/reports/model/roles.ts';
 
 export const reports: UiFeature = {
   messages,

@@ -2,8 +2,13 @@
 import { QuestionCircleOutlined } from '@ant-design/icons';
 import { Tooltip } from 'antd';
 import type { ReactNode } from 'react';
-import type { Drill } from '../api.ts';
-import { METRIC_NAMES, METRICS, type Figures, type Metric } from '../model/metrics.ts';
+import {
+  METRIC_NAMES,
+  METRICS,
+  type Figures,
+  type Metric,
+} from '#appliance/business/workforce/reports/model/metrics.ts';
+import type { Drill } from '#appliance/business/workforce/reports/schemas.ts';
 import type { SectionProps } from './contact-list.tsx';
 import { useWords } from './selection.tsx';
 

@@ -1,6 +1,8 @@
 /** Lists and edits the reports that are sent by e-mail. */
 import { Button, Empty, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { hourText } from '#appliance/business/workforce/reports/model/metrics.ts';
+import type { Schedule, ScheduleInput } from '#appliance/business/workforce/reports/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -12,9 +14,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Schedule, ScheduleInput } from '../api.ts';
-import { FREQUENCIES } from '../model/schedule-times.ts';
-import { hourText } from '../model/sheets.ts';
+import { FREQUENCIES } from '#appliance/business/workforce/reports/model/schedule-times.ts';
 import { SELECTIONS, SelectionInput, useWords } from './selection.tsx';
 
 type Editing = Pick<Schedule, 'scheduleId'> & Partial<Pick<Schedule, 'settings'>>;

@@ -2,10 +2,10 @@
 import { Select } from 'antd';
 import { useMemo, type ReactNode } from 'react';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.ts';
+import type { Filter } from '#appliance/business/workforce/reports/schemas.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { Filter } from '../api.ts';
-import { CHANNELS } from '../model/segment.ts';
+import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.ts';
 import { Words } from '../model/words.ts';
 
 export const SELECTIONS = ['department', 'agent', 'channel'] as const;

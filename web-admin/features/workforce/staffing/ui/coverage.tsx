@@ -1,14 +1,14 @@
 /** The coverage of the draft roster and the adherence to the published one. */
 import { Card, Empty, Progress } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { AdherenceView, RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { HOUR_MS } from '#cluster/base/durations.ts';
 import { sum } from '#cluster/base/lists.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AdherenceView, RosterView } from '../api.ts';
-import { datesOf, DAY_SLOTS } from '../model/week.ts';
+import { datesOf, DAY_SLOTS } from '#appliance/business/workforce/staffing/model/week.ts';
 import { dayText, shareText } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 

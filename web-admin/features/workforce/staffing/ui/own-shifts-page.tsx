@@ -1,15 +1,15 @@
 /** The agent's own published shifts for two weeks. */
 import { Card, Empty } from 'antd';
 import type { ReactNode } from 'react';
+import type { OwnShiftsView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { addDays } from '#cluster/base/calendar.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { OwnShiftsView } from '../api.ts';
-import { hoursOf, isOnLeave } from '../model/shifts.ts';
-import { datesOf } from '../model/week.ts';
+import { hoursOf, isOnLeave } from '#appliance/business/workforce/staffing/model/shifts.ts';
+import { datesOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import {
   dayText,
   hoursText,

@@ -1,15 +1,15 @@
 /** Components and texts that the forecast and roster pages share. */
+import './staffing.css';
 import { LeftOutlined, RightOutlined } from '@ant-design/icons';
 import { Button, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { Hours } from '#appliance/business/workforce/staffing/model/shifts.ts';
+import { mondayOf } from '#appliance/business/workforce/staffing/model/week.ts';
+import { addDays, dayOf, weekdayOf } from '#cluster/base/calendar.ts';
 import { toApiError } from '#web-admin/ui/api.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { addDays, dayOf, weekdayOf } from '#cluster/base/calendar.ts';
-import type { Hours } from '../model/shifts.ts';
-import { mondayOf } from '../model/week.ts';
-import './staffing.css';
 
 const RETRIES_MAX = 3;
 

@@ -1,6 +1,7 @@
 /** The dialogs of the roster page: an agent's shifts on one day, an agent's availability, and the rules. */
 import { Form, Select, Space } from 'antd';
 import type { ReactNode } from 'react';
+import type { RosterAgent, RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { Field, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
@@ -9,9 +10,8 @@ import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { RosterAgent, RosterView } from '../api.ts';
-import type { Hours } from '../model/shifts.ts';
-import { DAY_SLOTS, range, timeOf } from '../model/week.ts';
+import type { Hours } from '#appliance/business/workforce/staffing/model/shifts.ts';
+import { DAY_SLOTS, range, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import { dayText, hoursText, useToday } from './parts.tsx';
 
 const STARTS = range(DAY_SLOTS).map((slot) => ({ value: timeOf(slot) }));

@@ -2,13 +2,13 @@
 import { WarningOutlined } from '@ant-design/icons';
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { RosterAgent, RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { RosterAgent, RosterView } from '../api.ts';
-import { hoursOf, isOnLeave } from '../model/shifts.ts';
-import { datesOf } from '../model/week.ts';
+import { hoursOf, isOnLeave } from '#appliance/business/workforce/staffing/model/shifts.ts';
+import { datesOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import { dayText, hoursText, shiftClass } from './parts.tsx';
 import { AvailabilityDialog, DayDialog } from './roster-dialogs.tsx';
 

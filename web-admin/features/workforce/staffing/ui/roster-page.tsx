@@ -1,6 +1,7 @@
 /** The roster page, on which a supervisor proposes, edits and publishes a week's shifts. */
 import { Alert, App, Button, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -10,8 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { addDays } from '#cluster/base/calendar.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { RosterView } from '../api.ts';
-import { RULE_EDITORS } from '../model/roles.ts';
+import { RULE_EDITORS } from '#appliance/business/workforce/staffing/model/roles.ts';
 import { AdherenceTab, CoverageTab, coverageText, unstaffedHoursOf } from './coverage.tsx';
 import { retryTimeout, useToday, useWeek, WeekPicker } from './parts.tsx';
 import { RulesDialog } from './roster-dialogs.tsx';

@@ -2,6 +2,7 @@
 import { Card, Empty, Modal, Progress, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { SuggestionsView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -13,8 +14,11 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { describeDryRun } from '../../../telephony/routing/model/describe-dry-run.ts';
 import { DryRunCard, useDryRun } from '../../../telephony/routing/ui/dry-run.tsx';
 import { readActive } from '../../../telephony/routing/ui/read-routing.ts';
-import type { SuggestionsView } from '../api.ts';
-import { applySuggestion, EVIDENCE_CALLS_MIN, EVIDENCE_DAYS } from '../model/suggestions.ts';
+import {
+  applySuggestion,
+  EVIDENCE_CALLS_MIN,
+  EVIDENCE_DAYS,
+} from '#appliance/business/workforce/staffing/model/suggestions.ts';
 import { retryTimeout, shareText } from './parts.tsx';
 
 type Shown = SuggestionsView['suggestions'][number];

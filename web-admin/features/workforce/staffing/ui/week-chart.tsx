@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { addDays } from '#cluster/base/calendar.ts';
-import { DAY_SLOTS, range, timeOf, WEEK_SLOTS } from '../model/week.ts';
+import { DAY_SLOTS, range, timeOf, WEEK_SLOTS } from '#appliance/business/workforce/staffing/model/week.ts';
 import { dayText } from './parts.tsx';
 
 interface WeekChartProps {

@@ -1,11 +1,11 @@
 /** The inputs and the result of a what-if scenario. */
 import { Alert, Card, Form, InputNumber, Segmented, Select, Space } from 'antd';
 import type { ReactNode } from 'react';
+import type { Forecast, ForecastQuery } from '#appliance/business/workforce/staffing/schemas.ts';
 import { sum } from '#cluster/base/lists.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
-import type { Forecast, ForecastQuery } from '../api.ts';
 
 export type Scenario = Omit<ForecastQuery, 'department'>;
 

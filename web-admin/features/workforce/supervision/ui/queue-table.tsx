@@ -10,7 +10,10 @@ import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DepartmentToday } from '../../../telephony/queue-metrics/api.ts';
-import { ratiosOf, type ServiceTarget } from '../../../telephony/queue-metrics/model/queue-metrics.ts';
+import {
+  ratiosOf,
+  type ServiceTarget,
+} from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { ServiceLevel } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import {
   currentOf,

@@ -1,0 +1,31 @@
+/** Reads queue visits from the CDRs in the local replica, so it needs no leader and adds no load to it. */
+import type { Store } from '#cluster/store/store.js';
+import { VISIT_STEPS, visitsOf, type QueuedCall, type QueueVisit } from './model/queue-visits.js';
+
+const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
+  WHERE call_id = calls.call_id AND kind IN (${VISIT_STEPS.map((kind) => `'${kind}'`).join(', ')})
+  ORDER BY wall_ms, node, step_no`;
+const SUBJECT = "json_extract(detail, iif(kind = 'answered', '$.agent', '$.department'))";
+const CALLS = `SELECT call_id AS callId, ended_wall_ms AS endedWallMs, end_reason AS endReason,
+    (SELECT json_group_array(json_array(kind, wall_ms, ${SUBJECT})) FROM (${STEPS})) AS steps
+  FROM calls WHERE opened_wall_ms BETWEEN ? AND ?`;
+
+type CallRow = Omit<QueuedCall, 'steps'> & Record<'callId' | 'steps', string>;
+
+/**
+ * Returns the visits of the calls that began in a period, keyed by call ID.
+ * @throws STORE_UNAVAILABLE, STORE_NO_TABLES
+ */
+export async function readVisits(
+  store: Store,
+  fromWallMs: number,
+  toWallMs: number,
+): Promise<Map<string, readonly QueueVisit[]>> {
+  const rows = await store.scan<CallRow>([CALLS, fromWallMs, toWallMs]);
+  return new Map(
+    rows.map((row) => [
+      row.callId,
+      visitsOf({ ...row, steps: JSON.parse(row.steps) as QueuedCall['steps'] }),
+    ]),
+  );
+}

@@ -1,0 +1,102 @@
+/** Lists the segments behind a figure, newest first, from the local replica. */
+import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { badField } from '#cluster/base/request-errors.js';
+import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { DataContext } from '../../base/context.js';
+import { numberFor, type Actor } from '../../base/model/actor.js';
+import { callerScopeOf } from '../../base/model/roles.js';
+import { allOf, checkFilter, conditionsOf, equals } from './filter.js';
+import { CURSOR_FIX } from './model/hints.js';
+import { COUNTS, WAIT_CLASSES } from './model/measures.js';
+import { flagOf } from './model/segment.js';
+import type { Contact, Drill } from './schemas.js';
+
+type Flag = 'isResponseInTime' | 'isResolutionInTime' | 'isDemo';
+type ContactRow = Omit<Contact, Flag | 'number'> & Record<Flag, number | null> & { number: string | null };
+type Key = readonly [wallMs: number, contactId: string, kind: string, part: number];
+
+/** The prefix tells which field the number was encrypted for. */
+const SELECT = `SELECT wall_ms AS wallMs, contact_id AS contactId, kind, part, channel, department, agent, outcome,
+    wait_ms AS waitMs, talk_ms AS talkMs, wrap_up_ms AS wrapUpMs, transferred_to AS transferredTo, enquiry, disposition,
+    mos, score, is_response_in_time AS isResponseInTime, is_resolution_in_time AS isResolutionInTime,
+    period_wall_ms IS NULL AS isDemo,
+    (SELECT iif(direction = 'outbound', '>' || dialled, '<' || caller) FROM calls WHERE call_id = contact_id) AS number
+  FROM report_segments`;
+const ORDER = 'ORDER BY wall_ms DESC, contact_id DESC, kind DESC, part DESC LIMIT ?';
+
+/** Returns the time ranges of a drill-down, latest first. */
+function rangesOf(
+  { first, last, weekday, hour }: Drill,
+  zone: string,
+): readonly ReturnType<typeof periodOf>[] {
+  if (weekday === undefined && hour === undefined) return [periodOf([first, last], zone)];
+  const days = listDays([first, last]).filter((day) => weekday === undefined || weekdayOf(day) === weekday);
+  return days.toReversed().map((day) => {
+    const period = periodOf([day, day], zone);
+    if (hour === undefined) return period;
+    const hours = slotsOf(day, zone).map((slot) => Math.floor(slot / 2));
+    const at = (quarter: number): number => period.from + quarter * QUARTER_HOUR_MS;
+    // An hour that the clocks have skipped gives a range before the day, which must stay empty.
+    return { from: Math.max(period.from, at(hours.indexOf(hour))), to: at(hours.lastIndexOf(hour) + 1) - 1 };
+  });
+}
+
+function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow): Contact {
+  const field = row.number?.startsWith('>') === true ? 'calls.dialled' : 'calls.caller';
+  return {
+    ...row,
+    number: numberFor(actor, row.number === null ? '' : showNumber(dataKey, field, row.number.slice(1))),
+    isResponseInTime: flagOf(row.isResponseInTime),
+    isResolutionInTime: flagOf(row.isResolutionInTime),
+    isDemo: row.isDemo === 1,
+  };
+}
+
+/** @throws PANEL_BAD_REQUEST */
+function parseCursor(cursor: string): Key {
+  const [, wallMs, part, kind, contactId] = /^(\d{1,15}) (\d{1,6}) (\w+) (.+)$/.exec(cursor) ?? [];
+  if (kind === undefined || contactId === undefined) throw badField('cursor', 'is not valid', CURSOR_FIX);
+  return [Number(wallMs), contactId, kind, Number(part)];
+}
+
+interface ContactPage {
+  readonly contacts: readonly Contact[];
+  /** Null after the last page. */
+  readonly cursor: string | null;
+}
+
+/** @throws PANEL_BAD_REQUEST for an invalid filter or a damaged cursor. */
+export async function readContacts(
+  context: DataContext,
+  drill: Drill,
+  actor: Actor,
+  { cursor, limit }: { readonly cursor?: string | undefined; readonly limit: number },
+): Promise<ContactPage> {
+  checkFilter(drill, callerScopeOf(actor));
+  const before = cursor === undefined ? undefined : parseCursor(cursor);
+  const fixed = [drill.count && COUNTS[drill.count], WAIT_CLASSES[drill.wait ?? -1]];
+  const [condition, ...values] = allOf([
+    ...conditionsOf(drill, callerScopeOf(actor)),
+    ...fixed.flatMap((sql): Statement[] => (sql === undefined ? [] : [[sql]])),
+    ...(['enquiry', 'disposition', 'trunk'] as const).flatMap((column) => equals(column, drill[column])),
+    ...(before === undefined
+      ? []
+      : [['(wall_ms, contact_id, kind, part) < (?, ?, ?, ?)', ...before] as const]),
+  ]);
+  const sql = `${SELECT} WHERE wall_ms BETWEEN ? AND ? AND ${condition} ${ORDER}`;
+  const rows: ContactRow[] = [];
+  for (const { from, to } of rangesOf(drill, context.timeZone)) {
+    const end = Math.min(to, before?.[0] ?? to);
+    if (from <= end && rows.length <= limit)
+      rows.push(
+        ...(await context.store.scan<ContactRow>([sql, from, end, ...values, limit + 1 - rows.length])),
+      );
+  }
+  const contacts = rows.slice(0, limit).map((row) => contactOf(context, actor, row));
+  const last = rows.length > limit ? contacts.at(-1) : undefined;
+  return {
+    contacts,
+    cursor: last === undefined ? null : [last.wallMs, last.part, last.kind, last.contactId].join(' '),
+  };
+}

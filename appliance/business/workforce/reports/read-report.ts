@@ -1,0 +1,212 @@
+/** Reads a report from the roll-ups in the local replica, so it needs no leader and blocks no write. */
+import { nowOf } from '#cluster/base/clock.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
+import { sum } from '#cluster/base/lists.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
+import { isInScope, type CallerScope } from '../../base/model/roles.js';
+import { allOf, checkFilter, conditionsOf, equals } from './filter.js';
+import { listDays, periodOf, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { AGGREGATES, MEASURES, sumMeasures, type Measures } from './model/measures.js';
+import { hourText, type AgentTime } from './model/metrics.js';
+import { columnOf } from './model/segment.js';
+import { ALL_AGENTS, HOUR_COLUMNS, slotAt, TIMES_IN_STATES, totalOf, WAIT_COLUMNS } from './plan-roll-up.js';
+import type { ReportContext } from './roll-up.js';
+import type { Filter, Report } from './schemas.js';
+
+/** The periods of the calls that are ending are always pending for a moment. Older ones mean a backlog. */
+const LAG_MS = 2 * HOUR_MS;
+const BACKLOG_PERIODS = 8;
+
+const sums = (columns: readonly string[]): string => columns.map((one) => `SUM(${one}) AS ${one}`).join(', ');
+const TOTALS = MEASURES.map((name) => `${totalOf(columnOf(name))} AS ${name}`).join(', ');
+const TIMES = 'SUM(ready_ms) AS readyMs, SUM(busy_ms) AS busyMs, SUM(not_ready_ms) AS notReadyMs';
+
+const total = (rows: readonly Row[], column: string): number => sum(rows.map((row) => Number(row[column])));
+const where = (rows: readonly Row[], column: string, id: string): readonly Row[] =>
+  rows.filter((row) => row[column] === id);
+const idsOf = (rows: readonly Row[], column: string): readonly string[] =>
+  [...new Set(rows.map((row) => String(row[column])))].toSorted();
+
+function figuresOf(rows: readonly Row[], times: readonly Row[]): Measures & AgentTime {
+  return {
+    ...sumMeasures(rows as readonly (Row & Measures)[]),
+    readyMs: total(times, 'readyMs'),
+    busyMs: total(times, 'busyMs'),
+    notReadyMs: total(times, 'notReadyMs'),
+  };
+}
+
+/** A call that ends in the IVR has no department or agent, so a filter would make its rate meaningless. */
+function selfServiceOf(rows: readonly Row[]): Pick<Measures, 'ivrCalls' | 'selfServed'> {
+  return { ivrCalls: total(rows, 'ivrCalls'), selfServed: total(rows, 'selfServed') };
+}
+
+function trendOf(
+  ids: readonly string[],
+  rows: readonly Row[],
+  times: readonly Row[],
+  hospital: readonly Row[],
+): Report['trend'] {
+  return ids.map((id) => ({
+    id,
+    figures: {
+      ...figuresOf(where(rows, 'id', id), where(times, 'id', id)),
+      ...selfServiceOf(where(hospital, 'id', id)),
+    },
+  }));
+}
+
+class ReportReader {
+  readonly #context: ReportContext;
+  readonly #filter: Filter;
+  readonly #scope: CallerScope;
+  readonly #days: Statement;
+
+  constructor(context: ReportContext, filter: Filter, scope: CallerScope) {
+    this.#context = context;
+    this.#filter = filter;
+    this.#scope = scope;
+    this.#days = ['day BETWEEN ? AND ?', filter.first, filter.last];
+  }
+
+  async read(): Promise<Report> {
+    const [days, filter] = [this.#days, this.#filter];
+    const selected = [days, ...conditionsOf({ agent: ALL_AGENTS, ...filter }, this.#scope)];
+    const byAgent: Statement[] = [days, ['agent <> ?', ALL_AGENTS], ...conditionsOf(filter, this.#scope)];
+    const [groups, byDay, labels, times, hospital, trunks, isCatchingUp] = await Promise.all([
+      this.#select(
+        `department, agent, channel, ${TOTALS}, ${sums(WAIT_COLUMNS)} FROM report_days`,
+        byAgent,
+        '1, 2, 3',
+      ),
+      this.#select(`day AS id, ${TOTALS}, ${sums(HOUR_COLUMNS)} FROM report_days`, selected, '1'),
+      this.#select('dimension, label AS id, SUM(contacts) AS contacts FROM report_labels', selected, '1, 2'),
+      this.#select(`agent, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
+      this.#select(
+        'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days',
+        [days, ...equals('agent', ALL_AGENTS)],
+        '1',
+      ),
+      this.#readTrunks(),
+      this.#isCatchingUp(),
+    ]);
+    const labelsOf = (dimension: string): Report['enquiries'] =>
+      where(labels, 'dimension', dimension)
+        .map((row) => ({ id: String(row['id']), contacts: Number(row['contacts']) }))
+        .toSorted((one, other) => other.contacts - one.contacts);
+    const breakDown = (column: string, ids: readonly string[], timesOf: (id: string) => readonly Row[]) =>
+      ids.map((id) => ({ id, figures: figuresOf(where(groups, column, id), timesOf(id)) }));
+    const timesOfDepartment = (id: string): readonly Row[] =>
+      this.#agentsOf((one) => one === id).flatMap((agent) => where(times, 'agent', agent));
+    const agents = idsOf([...groups, ...times], 'agent').filter((id) => id !== '');
+    return {
+      filter,
+      totals: { ...figuresOf(groups, times), ...selfServiceOf(hospital) },
+      trend: await (filter.first === filter.last ? this.#readHours() : this.#readDays(byDay, hospital)),
+      departments: breakDown('department', idsOf(groups, 'department'), timesOfDepartment),
+      agents: breakDown('agent', agents, (id) => where(times, 'agent', id)),
+      channels: breakDown('channel', idsOf(groups, 'channel'), (id) => (id === 'voice' ? times : [])),
+      waits: WAIT_COLUMNS.map((column, at) => ({ id: String(at), contacts: total(groups, column) })),
+      enquiries: labelsOf('enquiry'),
+      dispositions: labelsOf('disposition'),
+      heatMap: Array.from({ length: 7 }, (_, weekday) => {
+        const rows = byDay.filter((row) => weekdayOf(String(row['id'])) === weekday);
+        return HOUR_COLUMNS.map((column) => total(rows, column));
+      }),
+      trunks,
+      isCatchingUp,
+    };
+  }
+
+  /** @param source The SQL between SELECT and WHERE, and its parameters. */
+  #select<T = Row>(
+    source: string | Statement,
+    conditions: readonly Statement[],
+    groups: string,
+  ): Promise<readonly T[]> {
+    const [columns, ...first] = typeof source === 'string' ? [source] : source;
+    const [condition, ...values] = allOf(conditions);
+    const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}`;
+    return this.#context.store.scan([sql, ...first, ...values]);
+  }
+
+  #agentsOf(isWanted: (departmentId: string) => boolean): readonly string[] {
+    return this.#context
+      .directory()
+      .agents.flatMap(({ id, departments }) => (departments.some(isWanted) ? id : []));
+  }
+
+  /** An agent's time is spent at the phone and belongs to no single department, so a department stands for its agents. */
+  #agentConditions(): readonly Statement[] {
+    const { department, agent, channel = 'voice' } = this.#filter;
+    if (channel !== 'voice') return [['false']];
+    if (department === undefined && this.#scope.kind === 'all') return equals('agent', agent);
+    const ids = this.#agentsOf((id) =>
+      department === undefined ? isInScope(this.#scope, id) : id === department,
+    );
+    return [...equals('agent', agent), [`agent IN ${LISTED}`, JSON.stringify(ids)]];
+  }
+
+  async #readDays(byDay: readonly Row[], hospital: readonly Row[]): Promise<Report['trend']> {
+    const { first, last } = this.#filter;
+    const conditions = [this.#days, ...this.#agentConditions()];
+    const times = await this.#select(`day AS id, ${TIMES} FROM report_agent_days`, conditions, '1');
+    return trendOf(listDays([first, last]), byDay, times, hospital);
+  }
+
+  /** One day is small enough to be read from its segments. */
+  async #readHours(): Promise<Report['trend']> {
+    const { first: day } = this.#filter;
+    const zone = this.#context.timeZone;
+    const { from, to } = periodOf([day, day], zone);
+    const read = (time: string, source: string, conditions: readonly Statement[]): Promise<readonly Row[]> =>
+      this.#select(
+        [
+          `printf('%02d:00', (${slotAt(time, '?', '?')}) / 2) AS id, ${source}`,
+          JSON.stringify(slotsOf(day, zone)),
+          from,
+        ],
+        [[`${time} BETWEEN ? AND ?`, from, to], ...conditions],
+        '1',
+      );
+    const measures = `${MEASURES.map((name) => `${AGGREGATES[name]} AS ${name}`).join(', ')} FROM report_segments`;
+    const [rows, times, hospital] = await Promise.all([
+      read('wall_ms', measures, conditionsOf(this.#filter, this.#scope)),
+      read('from_wall_ms', `${TIMES_IN_STATES} FROM agent_states`, this.#agentConditions()),
+      read('wall_ms', measures, [['used_ivr = 1']]),
+    ]);
+    const hours = HOUR_COLUMNS.map((_, hour) => hourText(hour));
+    return trendOf(hours, rows, times, hospital);
+  }
+
+  async #readTrunks(): Promise<Report['trunks']> {
+    const source =
+      'trunk AS id, SUM(calls) AS calls, SUM(busy_ms) AS busyMs, MAX(peak) AS peak FROM report_trunk_days';
+    const rows = await this.#select<Omit<Report['trunks'][number], 'channels'>>(source, [this.#days], '1');
+    const { trunks } = this.#context.directory();
+    return rows.map((row) => ({
+      ...row,
+      channels: trunks.find(({ id }) => id === row.id)?.callsMax ?? null,
+    }));
+  }
+
+  async #isCatchingUp(): Promise<boolean> {
+    const { store, timeZone, clock } = this.#context;
+    const { from, to } = periodOf([this.#filter.first, this.#filter.last], timeZone);
+    const sql = `SELECT COUNT(*) AS pending FROM report_periods INDEXED BY report_periods_pending
+      WHERE changes > rolled_up AND start_wall_ms BETWEEN ? AND ?`;
+    const rows = await store.scan([sql, from, Math.min(to, nowOf(clock) - LAG_MS)]);
+    return total(rows, 'pending') > BACKLOG_PERIODS;
+  }
+}
+
+/** @throws PANEL_BAD_REQUEST for an invalid filter. */
+export async function readReport(
+  context: ReportContext,
+  filter: Filter,
+  scope: CallerScope,
+): Promise<Report> {
+  checkFilter(filter, scope);
+  return new ReportReader(context, filter, scope).read();
+}

@@ -1,0 +1,143 @@
+/** Reads the history for forecasts, adherence and suggestions from the report roll-ups in the local replica. */
+import { addDays, dayOf, listDays, periodOf, type Days } from '#cluster/base/calendar.js';
+import { sum } from '#cluster/base/lists.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { Actor } from '../../base/model/actor.js';
+import { maySee } from '../../base/model/supervised.js';
+import type { StaffingContext } from './context.js';
+import type { LoggedIn, Period } from './model/adherence.js';
+import type { History } from './model/forecast.js';
+import { EVIDENCE_DAYS, suggestRouting, type CallGroup } from './model/suggestions.js';
+import { DAY_SLOTS } from './model/week.js';
+
+/** Handle time and patience are measured over this many of the latest days. */
+const RECENT_DAYS = 28;
+const ABANDONED_MIN = 10;
+/** No stored piece of an agent's state is longer. */
+const PIECE_MS_MAX = 3_600_000;
+
+interface HalfHour {
+  /** In the hospital's time zone, such as `2026-12-24`. */
+  readonly day: string;
+  /** The local half hour, from 0 to 47. */
+  readonly slot: number;
+  readonly departmentId: string;
+  readonly offered: number;
+  readonly answered: number;
+  /** Without the short abandons. */
+  readonly abandoned: number;
+  /** The sum of all waits, whatever their outcome. Divided by `abandoned`, it estimates the mean patience. */
+  readonly waitMs: number;
+  /** Talk, hold and wrap-up time, including callbacks and transfers to a seat. */
+  readonly handleMs: number;
+}
+
+const HALF_HOURS = `SELECT day, slot, department AS departmentId, offered, answered, abandoned, wait_ms AS waitMs,
+  handle_ms AS handleMs FROM report_half_hours WHERE day BETWEEN ? AND ? AND channel = 'voice' ORDER BY day, slot`;
+
+export interface DepartmentHistory {
+  readonly days: History;
+  /** Undefined without an answered call. */
+  readonly handleSeconds: number | undefined;
+  /** The total wait of all callers divided by the number who abandoned; undefined if too few did. */
+  readonly patienceSeconds: number | undefined;
+}
+
+/** A day on which the whole site had no call counts as a day without data. Pure. */
+export function toHistories(
+  halfHours: readonly HalfHour[],
+  departmentIds: readonly string[],
+  period: Days,
+): Map<string, DepartmentHistory> {
+  const dates = listDays(period);
+  const withCalls = new Set(halfHours.map(({ day }) => day));
+  const recentFrom = addDays(period[1], 1 - RECENT_DAYS);
+  return new Map(
+    departmentIds.map((id) => {
+      const own = halfHours.filter(({ departmentId }) => departmentId === id);
+      const counts = new Map([...withCalls].map((day) => [day, new Array<number>(DAY_SLOTS).fill(0)]));
+      for (const { day, slot, offered } of own) counts.get(day)?.splice(slot, 1, offered);
+      const recent = own.filter(({ day }) => day >= recentFrom);
+      const total = (name: 'answered' | 'abandoned' | 'waitMs' | 'handleMs'): number =>
+        sum(recent.map((one) => one[name]));
+      const [answered, abandoned] = [total('answered'), total('abandoned')];
+      const history = {
+        days: dates.map((date) => counts.get(date)),
+        handleSeconds: answered === 0 ? undefined : Math.max(1, total('handleMs') / answered / 1000),
+        patienceSeconds:
+          abandoned < ABANDONED_MIN ? undefined : Math.max(1, total('waitMs') / abandoned / 1000),
+      };
+      return [id, history];
+    }),
+  );
+}
+
+/** Returns the offered calls of every department, keyed by its ID. */
+export async function readCallHistory(
+  context: StaffingContext,
+  period: Days,
+): Promise<ReadonlyMap<string, DepartmentHistory>> {
+  const ids = context.directory().departments.map(({ id }) => id);
+  return toHistories(await context.store.scan<HalfHour>([HALF_HOURS, ...period]), ids, period);
+}
+
+/** Joins consecutive pieces, because a week of a large site has hundreds of thousands. */
+const STATES = `SELECT agent, isWorking, MIN(from_wall_ms) AS fromWallMs, MAX(to_wall_ms) AS toWallMs FROM (
+    SELECT *, SUM(isFirst) OVER (PARTITION BY agent, isWorking ORDER BY from_wall_ms) AS run FROM (
+      SELECT agent, from_wall_ms, to_wall_ms, state <> 'notReady' AS isWorking,
+        from_wall_ms > LAG(to_wall_ms, 1, 0) OVER (PARTITION BY agent, state <> 'notReady' ORDER BY from_wall_ms) AS isFirst
+      FROM agent_states WHERE from_wall_ms >= ? AND from_wall_ms < ? AND agent IN ${LISTED}))
+  GROUP BY agent, isWorking, run ORDER BY fromWallMs`;
+type StateRow = Period & { readonly agent: string; readonly isWorking: number };
+
+/** Returns the agents' logged-in periods that touch a period, keyed by agent ID. */
+export async function readAgentStates(
+  context: StaffingContext,
+  { fromWallMs, toWallMs }: Period,
+  agentIds: readonly string[],
+): Promise<ReadonlyMap<string, readonly LoggedIn[]>> {
+  const { store, snapshot, clock } = context;
+  const rows = await store.scan<StateRow>([
+    STATES,
+    fromWallMs - PIECE_MS_MAX,
+    toWallMs,
+    JSON.stringify(agentIds),
+  ]);
+  const states = new Map(agentIds.map((id): [string, LoggedIn[]] => [id, []]));
+  for (const { agent, ...row } of rows) states.get(agent)?.push({ ...row, isWorking: row.isWorking === 1 });
+  // A state is stored only when it ends.
+  for (const { agentId, state, stateSinceWallMs } of snapshot().seats)
+    if (agentId !== null && stateSinceWallMs !== undefined && state !== 'loggedOut')
+      states
+        .get(agentId)
+        ?.push({ fromWallMs: stateSinceWallMs, toWallMs: clock.wallMs(), isWorking: state !== 'notReady' });
+  return states;
+}
+
+const CALL_GROUPS = `SELECT department AS departmentId, COALESCE(enquiry, '') AS intent, outcome,
+    COALESCE(transferred_to, '') AS transferredTo, COUNT(*) AS calls
+  FROM report_segments WHERE wall_ms BETWEEN ? AND ? AND part = 0 AND channel = 'voice'
+    AND (kind = 'queue' AND outcome = 'answered' OR kind = 'unqueued' AND outcome = 'closed')
+  GROUP BY 1, 2, 3, 4`;
+
+/** Suggests routing changes for the account's departments from their recent calls. */
+export async function readSuggestions(context: StaffingContext, actor: Actor) {
+  const { store, clock, timeZone, readRouting } = context;
+  const today = dayOf(clock.wallMs(), timeZone);
+  const { from, to } = periodOf([addDays(today, -EVIDENCE_DAYS), addDays(today, -1)], timeZone);
+  const [{ config: routing, version }, groups] = await Promise.all([
+    readRouting(),
+    store.scan<CallGroup>([CALL_GROUPS, from, to]),
+  ]);
+  const suggestions = suggestRouting(routing, groups)
+    .filter((suggestion) => maySee(actor, [suggestion.from]))
+    .map((suggestion) => {
+      const { kind, ruleId } = suggestion;
+      const number = kind === 'number' ? routing.numbers.find(({ id }) => id === ruleId)?.number : undefined;
+      const names = kind === 'keyword' ? routing.keywords.find(({ id }) => id === ruleId)?.names : undefined;
+      const subject = names ?? { zh: number ?? ruleId, en: number ?? ruleId };
+      return { ...suggestion, subject };
+    });
+  const calls = sum(groups.map((group) => (maySee(actor, [group.departmentId]) ? group.calls : 0)));
+  return { routingVersion: version, calls, suggestions };
+}

@@ -1,0 +1,38 @@
+/** Sends reports through the e-mail channels of the alerts. */
+import type { ReportMailer } from '#appliance/business/workforce/reports/index.js';
+import { BREAKDOWNS } from '#appliance/business/workforce/reports/model/metrics.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { sendMessage } from '../../platform/alerts/send-message.js';
+import { exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
+
+export function createReportMailer(parts: RouteParts): ReportMailer {
+  const { alerts, connector, context, clock } = parts;
+  const readChannels = async () => {
+    await alerts.channels.refresh();
+    return alerts.channels.all.filter(({ kind }) => kind === 'email');
+  };
+  return {
+    listServers: async () => (await readChannels()).map(({ channelId: id, name }) => ({ id, name })),
+    async send(id, settings, report) {
+      const { name, format, language, to, mailServerId } = settings;
+      const channel = (await readChannels()).find(({ channelId }) => channelId === mailServerId);
+      const server = channel && alerts.channels.findSettings(channel);
+      if (server === undefined) return { kind: 'mailServer', detail: '' };
+      const { first, last } = report.filter;
+      const words = wordsOf(parts, language);
+      const period = first === last ? first : `${first} – ${last}`;
+      const figures = BREAKDOWNS.trend.map(
+        (metric) => `${words.t(`kpi.${metric}`)}: ${words.metric(metric, report.totals)}`,
+      );
+      const attachment = {
+        filename: fileNameOf('report', report.filter, format),
+        contentType: MEDIA_TYPES[format],
+        content: await exportReport(context, report, format, words),
+      };
+      const heading = [words.title, `${period} · ${words.selection(settings)}`, ...words.notices(report)];
+      const text = [...heading, '', ...figures].join('\n');
+      const message = { id, subject: `${name} ${period}`, text, json: {}, attachments: [attachment] };
+      return sendMessage(connector, { ...server, to: [...to] }, message, clock.wallMs());
+    },
+  };
+}
