@@ -183,7 +183,7 @@ export interface BusinessStatus {
   readonly sms?: SmsStatus;
   readonly chat?: ChatStatus;
   /** Each code is reported at most once. The panel's text for it is `alarm.business.<code>`. */
-  readonly alarms: readonly ServiceAlarm<string>[];
+  readonly alarms: readonly ServiceAlarm[];
 }
 
 export interface InterfaceList {

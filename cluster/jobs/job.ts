@@ -22,6 +22,7 @@ export interface Job {
    * Finds out what is due and does it. It may be called when nothing is.
    * @returns The wall time at which it is due next, if there is one.
    */
+  // oxlint-disable-next-line typescript/no-invalid-void-type -- A job without a due time returns nothing.
   readonly run: () => Promise<number | void>;
 }
 

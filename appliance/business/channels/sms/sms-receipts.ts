@@ -76,11 +76,11 @@ export async function applyReceipts({ store, clock, isServing }: FeatureContext)
     count = receipts.length;
     if (count === 0) return;
     const ids = receipts.flatMap(({ gatewayId }) => [...listReadings(gatewayId).values()]);
-    const submissions = (await store.read([
+    const submissions = await store.read<Row & Submission>([
       SUBMISSIONS,
       now - STRAY_RECEIPT_MS,
       JSON.stringify(ids),
-    ])) as readonly (Row & Submission)[];
+    ]);
     const usual = (submissions[0]?.['usual'] ?? undefined) as Spelling | 'unproven' | undefined;
     const matches = new Map<Submission, object>();
     for (const receipt of receipts) {
