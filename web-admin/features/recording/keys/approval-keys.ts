@@ -220,7 +220,7 @@ export class ApprovalKeys {
       // A stale replica could lack a revocation.
       const keys = parseRows(
         await this.#deps.seals.read('approval_keys', 'weak'),
-        await this.#store.readOnce<Row>(ENDORSEMENTS),
+        await this.#store.readOnce(ENDORSEMENTS),
       );
       const revoked = new Set<StoredKey>();
       for (const key of keys) if (key.isRevoked || (await this.#revokeIfLost(key))) revoked.add(key);
