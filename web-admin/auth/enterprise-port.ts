@@ -3,6 +3,7 @@
  * accounts, can log in while the directory is down (continuity rule 20).
  */
 import type { AccountOrigin } from '#cluster/store/identity/identity-port.js';
+import type { SignIn } from '#firmware-config/schema/sign-in.js';
 
 export interface ExternalUser extends AccountOrigin {
   /** Becomes the account's user name. */
@@ -46,4 +47,11 @@ export interface SsoPort {
    * @throws PANEL_DIRECTORY_UNAVAILABLE
    */
   finish(url: string, pending: SignInPending): Promise<ExternalUser>;
+}
+
+/** The hospital's identity providers. If neither is configured, only local accounts exist. */
+export interface IdentityProviders {
+  readonly settings: SignIn;
+  readonly directory?: EnterpriseDirectoryPort;
+  readonly signIn?: SsoPort;
 }

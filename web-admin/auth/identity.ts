@@ -14,13 +14,12 @@ import type {
   IdentityPort,
 } from '#cluster/store/identity/identity-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { SignIn } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import { enrolmentIdOf, hasSecondFactor } from './account-changes.js';
 import { ensureDemoAccount } from './demo-accounts.js';
 import type { FirstCodePort } from './first-code.js';
 import { ensureExternalAccount } from './enterprise-accounts.js';
-import type { EnterpriseDirectoryPort, SsoPort, SignInPending } from './enterprise-port.js';
+import type { IdentityProviders, SignInPending, SsoPort } from './enterprise-port.js';
 import type { IdentityCache } from './identity-cache.js';
 import {
   ACCOUNT_RULES,
@@ -42,13 +41,6 @@ import { findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { assignedRolesOf, needsConfirmation } from '#cluster/store/identity/account-trust.js';
 import type { ApprovalRule } from './model/approval-actions.js';
-
-/** The hospital's identity providers. If neither is configured, only local accounts exist. */
-export interface IdentityProviders {
-  readonly settings: SignIn;
-  readonly directory?: EnterpriseDirectoryPort;
-  readonly signIn?: SsoPort;
-}
 
 export interface IdentityOptions {
   readonly node: string;
