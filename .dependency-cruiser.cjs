@@ -151,11 +151,11 @@ const PANEL_IMPORTS = [
   SCHEMA_CHECK,
   CONTRACTS,
   `^cluster/.*${PORT}`,
-  '^cluster/pki/(credentials|signature)[.]ts$',
+  '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|department-settings|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/(jobs/|store/claim[.]ts$)',
-  '^cluster/(conversations|files|outbound|pdf|qualifications|risk|tabular)/',
+  '^cluster/(files|outbound|pdf|qualifications|tabular)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
@@ -230,7 +230,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'cedar',
     names: '@cedar-policy/[^/]+',
-    room: '^web-admin/features/(recording/recordings|governance/sharing)/policy[.]ts$',
+    room: '^(web-admin/features/recording/recordings|appliance/business/governance/sharing)/policy[.]ts$',
   },
   {
     package: 'fflate',

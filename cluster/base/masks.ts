@@ -33,3 +33,14 @@ export function searchKindOf(digits: string): 'ending' | 'partial' | 'whole' {
 export function maskName(name: string): string {
   return name.replace(/(?<=^.).*/u, '**');
 }
+
+const SHOWN_CHARACTERS = 2;
+/** A shorter identifier keeps only its end. */
+const LONG_IDENTIFIER = 8;
+
+/** Keeps both ends of a patient ID or ID number: `P0****01`. */
+export function maskIdentifier(identifier: string): string {
+  const start = identifier.length < LONG_IDENTIFIER ? '' : identifier.slice(0, SHOWN_CHARACTERS);
+  const end = identifier.length > 2 * SHOWN_CHARACTERS ? identifier.slice(-SHOWN_CHARACTERS) : '';
+  return start.padEnd(identifier.length - end.length, '*') + end;
+}

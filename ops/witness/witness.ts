@@ -9,7 +9,7 @@ import type { SignedHead } from '#cluster/contracts/audit.js';
 import { hashLeaf, isConsistent, isIncluded } from '#cluster/audit/merkle.js';
 import { entrySchema, findHeadSigners, nodeOfLog, signedHeadSchema } from '#cluster/audit/verify-proof.js';
 import { array, findInvalidParam, object, optional, text } from '#cluster/base/params.js';
-import { witnessTextOf } from './partner-signature.js';
+import { witnessTextOf } from '#cluster/pki/partner-signature.js';
 import { withoutRetiredCas } from '#cluster/base/ca-file.js';
 
 export interface WitnessState {

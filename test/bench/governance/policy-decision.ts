@@ -6,11 +6,11 @@ import {
   agreementOf,
   draftDocument,
   signForHospital,
-} from '#web-admin/features/governance/sharing/agreements.js';
-import { findDenial } from '#web-admin/features/governance/sharing/decide-access.js';
-import { CONSENT_METHODS, DATA_KINDS } from '#web-admin/features/governance/sharing/model/terms.js';
-import { partnerOf } from '#web-admin/features/governance/sharing/partners.js';
-import { loadSharingPolicy } from '#web-admin/features/governance/sharing/policy.js';
+} from '#appliance/business/governance/sharing/agreements.js';
+import { findDenial } from '#appliance/business/governance/sharing/decide-access.js';
+import { CONSENT_METHODS, DATA_KINDS } from '#appliance/business/governance/sharing/model/terms.js';
+import { partnerOf } from '#appliance/business/governance/sharing/partners.js';
+import { loadSharingPolicy } from '#appliance/business/governance/sharing/policy.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import type { BenchContext } from '../frame.js';
 
@@ -20,8 +20,8 @@ const DECISIONS = 3000;
 export async function measurePolicyDecision({ add }: BenchContext): Promise<void> {
   const credentials = createTestCa()('admin.a');
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const settings = { siteId: 'box', zone: 'Asia/Shanghai' };
-  const parts = { settings, clock: new RealClock(), credentials: async () => credentials };
+  const settings = { siteId: 'box', timeZone: 'Asia/Shanghai' };
+  const parts = { ...settings, clock: new RealClock(), credentials: async () => credentials };
   const drafts = Array.from({ length: AGREEMENTS }, async (_, index) => {
     const id = String(index);
     const row = {

@@ -1,7 +1,7 @@
 /** The chat widget and its settings page in a browser, against real listeners and business processes. */
 import { join } from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
-import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
+import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

@@ -2,16 +2,18 @@
 import { once } from 'node:events';
 import { createServer, isIPv6, type AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { HttpGateway } from '#appliance/business/channels/sms/gateways/http-gateway.js';
+import { SmppGateway } from '#appliance/business/channels/sms/gateways/smpp-gateway.js';
+import { exchange } from '#appliance/business/channels/surveys/outside-service.js';
+import type { ActiveSurveySettings } from '#appliance/business/channels/surveys/survey-settings.js';
+import { downloadPack } from '#appliance/business/governance/risk/packs.js';
 import type { SigningConfig } from '#appliance/business/patients/consents/signer/jobs.js';
 import { remoteKey } from '#appliance/business/patients/consents/signer/remote-key.js';
 import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
 import { fetchTimeStamp } from '#appliance/business/patients/consents/signer/time-stamp.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { parseInterface } from '#appliance/business/patients/his/interfaces/parse-interface.js';
-import { HttpGateway } from '#appliance/business/channels/sms/gateways/http-gateway.js';
-import { SmppGateway } from '#appliance/business/channels/sms/gateways/smpp-gateway.js';
-import { exchange } from '#appliance/business/channels/surveys/outside-service.js';
-import type { ActiveSurveySettings } from '#appliance/business/channels/surveys/survey-settings.js';
+import { askRegistry } from '#appliance/business/workforce/qualifications/registry.js';
 import { S3Bucket } from '#appliance/recorder/archive/s3-bucket.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
@@ -23,11 +25,6 @@ import { policyOf } from '#cluster/outbound/policy.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
-import { OidcSignIn } from '#web-admin/auth/oidc-sign-in.js';
-import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
-import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
-import { askRegistry } from '#appliance/business/workforce/qualifications/registry.js';
-import { downloadPack } from '#web-admin/features/governance/risk/packs.js';
 import {
   createContext,
   createExchange,
@@ -40,6 +37,9 @@ import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { connector as loopbackConnector } from '#test/support/loopback-connector.js';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { OidcSignIn } from '#web-admin/auth/oidc-sign-in.js';
+import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
+import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
 
 interface Attempt {
   readonly connector: Connector;
@@ -131,7 +131,7 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
       { url, authorization: '', caCertificate: '' },
       { number: '', name: '', scope: '', expiresOn: '' },
     ),
-  'web-admin/features/governance/risk/packs.ts': ({ connector, url }) => downloadPack(connector, url),
+  'appliance/business/governance/risk/packs.ts': ({ connector, url }) => downloadPack(connector, url),
 };
 
 function writeToS3(connector: Connector, endpoint: string, content = Buffer.alloc(1)): Promise<void> {

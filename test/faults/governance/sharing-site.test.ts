@@ -1,6 +1,6 @@
 /** The partner API on a lab site: the packet filter, the real patient index, a node failure and the promoted DR site. */
+import type { AgreementView } from '#appliance/business/governance/sharing/schemas.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
-import type { AgreementView } from '#web-admin/features/governance/sharing/api.js';
 import {
   clock,
   makeTestBox,

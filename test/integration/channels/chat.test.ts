@@ -1,8 +1,8 @@
 /** Web chat through real listeners and business processes, on a real store. */
 import { once } from 'node:events';
 import { connect } from 'node:tls';
+import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { conversationIdOf } from '#appliance/business/channels/chat/patient-chats.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';

@@ -1,8 +1,8 @@
 /** Chats and SMS conversations from the queue to their end, on a real store with two business processes. */
+import type { InboxView, MessageView } from '#appliance/business/channels/inbox/schemas.js';
 import type { ContactView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { InboxView, MessageView } from '#web-admin/features/channels/inbox/api.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
 import { openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';

@@ -1,5 +1,7 @@
 /** Data sharing from end to end. The partner uses curl, OpenSSL, GnuPG and `wardline witness`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
+import type { AccessReportView } from '#appliance/business/governance/access-report/schemas.js';
+import type { AgreementView, PartnerView } from '#appliance/business/governance/sharing/schemas.js';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import { RealClock } from '#cluster/base/clock.js';
@@ -7,8 +9,6 @@ import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
 import { decodeALaw } from '#cluster/base/tone.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
-import type { AccessReportView } from '#web-admin/features/governance/access-report/api.js';
-import type { AgreementView, PartnerView } from '#web-admin/features/governance/sharing/api.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { channelsOf } from '#test/support/panel/recording-client.js';
 import { byteAt } from '#test/support/panel/recording-site.js';

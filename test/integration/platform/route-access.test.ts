@@ -2,8 +2,9 @@
  * Tries every route of the contract with credentials and IDs that must not work, so a new route is covered without a new
  * test. test/unit/web-admin/http/roles.test.ts does the same for each role.
  */
+import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import { planOpenConversation } from '#appliance/business/channels/conversations/conversation-rows.js';
 import { hashApiKey } from '#web-admin/auth/api-keys.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';

@@ -1,5 +1,5 @@
 /** Patients who chat or send an SMS. The demo's simulated agents answer them. */
-import { readMessage } from '#cluster/conversations/conversation-rows.js';
+import { readMessage } from '#appliance/business/channels/conversations/conversation-rows.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
 import type { LabHis } from '#ops/lab/his/lab-his.js';

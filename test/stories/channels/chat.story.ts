@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import type { InboxView, MessageView } from '#appliance/business/channels/inbox/schemas.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
-import type { InboxView, MessageView } from '#web-admin/features/channels/inbox/api.js';
 import { PANEL_AGENT, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';

@@ -1,4 +1,4 @@
-import type { SurveyResponse } from '#web-admin/features/channels/surveys/api.js';
+import type { SurveyResponse } from '#appliance/business/channels/surveys/schemas.js';
 import { clock } from '#test/support/box/test-box.js';
 import { PANEL_AGENT, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';

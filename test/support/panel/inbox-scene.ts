@@ -3,6 +3,7 @@
  * on seats that the test sets.
  */
 import { Conversations } from '#appliance/business/channels/conversations/feature.js';
+import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import { InboxFeature } from '#appliance/business/channels/inbox/feature.js';
 import { SmsFeature } from '#appliance/business/channels/sms/feature.js';
 import type { Seat, SeatState } from '#appliance/call-control/acd/model/seat.js';
@@ -10,7 +11,7 @@ import type { AdminControl } from '#appliance/call-control/api/admin-control.js'
 import { conversationMethods } from '#appliance/call-control/api/conversation-methods.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import { planOpenConversation } from '#appliance/business/channels/conversations/conversation-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { labSite } from '#firmware-config/defaults/example-site.js';

@@ -1,8 +1,8 @@
+import type { AgreementView } from '#appliance/business/governance/sharing/schemas.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { inNamespace } from '#ops/lab/shell.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
-import type { AgreementView } from '#web-admin/features/governance/sharing/api.js';
 import { clock } from '../box/test-box.js';
 import type { RecordingClient } from '../panel/recording-client.js';
 import type { TestPartner } from './test-partner.js';

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PartnerInput } from '#web-admin/features/governance/sharing/api.js';
+import type { PartnerInput } from '#appliance/business/governance/sharing/schemas.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

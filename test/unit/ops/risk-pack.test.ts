@@ -1,9 +1,9 @@
 /** Signed rule packs, and the sliding window in which their rules count. */
 import { generateKeyPairSync } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { findHits } from '#cluster/risk/detect.js';
+import { findHits } from '#appliance/business/governance/risk/detect.js';
 import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
-import { publicKeyOf, signPack, verifyPack } from '#ops/risk/pack-file.js';
+import { publicKeyOf, signPack, verifyPack } from '#firmware-config/risk/pack-file.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const { privateKey } = generateKeyPairSync('ed25519');

@@ -8,7 +8,7 @@ import {
   type ChatStatus,
 } from '#cluster/contracts/chat.js';
 import type { Handlers } from '#cluster/base/contract.js';
-import { planEndConversation } from '#cluster/conversations/conversation-rows.js';
+import { planEndConversation } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';

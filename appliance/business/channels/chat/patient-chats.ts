@@ -9,7 +9,7 @@ import {
   planOpenConversation,
   readConversation,
   sealPhone,
-} from '#cluster/conversations/conversation-rows.js';
+} from '../conversations/conversation-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';

@@ -6,7 +6,7 @@ import {
   type ConversationMessage,
   type ConversationsContract,
 } from '#cluster/contracts/conversations.js';
-import { readConversation, readMessage, selectMessages } from '#cluster/conversations/conversation-rows.js';
+import { readConversation, readMessage, selectMessages } from './conversation-rows.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';

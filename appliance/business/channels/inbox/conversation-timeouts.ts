@@ -2,12 +2,14 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
+  CALLBACK_MESSAGE_ID,
   inState,
+  noticeOf,
   planAddMessage,
   planEndConversation,
   readConversation,
-} from '#cluster/conversations/conversation-rows.js';
-import { CALLBACK_MESSAGE_ID, noticeOf, UNANSWERED_WALL_MS } from '#cluster/conversations/queue-rows.js';
+  UNANSWERED_WALL_MS,
+} from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';

@@ -1,7 +1,6 @@
 /** Puts chats and SMS conversations into the queue (docs/developer/inbox.md). The panel assigns them to agents. */
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import { planAddMessage } from '#cluster/conversations/conversation-rows.js';
-import { CALLBACK_MESSAGE_ID } from '#cluster/conversations/queue-rows.js';
+import { CALLBACK_MESSAGE_ID, planAddMessage } from '../conversations/conversation-rows.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';

@@ -1,6 +1,5 @@
 /** Plans a conversation's entry into the queue, by the keyword rules that also route calls. Pure. */
-import { planAddMessage, inState } from '#cluster/conversations/conversation-rows.js';
-import { noticeOf } from '#cluster/conversations/queue-rows.js';
+import { inState, noticeOf, planAddMessage } from '../conversations/conversation-rows.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
-import { planAddMessage, planOpenConversation } from '#cluster/conversations/conversation-rows.js';
+import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';

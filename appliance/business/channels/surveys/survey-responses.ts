@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
@@ -41,6 +42,10 @@ const PERSONAL_DATA_MS = 180 * DAY_MS;
 const FIELD = 'survey_responses.sealed';
 
 export const textOrNull = (value: Row[string]): string | null => (typeof value === 'string' ? value : null);
+
+export function openPersonal(dataKey: DataKeyPort, sealed: string | null): Personal {
+  return sealed === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, sealed)) as Personal);
+}
 
 /** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */
 export function findSampled(
@@ -170,9 +175,7 @@ export class SurveyResponses {
     const { dataKey, clock } = this.#context;
     const { questionnaires, ticketDepartmentId } = this.#settings();
     const contactId = String(row['contact_id']);
-    const sealed = textOrNull(row['sealed']);
-    const { phone, comment = '' } =
-      sealed === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, sealed)) as Personal);
+    const { phone, comment = '' } = openPersonal(dataKey, textOrNull(row['sealed']));
     const questions = questionnaires.find(({ id }) => id === row['questionnaire_id'])?.questions ?? [];
     return {
       ticketId: surveyTicketId(contactId),

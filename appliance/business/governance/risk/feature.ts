@@ -5,8 +5,8 @@
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
-import { detect, type DetectionSource, type Hit } from '#cluster/risk/detect.js';
-import { readAppliedPacks, type AppliedPack } from '#cluster/risk/packs.js';
+import { detect, type Hit } from './detect.js';
+import { readAppliedPacks, type AppliedPack } from './applied-packs.js';
 import { numberKeys, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
@@ -56,13 +56,11 @@ const CASES = `SELECT *, (SELECT name FROM accounts WHERE account_id = subject) 
 export class RiskFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #numberPlan: NumberPlanSource;
-  readonly #read: DetectionSource['read'];
   #marks: Row = {};
 
   constructor(context: FeatureContext) {
     this.#context = context;
     this.#numberPlan = new NumberPlanSource(context.store);
-    this.#read = (statement) => context.store.readReplica(statement);
   }
 
   get jobs(): readonly Job[] {
@@ -94,10 +92,10 @@ export class RiskFeature implements Feature {
   }
 
   async #detect(): Promise<number> {
-    const { dataKey, clock } = this.#context;
+    const { store, dataKey, clock } = this.#context;
     if (!dataKey.isLoaded) return AGAIN;
     const nowWallMs = Math.floor(clock.wallMs());
-    const [marks = {}] = await this.#read([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
+    const [marks = {}] = await store.readReplica([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
     const changed = Object.keys(marks).filter(
       (name) => name !== 'cases' && marks[name] !== this.#marks[name],
     );
@@ -114,14 +112,14 @@ export class RiskFeature implements Feature {
     const numberPlan = this.#numberPlan.current;
     if (numberPlan === undefined) return 0;
     const statements: Statement[] = [];
-    for (const applied of await readAppliedPacks(this.#read)) {
+    for (const applied of await readAppliedPacks(store)) {
       const fromWallMs = Math.max(nowWallMs - LATE_MS, applied.sinceWallMs);
       for (const rule of applied.pack.rules) {
         if (MARKS_OF[rule.detector]?.some((name) => changed.includes(name)) !== true) continue;
-        const quiet = await this.#read([QUIET, rule.id, applied.isShadow, applied.packId, fromWallMs]);
+        const quiet = await store.readReplica([QUIET, rule.id, applied.isShadow, applied.packId, fromWallMs]);
         const quietUntil = new Map(quiet.map((row) => [String(row['subject']), Number(row['until'])]));
         const period = { fromWallMs, nowWallMs, quietUntil };
-        const { hits } = await detect({ read: this.#read, dataKey, numberPlan }, rule, period);
+        const { hits } = await detect({ store, dataKey, numberPlan }, rule, period);
         if (hits.length > 0)
           log.info(
             { rule: rule.id, isShadow: applied.isShadow, hits: hits.length },

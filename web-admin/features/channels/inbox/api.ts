@@ -1,97 +1,23 @@
 /** API contract for web chats and SMS conversations, as agents and supervisors handle them. */
-import Type, { type Static } from 'typebox';
+import Type from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
-import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import {
+  CannedSet,
+  ConversationSummary,
+  InboxAgent,
+  InboxView,
+  Messages,
+  replyText,
+  revision,
+} from '#appliance/business/channels/inbox/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../../telephony/calls/api.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
-import { CANNED_REPLIES_MAX, LIMIT_MAX, REPLY_LENGTH_MAX } from './model/limits.js';
-
-export const TARGET_FIX = 'Choose a department or an agent.';
-export const DISPOSITION_FIX = 'Choose one of the disposition codes.';
-export const SCOPE_FIX = 'Choose a department, or none for the whole hospital.';
+import { DISPOSITION_FIX, LIMIT_MAX, TARGET_FIX } from '#appliance/business/channels/inbox/model/limits.js';
 
 const conversationId = text(40, 'Enter a conversation ID.');
 const params = Type.Object({ conversationId }, strict);
-const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
-const replyText = Type.String({
-  maxLength: REPLY_LENGTH_MAX,
-  pattern: '\\S',
-  description: 'Enter a reply of 1 to 600 characters.',
-});
-
-const ConversationSummary = Type.Object({
-  conversationId: Type.String(),
-  revision: Type.Integer({ description: 'Changes with every message and every change of state.' }),
-  channel: Type.Enum(['chat', 'sms']),
-  state: Type.Enum(['bot', 'queued', 'active', 'ended']),
-  departmentId: nullable(Type.String()),
-  agentId: nullable(Type.String()),
-  number: Type.String({ description: 'Masked for most roles; empty if unknown.' }),
-  isEmergency: Type.Boolean(),
-  callback: nullable(Type.Enum(['offered', 'requested', 'queued', 'refused'])),
-  disposition: nullable(Type.String()),
-  endedBy: nullable(Type.Enum(['patient', 'agent', 'timeout'])),
-  queuedWallMs: Type.Number({ description: 'When it first entered the queue, or else began.' }),
-  unansweredWallMs: nullable(Type.Number({ description: 'Since when its agent has owed a reply.' })),
-});
-export type ConversationSummary = Frozen<Static<typeof ConversationSummary>>;
-
-const MessageView = Type.Object({
-  messageId: Type.String(),
-  sender: Type.Enum(['patient', 'bot', 'agent', 'system']),
-  agentId: nullable(Type.String()),
-  notice: nullable(
-    Type.String({ description: 'What a system message announces, such as assigned or emergency.' }),
-  ),
-  text: Type.String({ description: 'Plain text, never HTML.' }),
-  wallMs: Type.Number(),
-  delivery: nullable(Type.String({ description: 'The state of an outgoing SMS.' })),
-});
-export type MessageView = Frozen<Static<typeof MessageView>>;
-const Messages = frozen(Type.Object({ messages: Type.Array(MessageView) }));
-
-const InboxView = Type.Object({
-  version: Type.String(),
-  conversations: Type.Array(ConversationSummary, {
-    description: 'Active, or ended and without a disposition.',
-  }),
-  waiting: Type.Integer({ description: "The queued conversations of the agent's departments." }),
-  limit: Type.Integer(),
-});
-export type InboxView = Frozen<Static<typeof InboxView>>;
-
-const InboxAgent = Type.Object({
-  agentId: Type.String(),
-  departmentIds: Type.Array(Type.String()),
-  isOnline: Type.Boolean({
-    description: 'Logged in at a seat, not on a break, and with the workspace open.',
-  }),
-  active: Type.Integer(),
-  limit: Type.Integer(),
-  revision: Type.Integer({ description: 'Of the limit.' }),
-});
-export type InboxAgent = Frozen<Static<typeof InboxAgent>>;
-
-const CannedReply = Type.Object(
-  { title: text(30, 'Enter a title of 1 to 30 characters.'), text: replyText },
-  strict,
-);
-export type CannedReply = Frozen<Static<typeof CannedReply>>;
-
-const CannedSet = Type.Object(
-  {
-    departmentId: text(64, SCOPE_FIX, 0),
-    revision,
-    replies: Type.Array(CannedReply, {
-      maxItems: CANNED_REPLIES_MAX,
-      description: 'List at most 100 replies.',
-    }),
-  },
-  strict,
-);
-export type CannedSet = Frozen<Static<typeof CannedSet>>;
-
 export const INBOX_API = {
   'GET /api/inbox': {
     summary:

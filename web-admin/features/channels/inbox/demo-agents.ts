@@ -1,9 +1,8 @@
 /** In the lab's demo, the simulated agents have no browser. This answers for them while no user has the workspace open. */
+import { planAddMessage, planEndConversation } from '#appliance/business/channels/conversations/index.js';
+import { isUnmoved, type InboxMonitor } from '#appliance/business/channels/inbox/index.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import { planAddMessage, planEndConversation } from '#cluster/conversations/conversation-rows.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { isUnmoved } from './conversation-store.js';
-import type { InboxMonitor } from './inbox-monitor.js';
 
 const WAIT_MS = 15_000;
 const TYPING_MS = 6000;

@@ -1,6 +1,6 @@
+import { findConversation, isHandledBy } from '#appliance/business/channels/inbox/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { INBOX_API } from './api.js';
-import { findConversation, isHandledBy } from './conversation-store.js';
 import { messages } from './messages.js';
 import { addInboxRoutes } from './routes.js';
 
@@ -14,8 +14,8 @@ export const inbox: Feature = {
     CONVERSATION_NO_AGENT: 409,
     CONVERSATION_NO_NUMBER: 409,
   },
-  findHandledConversation: async (parts, conversationId, agentId) => {
-    const found = await findConversation(parts, conversationId);
-    return found !== undefined && isHandledBy(found, agentId, parts.clock.wallMs()) ? found : undefined;
+  findHandledConversation: async ({ context }, conversationId, agentId) => {
+    const found = await findConversation(context, conversationId);
+    return found !== undefined && isHandledBy(found, agentId, context.clock.wallMs()) ? found : undefined;
   },
 };

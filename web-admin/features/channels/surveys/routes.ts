@@ -1,9 +1,8 @@
 /** Routes for the survey settings and results. */
-import { callerScopeOf } from '#appliance/business/base/model/roles.js';
+import { listResponses, readResults } from '#appliance/business/channels/surveys/index.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { ensureDemoSurveys } from './demo-surveys.js';
-import { listResponses, readResults } from './read-results.js';
 
 export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
@@ -32,12 +31,12 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
 
   routes.add('GET /api/surveys/results', async ({ query, session: { account } }) => {
     await ensureDemoSurveys(parts);
-    return readResults(parts, query, callerScopeOf(account));
+    return readResults(parts.context, account, query);
   });
 
   routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
     await ensureDemoSurveys(parts);
-    const responses = await listResponses(parts, query, callerScopeOf(account));
+    const responses = await listResponses(parts.context, account, query);
     identity.audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
     return responses;
   });

@@ -1,5 +1,8 @@
 /** Routes for the patient access report and its exports. */
 import { buffer } from 'node:stream/consumers';
+import { findAccesses } from '#appliance/business/governance/access-report/index.js';
+import type { AccessReportView } from '#appliance/business/governance/access-report/schemas.js';
+import { getPatient } from '#appliance/business/governance/sharing/index.js';
 import { dateTimeText } from '#cluster/base/calendar.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
@@ -8,10 +11,7 @@ import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { ensureDemoSharing } from '../sharing/demo-sharing.js';
-import type { AccessReportView } from './api.js';
-import { findAccesses } from './find-accesses.js';
 import { describeAccess, readersOf, warningsOf } from './model/describe-accesses.js';
-import { getPatient } from '../sharing/patients.js';
 
 /** @throws REPORT_FONT_MISSING */
 async function renderReport(
@@ -73,17 +73,17 @@ async function renderReport(
 }
 
 export function addAccessReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity } = parts;
+  const { context, audit, identity } = parts;
   routes.add('POST /api/access-report', async ({ body, session: { account } }) => {
     await ensureDemoSharing(parts);
-    const card = await getPatient(parts, body.identifier);
-    const report = await findAccesses(parts, card, body);
+    const card = await getPatient(context, body.identifier);
+    const report = await findAccesses(context, audit, card, body);
     identity.audit(account.accountId, 'accessReportViewed', '', 'done', { patient: card.ref });
     return report;
   });
   routes.add('POST /api/access-report/export', async ({ body, session: { account }, reply }) => {
-    const card = await getPatient(parts, body.identifier);
-    const file = await renderReport(parts, await findAccesses(parts, card, body), body);
+    const card = await getPatient(context, body.identifier);
+    const file = await renderReport(parts, await findAccesses(context, audit, card, body), body);
     const fileDigest = sha256Of(file);
     identity.audit(account.accountId, 'accessReportExported', '', 'done', { patient: card.ref, fileDigest });
     return reply.type('application/octet-stream').send(file);

@@ -1,4 +1,5 @@
 /** Decides the technical compliance checks from facts about the site. Pure. docs/compliance/checks.md gives the sources. */
+import type { SharingFact } from '#appliance/business/governance/sharing/schemas.js';
 import type { AuditReport } from '#cluster/audit/audit-port.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -7,7 +8,6 @@ import type { Operation } from '#ops/runner/plan.js';
 import { isApiClient } from '#appliance/business/base/model/roles.js';
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 import { isShorter, type Years } from '../../recording/retention/model/retention-rules.js';
-import type { SharingFact } from '../sharing/api.js';
 
 type Run = Pick<Operation, 'state' | 'startedWallMs'>;
 type Account = Pick<AccountRecord, 'name' | 'roles' | 'totpKey' | 'passkeys' | 'origin' | 'isDisabled'>;

@@ -1,14 +1,14 @@
 /** Re-encrypts stored data after a switch. The progress is in the store, so any node can continue. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import { planReencryption, startReencryption } from '#cluster/store/reencrypt-fields.js';
-import type { Statement } from '#cluster/store/store-port.js';
 import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
-import { findSetting, type Setting } from './setting.js';
+import { findSetting, planAttachmentsLeft, planFieldProgress, type Setting } from './setting.js';
 
 /** By then every process writes in the new profile. */
 const START_DELAY_MS = 30_000;
@@ -77,9 +77,7 @@ export class Reencryption {
     if (attachmentsLeft[settings.node] === 0) return;
     const left = await new AttachmentFiles(this.#parts).reencrypt(profile, TURN_MS);
     if (left === attachmentsLeft[settings.node]) return;
-    const sql =
-      'UPDATE crypto_profile SET attachments_left = json_patch(attachments_left, ?) WHERE changed_wall_ms = ?';
-    await store.writeOnce([[sql, JSON.stringify({ [settings.node]: left }), changedWallMs]]);
+    await store.writeOnce([planAttachmentsLeft(changedWallMs, settings.node, left)]);
   }
 
   async #convertFields({ profile, changedWallMs, fields }: Setting): Promise<void> {
@@ -100,11 +98,8 @@ export class Reencryption {
       const isFinished = progress.tables.length === 0;
       if (isFinished) await reencryptSealed(this.#parts.seals);
       const isLast = isFinished || clock.monotonicMs() >= endMs || !isTaskRunner();
-      const save: Statement = [
-        'UPDATE crypto_profile SET fields = ? WHERE changed_wall_ms = ?',
-        JSON.stringify({ ...progress, finishedWallMs: isFinished ? Math.floor(clock.wallMs()) : null }),
-        changedWallMs,
-      ];
+      const finishedWallMs = isFinished ? nowOf(clock) : null;
+      const save = planFieldProgress(changedWallMs, { ...progress, finishedWallMs });
       const hasChanges = batch.statements.length > 0;
       if (hasChanges || isLast) await store.writeOnce([...batch.statements, save]);
       if (isLast) return;

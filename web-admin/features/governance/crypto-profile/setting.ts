@@ -2,7 +2,7 @@
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import type { FieldProgress } from '#cluster/store/reencrypt-fields.js';
-import type { ReadLevel } from '#cluster/store/store-port.js';
+import type { ReadLevel, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { ProfileView } from './api.js';
 
@@ -35,6 +35,18 @@ export function saveProfile({ store, clock }: RouteParts, profile: CryptoProfile
   const sql = `INSERT INTO crypto_profile (id, profile, changed_wall_ms) VALUES (1, ?1, ?2)
     ON CONFLICT (id) DO UPDATE SET profile = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE profile <> ?1`;
   return store.writeOnce([[sql, profile, Math.floor(clock.wallMs())], RESTART_REENCRYPTION]);
+}
+
+/** Like `planFieldProgress`, this does nothing if the profile has been switched since `changedWallMs`. */
+export function planAttachmentsLeft(changedWallMs: number, nodeId: string, left: number): Statement {
+  const sql =
+    'UPDATE crypto_profile SET attachments_left = json_patch(attachments_left, ?) WHERE changed_wall_ms = ?';
+  return [sql, JSON.stringify({ [nodeId]: left }), changedWallMs];
+}
+
+export function planFieldProgress(changedWallMs: number, fields: Setting['fields']): Statement {
+  const sql = 'UPDATE crypto_profile SET fields = ? WHERE changed_wall_ms = ?';
+  return [sql, JSON.stringify(fields), changedWallMs];
 }
 
 export function describeSetting(

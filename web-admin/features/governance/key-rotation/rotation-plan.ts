@@ -39,6 +39,16 @@ const RELOAD_MS = 1.5 * RELOAD_INTERVAL_MS;
 const WRITE_PAUSE_MS = 200;
 const SAVE_INTERVAL_MS = 2000;
 
+/** @throws ROTATION_HOST_NOT_READY */
+export async function probeReplicas(hostIds: readonly string[], replicaOf: (hostId: string) => Store) {
+  for (const hostId of hostIds)
+    await replicaOf(hostId)
+      .readOnce(['SELECT 1'], 'strong')
+      .catch((error: unknown) => {
+        throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId }, error);
+      });
+}
+
 async function advance(
   { host, clock }: RotationServices,
   phase: RotationPhase,

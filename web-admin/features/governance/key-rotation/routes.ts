@@ -6,23 +6,12 @@ import { Keyring } from '#ops/backup/keyring.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { SiteKeysView } from './api.js';
-import { rotationPlan } from './rotation-plan.js';
+import { probeReplicas, rotationPlan } from './rotation-plan.js';
 
 const KIND = 'keyRotation';
 
 function nodeIdsOf({ live }: RouteParts): readonly string[] {
   return live.siteSnapshot().nodes.map(({ nodeId }) => nodeId);
-}
-
-/** @throws ROTATION_HOST_NOT_READY */
-async function checkReplicas(parts: RouteParts): Promise<void> {
-  for (const hostId of nodeIdsOf(parts))
-    await parts
-      .replicaOf(hostId)
-      .readOnce(['SELECT 1'], 'strong')
-      .catch((error: unknown) => {
-        throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId }, error);
-      });
 }
 
 async function findRunningId({ operations }: RouteParts): Promise<string | undefined> {
@@ -47,7 +36,7 @@ export async function startRotation(
   if (seals.isOpen) throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId: settings.node });
   // The plan would wait for a missing machine instead of telling the approver.
   await commands.ask('host', 'checkRotation');
-  await checkReplicas(parts);
+  await probeReplicas(nodeIdsOf(parts), parts.replicaOf);
   await operations.start({
     kind: KIND,
     params: { rotation, rotationHosts: hostIds.join(' ') },
@@ -102,7 +91,7 @@ export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): 
     KIND,
     rotationPlan({
       host: createClient((method, params) => commands.forward('host', method, params)),
-      checkReplicas: () => checkReplicas(parts),
+      checkReplicas: () => probeReplicas(nodeIdsOf(parts), parts.replicaOf),
       keyring,
       seals,
       store,

@@ -1,174 +1,37 @@
 /** API contract for the fraud and risk rules. Numbers are masked by role, and are sent in bodies to keep them out of URLs. */
-import Type, { type Static } from 'typebox';
-import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
-import { name } from '#firmware-config/schema/fields.js';
+import Type from 'typebox';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { PACK_BYTES_MAX } from '#appliance/business/governance/risk/model/limits.js';
 import {
-  DETECTORS,
-  PACK_STATES,
-  RISK_ACTIONS,
-  RISK_LISTS,
-  type Detector,
-} from '#firmware-config/schema/risk.js';
+  EntryInput,
+  EventFilter,
+  FeedCheck,
+  id,
+  ListedNumber,
+  NumberSearch,
+  PACK_STEPS,
+  PackSource,
+  PackView,
+  Received,
+  RiskEvent,
+  RiskOverview,
+} from '#appliance/business/governance/risk/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
-import { EXPIRY_FIX, NUMBER_FIX, URL_FIX } from './model/fixes-zh.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
 
-export const PACK_BYTES_MAX = 1024 * 1024;
 const CSV_BYTES_MAX = 8 * 1024 * 1024;
-
-const id = text(64, 'Use an ID from the list.');
-const list = Type.Enum([...RISK_LISTS], { description: 'Use block, watch or allow.' });
-const ENTRY = {
-  number: text(32, NUMBER_FIX),
-  list,
-  expiresOn: Type.Optional(Type.String({ pattern: '^(2\\d{3}-\\d\\d-\\d\\d)?$', description: EXPIRY_FIX })),
-  note: Type.Optional(text(200, 'Enter a note of at most 200 characters.', 0)),
-};
-
-export const CsvEntry = Type.Object({
-  ...ENTRY,
-  list: Type.Enum([...RISK_LISTS, 'none'], {
-    description: 'Use block, watch or allow, or none to remove the number.',
-  }),
-});
-
-const Names = Type.Object({ zh: Type.String(), en: Type.String() });
-const Rule = Type.Object({
-  id: Type.String(),
-  names: Names,
-  detector: Type.Enum(Object.keys(DETECTORS) as Detector[]),
-  threshold: Type.Integer(),
-  windowMinutes: Type.Integer(),
-  action: Type.Enum([...RISK_ACTIONS]),
-  durationMinutes: Type.Integer(),
-  opensCase: Type.Optional(Type.Boolean()),
-  destinations: Type.Optional(Type.Array(Type.String())),
-});
-
-const RiskEvent = Type.Object({
-  eventId: Type.String(),
-  wallMs: Type.Number(),
-  rule: Rule,
-  isShadow: Type.Boolean(),
-  subject: Type.String({ description: 'A calling number, a seat ID, an IP address or the name of a user.' }),
-  count: Type.Integer(),
-  untilWallMs: Type.Number(),
-  liftedBy: nullable(Type.String()),
-  ticketId: nullable(Type.String()),
-});
-export type RiskEvent = Frozen<Static<typeof RiskEvent>>;
-
-const ListedNumber = Type.Object({
-  entryId: Type.String(),
-  number: Type.String(),
-  list: Type.Enum([...RISK_LISTS]),
-  note: Type.String(),
-  expiresWallMs: nullable(Type.Number()),
-  changedBy: Type.String(),
-  changedWallMs: Type.Number(),
-});
-export type ListedNumber = Frozen<Static<typeof ListedNumber>>;
-
-const Trial = Type.Array(
-  Type.Object({
-    ruleId: Type.String(),
-    events: Type.Integer(),
-    subjects: Type.Integer(),
-    isPartial: Type.Boolean({ description: 'There were too many records, so only the newest were used.' }),
-  }),
-  { description: 'What each rule would have done in the 7 days before the trial.' },
-);
-export type Trial = Frozen<Static<typeof Trial>>;
-
-const PackView = Type.Object({
-  packId: Type.String(),
-  name: Type.String(),
-  version: Type.Integer(),
-  publisher: nullable(
-    Type.String({ description: 'Null for the built-in pack, and if the key is no longer trusted.' }),
-  ),
-  expiresOn: Type.String(),
-  state: Type.Enum([...PACK_STATES, 'active']),
-  receivedBy: nullable(Type.String({ description: 'Null for a pack from the feed.' })),
-  shadowBy: nullable(Type.String()),
-  shadowWallMs: nullable(Type.Number()),
-  approvedBy: nullable(Type.String()),
-  mayApprove: Type.Boolean(),
-  rules: Type.Array(Rule),
-  trial: nullable(Trial),
-  events: Type.Array(Type.Object({ ruleId: Type.String(), shadow: Type.Integer(), live: Type.Integer() })),
-  notices: Type.Array(
-    Type.Object({ title: Type.String(), reviewBy: Type.String(), ticketId: Type.String() }),
-  ),
-});
-export type PackView = Frozen<Static<typeof PackView>>;
-
-const Source = Type.Object(
-  {
-    feedUrl: Type.String({ maxLength: 500, pattern: '^(https?://\\S+)?$', description: URL_FIX }),
-    publishers: Type.Array(
-      Type.Object(
-        {
-          name,
-          publicKey: Type.String({
-            pattern: '^[\\w-]{43}$',
-            description: 'Paste the 43 characters that "wardline risk new-key" prints.',
-          }),
-        },
-        strict,
-      ),
-      { maxItems: 20, description: 'List at most 20 publishers.' },
-    ),
-  },
-  strict,
-);
-export type PackSource = Frozen<Static<typeof Source>>;
-
-const FeedCheck = Type.Object({
-  wallMs: Type.Number(),
-  error: nullable(Type.String({ description: 'An error code.' })),
-});
-export type FeedCheck = Static<typeof FeedCheck>;
-
-const Received = Type.Object({ packId: Type.String(), isNew: Type.Boolean() });
-
-export const PACK_STEPS = ['trial', 'shadow', 'approve', 'reject', 'rollback'] as const;
-export type PackStep = (typeof PACK_STEPS)[number];
 
 export const RISK_API = {
   'GET /api/risk': {
     summary:
       'Count the risk events of each of the last 30 days, the restrictions in force and the listed numbers',
     access: RISK_VIEWERS,
-    response: frozen(
-      Type.Object({
-        days: Type.Array(
-          Type.Object({
-            date: Type.String(),
-            callers: Type.Integer(),
-            phones: Type.Integer(),
-            staff: Type.Integer(),
-          }),
-        ),
-        restrictions: Type.Integer(),
-        listed: Type.Object({ block: Type.Integer(), watch: Type.Integer(), allow: Type.Integer() }),
-      }),
-    ),
+    response: frozen(RiskOverview),
   },
   'GET /api/risk/events': {
     summary: 'List 200 risk events, newest first',
     access: RISK_VIEWERS,
-    query: Type.Object(
-      {
-        untilWallMs: Type.Optional(
-          Type.Integer({ minimum: 0, description: 'Send the time of the last event that you have.' }),
-        ),
-        only: Type.Optional(
-          Type.Enum(['restrictions', 'shadow'], { description: 'Choose one of the listed values.' }),
-        ),
-      },
-      strict,
-    ),
+    query: EventFilter,
     response: frozen(Type.Object({ events: Type.Array(RiskEvent) })),
   },
   'POST /api/risk/events/:eventId/lift': {
@@ -181,13 +44,13 @@ export const RISK_API = {
   'POST /api/risk/numbers/search': {
     summary: 'List 200 entries of a list, newest first, or the entries of all lists that match a number',
     access: RISK_VIEWERS,
-    body: Type.Object({ list, number: Type.Optional(ENTRY.number), afterEntryId: Type.Optional(id) }, strict),
+    body: NumberSearch,
     response: frozen(Type.Object({ entries: Type.Array(ListedNumber) })),
   },
   'POST /api/risk/numbers': {
     summary: 'Put a number or prefix on a list, replacing its earlier entry',
     access: RISK_MANAGERS,
-    body: Type.Object(ENTRY, strict),
+    body: EntryInput,
     response: Done,
   },
   'DELETE /api/risk/numbers/:entryId': {
@@ -207,7 +70,7 @@ export const RISK_API = {
     summary: 'List the rule packs, their publishers and the feed',
     access: RISK_VIEWERS,
     response: frozen(
-      Type.Object({ packs: Type.Array(PackView), source: Source, feedCheck: nullable(FeedCheck) }),
+      Type.Object({ packs: Type.Array(PackView), source: PackSource, feedCheck: nullable(FeedCheck) }),
     ),
   },
   'POST /api/risk/packs': {
@@ -233,7 +96,7 @@ export const RISK_API = {
   'PUT /api/risk/source': {
     summary: 'Replace the trusted publishers and the address of the feed',
     access: RISK_SOURCE_MANAGERS,
-    body: Source,
+    body: PackSource,
     response: Done,
   },
   'POST /api/risk/feed': {

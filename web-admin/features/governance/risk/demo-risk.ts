@@ -1,13 +1,12 @@
 /** Invented lists, past events and a pack that awaits its trial. None of them concerns a simulated caller or raises an alarm. */
 import { generateKeyPairSync } from 'node:crypto';
+import { receivePack, saveEntries, saveSource } from '#appliance/business/governance/risk/index.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BUILT_IN_PACK, BUILT_IN_PACK_ID, DETECTORS, type RiskRule } from '#firmware-config/schema/risk.js';
-import { publicKeyOf, signPack } from '#ops/risk/pack-file.js';
+import { publicKeyOf, signPack } from '#firmware-config/risk/pack-file.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { saveEntries } from './numbers.js';
-import { planSetting, receivePack } from './packs.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -63,7 +62,7 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   if ((await parts.store.readLatest(['SELECT 1 FROM risk_settings'])).length > 0) return;
   const nowWallMs = nowOf(parts.clock);
   const dateIn = (days: number): string => new Date(nowWallMs + days * DAY_MS).toISOString().slice(0, 10);
-  await saveEntries(parts, '', [
+  await saveEntries(parts.context, '', [
     {
       number: '+8617099990001',
       list: 'block',
@@ -87,10 +86,8 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   // The private key is discarded.
   const { privateKey } = generateKeyPairSync('ed25519');
   const publishers = [{ name: '演示发布方 Demo publisher', publicKey: publicKeyOf(privateKey) }];
-  await parts.store.write([
-    ...Array.from({ length: EVENTS }, (_, index) => planEvent(parts, index)).flat(),
-    planSetting(parts, 'source', { feedUrl: '', publishers }),
-  ]);
+  await parts.store.write([...Array.from({ length: EVENTS }, (_, index) => planEvent(parts, index)).flat()]);
+  await saveSource(parts.context, { feedUrl: '', publishers });
   const notice = {
     id: 'demo-real-name',
     title: '演示通知：预约挂号实名制 Demo notice: real-name booking',
@@ -99,5 +96,5 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   };
   const rules = [...BUILT_IN_PACK.rules, PERSISTENT_SCALPING];
   const pack = { name: '演示规则包 Demo pack', version: 1, expiresOn: dateIn(365), rules, notices: [notice] };
-  await receivePack(parts, signPack(pack, privateKey, nowWallMs), '');
+  await receivePack(parts.context, signPack(pack, privateKey, nowWallMs), '');
 }

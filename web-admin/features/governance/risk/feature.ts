@@ -1,7 +1,7 @@
+import { findRiskWarning } from '#appliance/business/governance/risk/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { RISK_API } from './api.js';
 import { messages } from './messages.js';
-import { findRiskWarning } from './numbers.js';
 import { addRiskRoutes } from './routes.js';
 
 export const risk: Feature = {
@@ -9,5 +9,5 @@ export const risk: Feature = {
   setUp: addRiskRoutes,
   messages,
   errorStatus: { RISK_PACK_OLD: 409, RISK_PACK_STATE: 409, RISK_SECOND_PERSON: 403 },
-  findCallerWarning: findRiskWarning,
+  findCallerWarning: ({ context }, number) => findRiskWarning(context, number),
 };

@@ -1,15 +1,31 @@
 /** Routes and scheduled tasks of the fraud and risk rules. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import type { Actor } from '#appliance/business/base/model/actor.js';
+import {
+  addEntry,
+  checkFeed,
+  liftEvent,
+  listEvents,
+  listPacks,
+  parseCsv,
+  readAlarms,
+  readOverview,
+  readSettings,
+  receivePack,
+  removeEntry,
+  riskErrors,
+  saveEntries,
+  saveSource,
+  searchNumbers,
+  takeStep,
+} from '#appliance/business/governance/risk/index.js';
+import { URL_FIX } from '#appliance/business/governance/risk/model/limits.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { AGAIN } from '#cluster/jobs/job.js';
+import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { liftEvent, listEvents, readAlarms, readOverview } from './events.js';
-import { URL_FIX } from './model/fixes-zh.js';
-import { addNumberRoutes } from './numbers.js';
-import { takeStep } from './pack-steps.js';
-import { checkFeed, listPacks, planSetting, readSettings, receivePack } from './packs.js';
 
 function isFeedUrl(url: string): boolean {
   return URL.canParse(url) && new URL(url).username + new URL(url).password === '';
@@ -23,25 +39,92 @@ function addTasks(parts: RouteParts): void {
     topics: ['risk_events', 'risk_packs', 'risk_settings'],
     pauseMs: 30_000,
     run: async () => {
-      alarms = await readAlarms(parts);
+      alarms = await readAlarms(parts.context);
       // Events age, and a pack expires at midnight UTC.
       return alarms.length > 0 ? AGAIN : Math.ceil(parts.clock.wallMs() / DAY_MS) * DAY_MS;
     },
   });
+  // Not in the business process, where loading the validator would delay the callers' self-service.
   parts.schedule({
     name: 'risk feed',
     scope: 'site',
     cron: '23 * * * *',
     run: async () => {
-      if ((await readSettings(parts)).source.feedUrl !== '') await checkFeed(parts);
+      if ((await readSettings(parts.context)).source.feedUrl !== '')
+        await checkFeed(parts.context, parts.connector);
     },
   });
 }
 
+function addNumberRoutes(routes: RouteRegistry, { context }: RouteParts): void {
+  const { audit } = context;
+  routes.add('POST /api/risk/numbers/search', async ({ body, session: { account } }) => {
+    const { entries, searchedKey } = await searchNumbers(context, account, body);
+    if (searchedKey !== undefined) audit(account.accountId, 'riskNumberSearched', searchedKey, 'done', {});
+    return { entries };
+  });
+  routes.add('POST /api/risk/numbers', async ({ body, session: { account } }) => {
+    const entryId = await addEntry(context, account, body);
+    audit(account.accountId, 'riskNumberListed', entryId, 'done', { riskList: body.list });
+    return { done: true };
+  });
+  routes.add('DELETE /api/risk/numbers/:entryId', async ({ params: { entryId }, session: { account } }) => {
+    await removeEntry(context, account, entryId);
+    audit(account.accountId, 'riskNumberRemoved', entryId, 'done', {});
+    return { done: true };
+  });
+  routes.add('POST /api/risk/numbers/import', async ({ body: { csv }, session: { account } }) => {
+    const entries = await parseCsv(context, csv);
+    let outcome: 'done' | 'failed' = 'failed';
+    try {
+      await saveEntries(context, account.accountId, entries);
+      outcome = 'done';
+    } finally {
+      audit(account.accountId, 'riskNumbersImported', '', outcome, { riskEntries: String(entries.length) });
+    }
+    return { count: entries.length };
+  });
+}
+
+function peopleOf({ accountId: approverId }: Actor, requesterIds: readonly string[]) {
+  return { decision: 'riskPack', ownError: riskErrors.RISK_SECOND_PERSON, approverId, requesterIds } as const;
+}
+
+function addPackRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { context, identity, connector } = parts;
+  routes.add('GET /api/risk/packs', async ({ session: { account } }) => {
+    const settings = await readSettings(context);
+    const mayApprove = (ids: readonly string[]) =>
+      findRefusal(identity, peopleOf(account, ids)) === undefined;
+    return { ...settings, packs: await listPacks(context, settings.source, mayApprove) };
+  });
+  routes.add('POST /api/risk/packs', ({ body, session }) =>
+    receivePack(context, body.file, session.account.accountId),
+  );
+  routes.add('POST /api/risk/packs/:packId/:step', async ({ params, session: { account } }) => {
+    await takeStep(context, account.accountId, params, (requesterIds, detail) => {
+      assertSecondPerson(identity, { ...peopleOf(account, requesterIds), subject: params.packId, detail });
+    });
+    return { done: true };
+  });
+  routes.add('POST /api/risk/feed', () => checkFeed(context, connector));
+  routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
+    const { feedUrl, publishers } = body;
+    if (feedUrl !== '' && !isFeedUrl(feedUrl)) throw badField('feedUrl', 'is not valid', URL_FIX);
+    await checkDestinations(parts, account, { feedUrl });
+    await saveSource(context, body);
+    context.audit(account.accountId, 'riskSourceSaved', feedUrl && new URL(feedUrl).host, 'done', {
+      riskPublishers: publishers.map(({ name, publicKey }) => `${name} ${publicKey}`).join(', '),
+    });
+    return { done: true };
+  });
+}
+
 export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, log } = parts;
+  const { context, identity, log } = parts;
   addTasks(parts);
   addNumberRoutes(routes, parts);
+  addPackRoutes(routes, parts);
 
   let samples = identity.options.hasDemoLogin === true ? undefined : Promise.resolve();
   routes.add('GET /api/risk', async () => {
@@ -51,41 +134,15 @@ export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
         log.warn({ err: error }, 'cannot add the demo risk data; the next request tries again');
         samples = undefined;
       }));
-    return readOverview(parts);
+    return readOverview(context);
   });
   routes.add('GET /api/risk/events', async ({ query, session }) => ({
-    events: await listEvents(parts, session.account, query),
+    events: await listEvents(context, session.account, query),
   }));
-  routes.add('POST /api/risk/events/:eventId/lift', async ({ params, body, session }) => {
-    await liftEvent(parts, session.account.accountId, params.eventId, body.isAllowed);
-    return { done: true };
-  });
-
-  routes.add('GET /api/risk/packs', async ({ session }) => {
-    const settings = await readSettings(parts);
-    return { ...settings, packs: await listPacks(parts, settings.source, session.account.accountId) };
-  });
-  routes.add('POST /api/risk/packs', ({ body, session }) =>
-    receivePack(parts, body.file, session.account.accountId),
-  );
-  routes.add('POST /api/risk/packs/:packId/:step', async ({ params, session }) => {
-    await takeStep(parts, session.account.accountId, params.packId, params.step);
-    return { done: true };
-  });
-  routes.add('POST /api/risk/feed', () => checkFeed(parts));
-  routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
-    if (body.feedUrl !== '' && !isFeedUrl(body.feedUrl)) throw badField('feedUrl', 'is not valid', URL_FIX);
-    await checkDestinations(parts, account, { feedUrl: body.feedUrl });
-    await parts.store.write([planSetting(parts, 'source', body), planSetting(parts, 'feedCheck', null)]);
-    identity.audit(
-      account.accountId,
-      'riskSourceSaved',
-      URL.canParse(body.feedUrl) ? new URL(body.feedUrl).host : '',
-      'done',
-      {
-        riskPublishers: body.publishers.map(({ name, publicKey }) => `${name} ${publicKey}`).join(', '),
-      },
-    );
+  routes.add('POST /api/risk/events/:eventId/lift', async ({ params: { eventId }, body, session }) => {
+    const { accountId } = session.account;
+    const isAllowed = await liftEvent(context, accountId, eventId, body.isAllowed);
+    context.audit(accountId, 'riskEventLifted', eventId, 'done', isAllowed ? { riskList: 'allow' } : {});
     return { done: true };
   });
 }

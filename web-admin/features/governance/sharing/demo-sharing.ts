@@ -1,14 +1,22 @@
 /** The sample partner and agreements of the lab's demo hospital. The private keys of the partner have been discarded. */
 import { generateKeyPairSync, sign } from 'node:crypto';
+import {
+  addConsent,
+  countersign,
+  draftAgreement,
+  findPatients,
+  parsePartner,
+  partnerRowOf,
+  signApproved,
+  withdrawConsent,
+  type Partner,
+} from '#appliance/business/governance/sharing/index.js';
 import { lastDays } from '#cluster/base/calendar.js';
-import { witnessTextOf } from '#ops/witness/partner-signature.js';
+import { witnessTextOf } from '#cluster/pki/partner-signature.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findPatients } from './patients.js';
-import { draftDocument, addAgreement, changeAgreement, signForHospital } from './agreements.js';
-import { addConsent, withdrawConsent } from './consents.js';
-import type { Terms } from './model/terms.js';
+import type { Terms } from '#appliance/business/governance/sharing/model/terms.js';
+import { sharingContextOf } from './context.js';
 import { servePartner } from './partner-api.js';
-import { parsePartner, partnerRowOf, type Partner } from './partners.js';
 
 const CERTIFICATE = `-----BEGIN CERTIFICATE-----
 MIIBpTCCAUugAwIBAgIUJGyv3qEe3rE6ADyhLkTohqS8f28wCgYIKoZIzj0EAwIw
@@ -54,14 +62,13 @@ const adding = new WeakMap<RouteParts, Promise<void>>();
 
 /** The second agreement waits for the hospital's signature. */
 async function addAgreements(parts: RouteParts, partner: Partner, signAsPartner: Sign): Promise<void> {
-  const { clock, settings, identity } = parts;
+  const { clock, settings } = parts;
   const [firstDay, lastDay] = lastDays(366, clock.wallMs() + YEAR_MS, settings.zone);
   const period = { firstDay, lastDay, condition: '' };
   const draft = async (agreementId: string, title: string, terms: Terms) => {
-    const text = await draftDocument(parts, { agreementId, title }, partner, terms);
-    await addAgreement(parts, agreementId, partner.partnerId, text);
-    await changeAgreement(parts, agreementId, 'partner_signature', signAsPartner(text));
-    return text;
+    const context = { ...sharingContextOf(parts), nextId: () => agreementId };
+    const { text } = await draftAgreement(context, { partnerId: partner.partnerId, title, ...terms });
+    await countersign(context, agreementId, signAsPartner(text));
   };
   await draft(RESEARCH, '高血压随访研究 Hypertension study', {
     data: ['medication'],
@@ -70,27 +77,27 @@ async function addAgreements(parts: RouteParts, partner: Partner, signAsPartner:
     ...period,
     condition: 'context.hour >= 8 && context.hour < 18',
   });
-  const referral = await draft(REFERRAL, '双向转诊 Referrals', {
+  await draft(REFERRAL, '双向转诊 Referrals', {
     data: ['patient', 'appointments', 'reports', 'recordings'],
     purposes: ['TREAT', 'ETREAT'],
     consentMethods: ['electronic', 'paper'],
     ...period,
   });
-  const { cache } = identity.options;
-  const people = { requestedBy: cache.nameOf(OFFICER), approvedBy: cache.nameOf('demo-dutyManager') };
-  const ours = JSON.stringify(await signForHospital(parts, referral, people));
-  await changeAgreement(parts, REFERRAL, 'hospital_signature', ours);
+  await signApproved(sharingContextOf(parts), REFERRAL, OFFICER, 'demo-dutyManager');
 }
 
 async function addConsents(parts: RouteParts): Promise<void> {
   for (const [index, patientId] of PATIENT_IDS.entries()) {
-    const [card] = await findPatients(parts, patientId);
+    const [card] = await findPatients(parts.context, patientId);
     if (card === undefined) continue;
     const consentId = `demo-${String(index + 1)}`;
-    const evidence = { method: 'paper', reference: `ZZ-000${String(index + 1)}`, formId: null } as const;
-    await addConsent(parts, card, { consentId, agreementId: REFERRAL, ...evidence, recordedBy: OFFICER });
+    const evidence = { method: 'paper', reference: `ZZ-000${String(index + 1)}` } as const;
+    await addConsent({ ...sharingContextOf(parts), nextId: () => consentId }, OFFICER, REFERRAL, {
+      identifier: patientId,
+      ...evidence,
+    });
+    if (index === PATIENT_IDS.length - 1) await withdrawConsent(sharingContextOf(parts), consentId);
   }
-  await withdrawConsent(parts, `demo-${String(PATIENT_IDS.length)}`);
 }
 
 /** Makes real requests, so that the audit log has decisions and a co-signature. */
@@ -126,8 +133,8 @@ async function addSamples(parts: RouteParts): Promise<void> {
   };
   const partner = await parsePartner('demo', input, parts.clock.wallMs());
   // The partner is added only once, so a failure to find the patients must come first.
-  await findPatients(parts, PATIENT_IDS[0] ?? '');
-  const stored = await parts.seals.add('sharing_partners', partnerRowOf(parts, partner));
+  await findPatients(parts.context, PATIENT_IDS[0] ?? '');
+  const stored = await parts.seals.add('sharing_partners', partnerRowOf(sharingContextOf(parts), partner));
   // Another node was faster.
   if (stored?.['signing_key'] !== partner.signingKey) return;
   await addAgreements(parts, partner, signAsPartner);

@@ -1,6 +1,7 @@
+import { isUnsigned, signApproved } from '#appliance/business/governance/sharing/index.js';
 import type { Feature } from '#web-admin/feature.js';
-import { isUnsigned, signApproved } from './agreements.js';
 import { SHARING_API } from './api.js';
+import { sharingContextOf } from './context.js';
 import { messages } from './messages.js';
 import { SHARING_APPROVALS } from './model/approvals.js';
 import { addSharingRoutes } from './routes.js';
@@ -11,6 +12,11 @@ export const sharing: Feature = {
   messages,
   errorStatus: { SHARING_AGREEMENT_ENDED: 409, SHARING_PARTNER_IN_USE: 409 },
   approvals: {
-    sharingAgreement: { ...SHARING_APPROVALS.sharingAgreement, isKnown: isUnsigned, execute: signApproved },
+    sharingAgreement: {
+      ...SHARING_APPROVALS.sharingAgreement,
+      isKnown: (parts, id) => isUnsigned(sharingContextOf(parts), id),
+      execute: (parts, id, requesterId, approverId) =>
+        signApproved(sharingContextOf(parts), id, requesterId, approverId),
+    },
   },
 };

@@ -1,16 +1,24 @@
 /** The operations of the partner API (docs/integrator/partner-api.md). */
+import {
+  actorOf,
+  decideAccess,
+  findAgreementsOf,
+  sharingErrors,
+  signedCopyOf,
+  type AllowedRequest,
+  type DataRequest,
+  type Partner,
+} from '#appliance/business/governance/sharing/index.js';
 import { findJson } from '#cluster/base/json.js';
 import { findInvalidParam, integer, object, text } from '#cluster/base/params.js';
-import { isSignedBy, witnessTextOf, type WitnessedHead } from '#ops/witness/partner-signature.js';
+import { isSignedBy, witnessTextOf, type WitnessedHead } from '#cluster/pki/partner-signature.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
 import { streamSharedRecording } from '../../recording/recordings/playback/shared-recording.js';
-import { findAgreementsOf, signedCopyOf } from './agreements.js';
-import { decideAccess, type AllowedRequest, type DataRequest } from './decide-access.js';
-import { sharingErrors } from './errors.js';
 import * as fhir from './fhir.js';
-import type { SharingAction } from './model/terms.js';
-import { actorOf, type Partner } from './partners.js';
+import type { SharingAction } from '#appliance/business/governance/sharing/model/terms.js';
+import { sharingContextOf } from './context.js';
+import { findConsentRecordings, type ConsentRecording } from './recordings.js';
 
 export interface PartnerRequest {
   readonly partner: Partner;
@@ -65,7 +73,7 @@ function parsePatient({ searchParams }: URL, type: string, id: string | undefine
 async function search(
   parts: RouteParts,
   action: SharingAction,
-  { card: indexed, recordings }: AllowedRequest,
+  { card: indexed, recordings }: AllowedRequest<ConsentRecording>,
   urls: { readonly base: string; readonly self: string },
 ): Promise<fhir.Resource> {
   const { commands } = parts;
@@ -92,7 +100,7 @@ async function search(
 
 function download(
   parts: RouteParts,
-  { agreement, recordings: [found] }: AllowedRequest,
+  { agreement, recordings: [found] }: AllowedRequest<ConsentRecording>,
 ): AsyncGenerator<Uint8Array> {
   if (found?.grantId === undefined) throw sharingErrors.PARTNER_NOT_FOUND();
   const { partner, document } = agreement;
@@ -128,15 +136,10 @@ async function serveFhir(
   if (!servingNodesOf(nodes).some(({ nodeId, isFenced }) => nodeId === node && !isFenced))
     throw sharingErrors.PARTNER_UNAVAILABLE();
   const call = action === 'downloadRecording' && id !== undefined ? { callId: id } : {};
-  const allowed = await decideAccess(parts, {
-    partner,
-    agreementId,
-    action,
-    purpose,
-    address,
-    patient,
-    ...call,
-  });
+  const asked = { partner, agreementId, action, purpose, address, patient, ...call };
+  const allowed = await decideAccess(sharingContextOf(parts), asked, (consentId, card) =>
+    findConsentRecordings(parts, consentId, card),
+  );
   const { receipt } = allowed;
   if (action === 'downloadRecording') return { receipt, recording: download(parts, allowed) };
   if (id !== undefined) return { receipt, resource: fhir.buildPatient(allowed.card) };
@@ -186,7 +189,7 @@ export async function servePartner(parts: RouteParts, request: PartnerRequest): 
   if (method === 'GET' && first === 'fhir') return serveFhir(parts, request, rest);
   switch (`${method} ${url.pathname}`) {
     case 'GET /agreements':
-      return { json: (await findAgreementsOf(parts, partner.partnerId)).map(signedCopyOf) };
+      return { json: (await findAgreementsOf(sharingContextOf(parts), partner.partnerId)).map(signedCopyOf) };
     case 'GET /log':
       return { json: await proveLog(parts, request) };
     case 'POST /log/cosignatures':

@@ -9,19 +9,13 @@ import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { createServer, TLSSocket, type Server } from 'node:tls';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { readPartners, sharingErrors, type Partner } from '#appliance/business/governance/sharing/index.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { RateLimit } from '#cluster/base/rate-limit.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { sharingErrors } from './errors.js';
 import { buildOutcome, RECORDING_TYPE } from './fhir.js';
 import { servePartner, type PartnerRequest } from './partner-api.js';
-import { readPartners, type Partner } from './partners.js';
-
-export interface ServerTls {
-  readonly key: string;
-  readonly cert: string;
-}
 
 const EVERY_ADDRESS = '0.0.0.0';
 const FHIR_JSON = 'application/fhir+json; charset=utf-8';
@@ -76,7 +70,6 @@ async function readRequest(request: IncomingMessage, partner: Partner): Promise<
 
 export class PartnerListener {
   readonly #parts: RouteParts;
-  readonly #tls: ServerTls | undefined;
   readonly #limit: RateLimit;
   readonly #sockets = new Set<Socket>();
   /** The partners that are downloading a recording. */
@@ -86,10 +79,8 @@ export class PartnerListener {
   #server: Server | undefined;
   #problem: string | undefined;
 
-  /** @param tls Without it, the listener never starts. */
-  constructor(parts: RouteParts, tls: ServerTls | undefined) {
+  constructor(parts: RouteParts) {
     this.#parts = parts;
-    this.#tls = tls;
     this.#limit = new RateLimit(parts.clock, REQUESTS.perSecond, REQUESTS.burst);
   }
 
@@ -110,7 +101,7 @@ export class PartnerListener {
       partners.filter(({ isRemoved }) => !isRemoved).map((one) => [one.certificate, one]),
     );
     if (this.#partners.size === 0) this.close();
-    else if (this.#server === undefined && this.#tls !== undefined) await this.#listen(this.#tls);
+    else if (this.#server === undefined && this.#parts.tls !== undefined) await this.#listen();
   }
 
   close(): void {
@@ -120,7 +111,8 @@ export class PartnerListener {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  async #listen(tls: ServerTls): Promise<void> {
+  async #listen(): Promise<void> {
+    const { tls, settings, listenAddress = EVERY_ADDRESS } = this.#parts;
     const http = createHttpServer({ maxHeaderSize: HEADER_BYTES_MAX }, (request, response) => {
       void this.#respond(request, response).catch((error: unknown) => {
         this.#fail(error, response);
@@ -145,7 +137,6 @@ export class PartnerListener {
     server.on('error', () => undefined);
     this.#server = server;
     try {
-      const { settings, listenAddress = EVERY_ADDRESS } = this.#parts;
       await once(server.listen(settings.ports['partner'], listenAddress), 'listening');
       this.#problem = undefined;
     } catch (error) {

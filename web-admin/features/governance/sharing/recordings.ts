@@ -1,12 +1,12 @@
 /** Decides which of a patient's recordings a partner may download. */
+import { findContactIds } from '#appliance/business/governance/sharing/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { findContactIds } from './patients.js';
 import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { covers, type AccessRequest } from '../../recording/recordings/model/access-request.js';
 import { mayExport } from '../../recording/recordings/playback/shared-recording.js';
 import { findRecordings, type Recording } from '../../recording/recordings/recording-index.js';
-import { caseNumberOf } from './model/terms.js';
+import { caseNumberOf } from '#appliance/business/governance/sharing/model/terms.js';
 
 export interface ConsentRecording {
   readonly recording: Recording;
@@ -24,7 +24,7 @@ export async function findConsentRecordings(
   consentId: string,
   card: PatientCard,
 ): Promise<readonly ConsentRecording[]> {
-  const callIds = await findContactIds(parts, card);
+  const callIds = await findContactIds(parts.context, card);
   const recordings = await findRecordings(parts.store, parts.dataKey, { callIds, limit: RECORDINGS_MAX });
   const ofConsent = recentRequests(parts)
     .filter(({ grant }) => grant.caseNumber === caseNumberOf(consentId) && grant.callIds !== undefined)

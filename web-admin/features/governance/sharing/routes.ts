@@ -1,150 +1,131 @@
-/** Routes for partners and agreements, and the entry point of data sharing. */
-import { X509Certificate } from 'node:crypto';
-import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { sha256Of } from '#cluster/base/sha256.js';
-import { isSignedBy } from '#ops/witness/partner-signature.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+/** Routes for partners, agreements and consents, and the entry point of data sharing. */
+import type { Actor } from '#appliance/business/base/model/actor.js';
 import {
-  draftDocument,
-  findAgreementsOf,
+  addConsent,
+  countersign,
+  draftAgreement,
   getAgreement,
-  getOpenAgreement,
+  getConsent,
+  getPatient,
+  keysOf,
   listAgreements,
-  addAgreement,
-  changeAgreement,
+  parsePartner,
+  readPartners,
+  revisePartner,
+  revokeAgreement,
+  savePartner,
+  searchConsents,
   signedCopyOf,
-  type Agreement,
-} from './agreements.js';
-import { FIXES, type AgreementView, type PartnerView } from './api.js';
-import { addConsentRoutes } from './consent-routes.js';
+  viewAgreement,
+  viewPartner,
+  withdrawConsent,
+  type Partner,
+  type SharingContext,
+} from '#appliance/business/governance/sharing/index.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { stateOf } from '../../recording/recordings/model/access-request.js';
+import { sharingContextOf } from './context.js';
 import { ensureDemoSharing } from './demo-sharing.js';
-import { sharingErrors } from './errors.js';
-import { hasEnded, policyTextOf } from './model/terms.js';
 import { PartnerListener } from './partner-listener.js';
-import { findWitnessed, keysOf, parsePartner, partnerRowOf, readPartners, type Partner } from './partners.js';
+import { findConsentRecordings } from './recordings.js';
 
-async function viewPartner(parts: RouteParts, partner: Partner): Promise<PartnerView> {
-  const { partnerId, name, certificate, signingKey, openPgpKey } = partner;
-  return {
-    partnerId,
-    name,
-    certificate,
-    signingKey,
-    openPgpKey,
-    keys: keysOf(partner),
-    certificateExpiresWallMs: Date.parse(new X509Certificate(certificate).validTo),
-    witnessed: await findWitnessed(parts, partner),
-  };
-}
-
-function viewAgreement(agreement: Agreement): AgreementView {
-  const { agreementId, partner, text, document, state, partnerSignature, hospitalSignature } = agreement;
-  return {
-    agreementId,
-    title: document.title,
-    partnerId: partner.partnerId,
-    partnerName: document.partner.name,
-    state,
-    terms: document.terms,
-    policy: policyTextOf(document.policies),
-    documentSha256: sha256Of(text),
-    isSignedByPartner: partnerSignature !== null,
-    signedByHospital: hospitalSignature?.statement ?? null,
-  };
-}
-
-/** @throws PANEL_NOT_FOUND */
-async function getPartner(parts: RouteParts, id: string): Promise<Partner> {
-  const partner = (await readPartners(parts)).find(({ partnerId }) => partnerId === id);
-  if (partner === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'partner', id });
-  return partner;
-}
-
-function addPartnerRoutes(routes: RouteRegistry, parts: RouteParts, listener: PartnerListener): void {
-  const { identity, clock } = parts;
-  const checkUnused = async (partnerId: string): Promise<void> => {
-    if ((await findAgreementsOf(parts, partnerId)).some(({ state }) => !hasEnded(state)))
-      throw sharingErrors.SHARING_PARTNER_IN_USE();
-  };
-  const save = async (partner: Partner, accountId: string): Promise<void> => {
+function addPartnerRoutes(routes: RouteRegistry, context: SharingContext, listener: PartnerListener): void {
+  const save = async ({ accountId }: Actor, partner: Partner): Promise<void> => {
     const { partnerId, name, isRemoved } = partner;
+    const partners = await savePartner(context, partner);
     const keys = keysOf(partner);
-    const others = (await readPartners(parts)).filter((other) => other.partnerId !== partnerId);
-    if (!isRemoved && others.some((other) => keysOf(other).client === keys.client))
-      throw badField('certificate', 'another partner has its key', FIXES.ownCertificate);
-    await parts.seals.put('sharing_partners', partnerRowOf(parts, partner));
     const detail = { name, partnerKeys: [keys.client, keys.signing, keys.openPgp].join(' ').trim() };
-    identity.audit(accountId, isRemoved ? 'partnerRemoved' : 'partnerSaved', partnerId, 'done', detail);
-    await listener.apply([...others, partner]);
+    context.audit(accountId, isRemoved ? 'partnerRemoved' : 'partnerSaved', partnerId, 'done', detail);
+    await listener.apply(partners);
   };
   routes.add('POST /api/sharing/partners', async ({ body, session }) => {
-    const partnerId = identity.options.nextId();
-    await save(await parsePartner(partnerId, body, clock.wallMs()), session.account.accountId);
+    const partnerId = context.nextId();
+    await save(session.account, await parsePartner(partnerId, body, context.clock.wallMs()));
     return { partnerId };
   });
-  routes.add('PUT /api/sharing/partners/:partnerId', async ({ params: { partnerId }, body, session }) => {
-    const before = await getPartner(parts, partnerId);
-    const partner = await parsePartner(partnerId, body, clock.wallMs());
-    // Otherwise one person could redirect the data that two have approved.
-    if (JSON.stringify(keysOf(partner)) !== JSON.stringify(keysOf(before))) await checkUnused(partnerId);
-    await save(partner, session.account.accountId);
+  routes.add('PUT /api/sharing/partners/:partnerId', async ({ params, body, session }) => {
+    await save(session.account, await revisePartner(context, params.partnerId, body));
     return { done: true };
   });
-  routes.add('DELETE /api/sharing/partners/:partnerId', async ({ params: { partnerId }, session }) => {
-    const partner = await getPartner(parts, partnerId);
-    await checkUnused(partnerId);
-    await save({ ...partner, isRemoved: true }, session.account.accountId);
+  routes.add('DELETE /api/sharing/partners/:partnerId', async ({ params, session }) => {
+    await save(session.account, await revisePartner(context, params.partnerId));
     return { done: true };
   });
 }
 
-function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, clock } = parts;
-  routes.add('POST /api/sharing/agreements', async ({ body, session: { account } }) => {
-    const { partnerId, title, ...terms } = body;
-    const agreementId = identity.options.nextId();
-    const partner = await getPartner(parts, partnerId);
-    const trimmed = { ...terms, condition: terms.condition.trim() };
-    const text = await draftDocument(parts, { agreementId, title }, partner, trimmed);
-    await addAgreement(parts, agreementId, partnerId, text);
-    const detail = { name: title, documentDigest: sha256Of(text) };
-    identity.audit(account.accountId, 'agreementDrafted', agreementId, 'done', detail);
+function addAgreementRoutes(routes: RouteRegistry, context: SharingContext): void {
+  const { audit } = context;
+  routes.add('POST /api/sharing/agreements', async ({ body, session }) => {
+    const { agreementId, text } = await draftAgreement(context, body);
+    const detail = { name: body.title, documentDigest: sha256Of(text) };
+    audit(session.account.accountId, 'agreementDrafted', agreementId, 'done', detail);
     return { agreementId };
   });
   routes.add('GET /api/sharing/agreements/:agreementId/file', async ({ params, query, reply }) => {
-    const agreement = await getAgreement(parts, params.agreementId);
+    const agreement = await getAgreement(context, params.agreementId);
     const text =
       query.content === 'document' ? agreement.text : JSON.stringify(signedCopyOf(agreement), undefined, 2);
     return reply.type('application/octet-stream').send(Buffer.from(text));
   });
   routes.add(
     'POST /api/sharing/agreements/:agreementId/partner-signature',
-    async ({ params: { agreementId }, body: { signature }, session: { account } }) => {
-      const { partner, text } = await getOpenAgreement(parts, agreementId);
-      if (!isSignedBy(partner.signingKey, text, signature))
-        throw badField('signature', 'it does not match the agreement', FIXES.signature);
-      await changeAgreement(parts, agreementId, 'partner_signature', signature);
+    async ({ params, body, session }) => {
+      const { agreementId, partner, text } = await countersign(context, params.agreementId, body.signature);
       const detail = { name: partner.name, documentDigest: sha256Of(text) };
-      identity.audit(account.accountId, 'agreementCountersigned', agreementId, 'done', detail);
+      audit(session.account.accountId, 'agreementCountersigned', agreementId, 'done', detail);
       return { done: true };
     },
   );
+  routes.add('POST /api/sharing/agreements/:agreementId/revoke', async ({ params, body, session }) => {
+    await revokeAgreement(context, params.agreementId);
+    audit(session.account.accountId, 'agreementRevoked', params.agreementId, 'done', { reason: body.reason });
+    return { done: true };
+  });
+}
+
+function addConsentRoutes(routes: RouteRegistry, parts: RouteParts, context: SharingContext): void {
+  const { audit, business, clock } = context;
   routes.add(
-    'POST /api/sharing/agreements/:agreementId/revoke',
-    async ({ params: { agreementId }, body, session }) => {
-      await getAgreement(parts, agreementId);
-      await changeAgreement(parts, agreementId, 'revoked_wall_ms', Math.floor(clock.wallMs()));
-      identity.audit(session.account.accountId, 'agreementRevoked', agreementId, 'done', {
-        reason: body.reason,
-      });
-      return { done: true };
+    'POST /api/sharing/agreements/:agreementId/consents/search',
+    async ({ params: { agreementId }, body: { identifier }, session: { account } }) => {
+      const card = identifier === undefined ? undefined : await getPatient(context, identifier);
+      const found = await searchConsents(context, agreementId, card);
+      if (card) audit(account.accountId, 'patientLookedUp', agreementId, 'done', { patient: card.ref });
+      return found;
     },
   );
+  routes.add('POST /api/sharing/agreements/:agreementId/consents', async ({ params, body, session }) => {
+    const { accountId } = session.account;
+    const { consentId, patientRef: patient } = await addConsent(context, accountId, params.agreementId, body);
+    audit(accountId, 'sharingConsented', params.agreementId, 'done', { patient, sharingConsent: consentId });
+    return { consentId };
+  });
+  routes.add('POST /api/sharing/consents/:consentId/withdraw', async ({ params: { consentId }, session }) => {
+    const { agreementId, patientRef } = await withdrawConsent(context, consentId);
+    const detail = { patient: patientRef, sharingConsent: consentId };
+    audit(session.account.accountId, 'sharingConsentWithdrawn', agreementId, 'done', detail);
+    return { done: true };
+  });
+  routes.add('GET /api/sharing/consents/:consentId/recordings', async ({ params: { consentId } }) => {
+    const { patientRef } = await getConsent(context, consentId);
+    const card = await business('patientCard', { patientRef, refresh: false });
+    return (await findConsentRecordings(parts, consentId, card)).map(({ recording, requests, grantId }) => {
+      const request = requests.find(({ grant }) => grant.grantId === grantId) ?? requests[0];
+      return {
+        callId: recording.callId,
+        startedWallMs: recording.startedWallMs,
+        durationMs: recording.durationMs,
+        state: request === undefined ? null : stateOf(request, clock.wallMs()),
+        expiresWallMs: request?.grant.expiresWallMs ?? null,
+      };
+    });
+  });
 }
 
 export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { tls } = parts;
-  const listener = new PartnerListener(parts, tls);
+  const context = sharingContextOf(parts);
+  const listener = new PartnerListener(parts);
   parts.schedule({
     name: 'partners',
     topics: ['sharing_partners'],
@@ -153,19 +134,19 @@ export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts): void
   parts.live.addAlarms(() => listener.alarms);
   routes.add('GET /api/sharing', async () => {
     await ensureDemoSharing(parts);
-    const partners = await readPartners(parts, 'latest');
+    const partners = await readPartners(context, 'latest');
     return {
-      partners: await Promise.all(partners.map((partner) => viewPartner(parts, partner))),
-      agreements: (await listAgreements(parts)).map(viewAgreement),
+      partners: await Promise.all(partners.map((partner) => viewPartner(context, partner))),
+      agreements: (await listAgreements(context)).map(viewAgreement),
     };
   });
   routes.add('GET /api/sharing/certificates', async () => ({
-    server: tls?.cert ?? '',
+    server: parts.tls?.cert ?? '',
     siteCa: (await parts.credentials()).ca,
   }));
-  addPartnerRoutes(routes, parts, listener);
-  addAgreementRoutes(routes, parts);
-  addConsentRoutes(routes, parts);
+  addPartnerRoutes(routes, context, listener);
+  addAgreementRoutes(routes, context);
+  addConsentRoutes(routes, parts, context);
   routes.onClose(() => {
     listener.close();
   });

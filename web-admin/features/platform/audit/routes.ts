@@ -5,7 +5,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Query } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { AuditEntryView } from './api.js';
-import { actorNameOf } from './actors.js';
+import { actorNameOf } from '#appliance/business/base/model/audit-actors.js';
 
 function filterOf({ from, to, before, ...fields }: Query<'GET /api/audit'>): AuditFilter {
   const [wallMs, index, ...logId] = before?.split(':') ?? [];
@@ -44,7 +44,7 @@ export function addAuditRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { cache } = identity.options;
   const viewEntry = (entry: FoundEntry): AuditEntryView => ({
     ...entry,
-    actorName: actorNameOf(parts, entry),
+    actorName: actorNameOf(parts.context, entry),
   });
 
   routes.add('GET /api/audit', async ({ query }) => (await audit.search(filterOf(query))).map(viewEntry));

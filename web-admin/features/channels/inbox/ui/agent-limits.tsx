@@ -2,6 +2,7 @@
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
+import type { InboxAgent } from '#appliance/business/channels/inbox/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { IntegerField } from '#web-admin/ui/fields.tsx';
@@ -10,8 +11,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { InboxAgent } from '../api.ts';
-import { LIMIT_MAX } from '../model/limits.ts';
+import { LIMIT_MAX } from '#appliance/business/channels/inbox/model/limits.ts';
 import { useInboxAgents } from './conversation-actions.tsx';
 
 export function AgentLimits(): ReactNode {

@@ -3,6 +3,7 @@ import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { supervises } from '#appliance/business/base/model/supervised.ts';
+import type { CannedReply, CannedSet } from '#appliance/business/channels/inbox/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
@@ -12,8 +13,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { CannedReply, CannedSet } from '../api.ts';
-import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX } from '../model/limits.ts';
+import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX } from '#appliance/business/channels/inbox/model/limits.ts';
 
 function ReplyRows(): ReactNode {
   const t = useTexts();

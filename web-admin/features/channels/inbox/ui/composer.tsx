@@ -1,11 +1,11 @@
 /** The text box for a reply. Typing a slash first lists the canned replies. */
 import { Input, type GetRef } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import type { CannedReply, ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { CannedReply, ConversationSummary } from '../api.ts';
-import { REPLY_LENGTH_MAX } from '../model/limits.ts';
+import { REPLY_LENGTH_MAX } from '#appliance/business/channels/inbox/model/limits.ts';
 import type { Replies } from './use-inbox.ts';
 
 /** With a Chinese input method, the slash key types 、. */

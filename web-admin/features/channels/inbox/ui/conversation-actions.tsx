@@ -2,6 +2,7 @@
 import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { Alert, Button } from 'antd';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import type { ConversationSummary, InboxAgent } from '#appliance/business/channels/inbox/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -12,7 +13,6 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
-import type { ConversationSummary, InboxAgent } from '../api.ts';
 
 const AGENTS_POLL_MS = 5000;
 

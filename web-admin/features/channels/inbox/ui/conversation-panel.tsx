@@ -1,9 +1,9 @@
 /** The workspace panel in which the agent reads and answers a conversation. */
 import type { ReactNode } from 'react';
+import type { ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
-import type { ConversationSummary } from '../api.ts';
 import { Composer } from './composer.tsx';
 import { ConversationActions, EmergencyNotice } from './conversation-actions.tsx';
 import { Transcript, useMessages } from './transcript.tsx';

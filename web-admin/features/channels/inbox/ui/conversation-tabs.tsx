@@ -2,12 +2,12 @@
 import { CommentOutlined, MobileOutlined, PhoneOutlined } from '@ant-design/icons';
 import { Button } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { ConversationSummary, InboxView } from '#appliance/business/channels/inbox/schemas.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
-import type { ConversationSummary, InboxView } from '../api.ts';
 import './inbox.css';
 import type { Replies } from './use-inbox.ts';
 

@@ -1,6 +1,7 @@
 /** The supervisor's page for chats and SMS conversations, the agents' limits and the canned replies. */
 import { Drawer, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -11,7 +12,6 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
-import type { ConversationSummary } from '../api.ts';
 import { AgentLimits } from './agent-limits.tsx';
 import { CannedReplies } from './canned-replies.tsx';
 import { ConversationActions, EmergencyNotice, useInboxAgents } from './conversation-actions.tsx';

@@ -1,13 +1,13 @@
 /** The messages of a conversation. */
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useEffect, useRef, type ReactNode } from 'react';
+import type { ConversationSummary, MessageView } from '#appliance/business/channels/inbox/schemas.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ConversationSummary, MessageView } from '../api.ts';
 import './inbox.css';
 import type { PendingReply } from './use-inbox.ts';
 

@@ -2,10 +2,10 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { App } from 'antd';
 import { useEffect, useRef, useState } from 'react';
+import type { InboxView } from '#appliance/business/channels/inbox/schemas.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import type { InboxView } from '../api.ts';
 
 const RETRY_MS = 1000;
 /** Outlasts a failover and a leader election. */

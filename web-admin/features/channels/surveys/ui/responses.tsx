@@ -1,10 +1,10 @@
 /** The latest responses, with their comments and tickets. */
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
+import type { SurveyFilter, SurveyResponse } from '#appliance/business/channels/surveys/schemas.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { SurveyFilter, SurveyResponse } from '../api.ts';
 
 export function Responses({ filter }: { readonly filter: SurveyFilter }): ReactNode {
   const { t, dateTime, department, agent } = useTranslator();

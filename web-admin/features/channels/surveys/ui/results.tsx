@@ -1,22 +1,22 @@
 /** Survey results for a period: totals, charts, and tables by department, agent, channel and question. */
 import { Card, Flex, Segmented, Select, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { SurveyFilter, SurveyResults, Tally } from '#appliance/business/channels/surveys/schemas.ts';
 import { dayOf, lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { DAY_MS } from '#cluster/base/durations.ts';
 import { sum } from '#cluster/base/lists.ts';
 import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
 import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
+import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { SurveyFilter, SurveyResults, Tally } from '../api.ts';
 import { Responses } from './responses.tsx';
 import { useDepartmentOptions } from './settings-form.tsx';
 

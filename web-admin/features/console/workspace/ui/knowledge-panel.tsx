@@ -2,12 +2,12 @@
 import { keepPreviousData } from '@tanstack/react-query';
 import { Input, type InputRef } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import type { ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
 import type { ArticleSummary } from '#appliance/business/patients/knowledge/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { ConversationSummary } from '../../../channels/inbox/api.ts';
 import { ArticleText, ArticleTags, useSettled } from '../../../patients/knowledge/ui/article-parts.tsx';
 import { useContact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';

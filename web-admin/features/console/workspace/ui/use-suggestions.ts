@@ -1,9 +1,9 @@
 /** Suggests articles for the caller's intent and latest words. */
 import { useState } from 'react';
+import type { ConversationSummary } from '#appliance/business/channels/inbox/schemas.ts';
 import type { ArticleSummary } from '#appliance/business/patients/knowledge/schemas.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { ConversationSummary } from '../../../channels/inbox/api.ts';
 import { useMessages } from '../../../channels/inbox/ui/transcript.tsx';
 import { useContact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { useTranscript } from '../../../patients/speech/ui/use-transcript.ts';

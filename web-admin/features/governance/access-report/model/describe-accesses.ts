@@ -1,5 +1,5 @@
 /** Words the patient access report, for the page and its exports alike. Pure. */
-import type { AccessReportView } from '../api.js';
+import type { AccessReportView } from '#appliance/business/governance/access-report/schemas.js';
 
 type Entry = AccessReportView['entries'][number];
 /** The messages of one language. */

@@ -1,6 +1,7 @@
 /** The patient access report: everyone who has seen or handled one patient's data. */
 import { Button, Empty, Flex, Form, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { AccessReportView } from '#appliance/business/governance/access-report/schemas.ts';
 import { periodOf, type Days } from '#cluster/base/calendar.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
@@ -15,7 +16,6 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { getInstalled } from '#web-admin/ui/installed-features.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AccessReportView } from '../api.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
 
 interface Values {

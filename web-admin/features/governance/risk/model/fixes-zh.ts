@@ -1,9 +1,5 @@
 /** The validation hints of the fraud and risk rules, in Chinese. Pure. */
-
-export const NUMBER_FIX =
-  'Enter a full phone number, or a prefix of 7 or more digits with its country code and an asterisk.';
-export const EXPIRY_FIX = 'Enter a date that has not passed, such as 2030-06-30, or leave it empty.';
-export const URL_FIX = 'Enter an http or https address without a password, or leave it empty.';
+import { EXPIRY_FIX, NUMBER_FIX, URL_FIX } from '#appliance/business/governance/risk/model/limits.js';
 
 export const RISK_FIXES: Readonly<Record<string, string>> = {
   [NUMBER_FIX]: '请填写完整的电话号码；号段须带国家代码、至少 7 位并以星号结尾，例如 +861351234*。',

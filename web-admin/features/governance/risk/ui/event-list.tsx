@@ -1,6 +1,7 @@
 /** The events that the rules have raised. */
 import { Button, Flex, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { RiskEvent } from '#appliance/business/governance/risk/schemas.ts';
 import { DETECTORS } from '#firmware-config/schema/risk.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,7 +12,6 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { RiskEvent } from '../api.ts';
 import { useRisk } from './use-risk.ts';
 
 const FILTERS = ['all', 'restrictions', 'shadow'] as const;

@@ -1,6 +1,7 @@
 /** The block, watch and allow lists. */
 import { Alert, Button, Flex, Input, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { ListedNumber } from '#appliance/business/governance/risk/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { decodeText } from '#cluster/base/decode-text.ts';
 import { RISK_LISTS, type RiskList } from '#firmware-config/schema/risk.ts';
@@ -18,7 +19,6 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
-import type { ListedNumber } from '../api.ts';
 import { useRisk } from './use-risk.ts';
 
 const IMPORT_TIMEOUT_MS = 300_000;

@@ -1,6 +1,12 @@
 /** The rule packs and their steps, the trusted publishers and the feed. */
 import { App, Button, Collapse, Flex, Form, Input, Tag } from 'antd';
 import type { ReactNode } from 'react';
+import type {
+  FeedCheck,
+  PackSource,
+  PackStep,
+  PackView,
+} from '#appliance/business/governance/risk/schemas.ts';
 import { BUILT_IN_PACK_ID, type RiskRule } from '#firmware-config/schema/risk.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -14,7 +20,6 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { FeedCheck, PackSource, PackStep, PackView } from '../api.ts';
 import { RISK_SOURCE_MANAGERS } from '../model/roles.ts';
 import { useRisk } from './use-risk.ts';
 

@@ -1,6 +1,7 @@
 /** One agreement: its terms, both signatures, revocation and consents. */
 import { Alert, Button, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { AgreementView } from '#appliance/business/governance/sharing/schemas.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
@@ -13,9 +14,8 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AgreementView } from '../api.ts';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS } from '../model/roles.ts';
-import { hasEnded } from '../model/terms.ts';
+import { hasEnded } from '#appliance/business/governance/sharing/model/terms.ts';
 import { ConsentList } from './consent-list.tsx';
 import { TermsView } from './terms.tsx';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';

@@ -2,6 +2,7 @@
 import { Checkbox, DatePicker, Form } from 'antd';
 import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
+import type { PartnerView } from '#appliance/business/governance/sharing/schemas.ts';
 import { lastDays } from '#cluster/base/calendar.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
@@ -11,8 +12,13 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { Body } from '#web-admin/http/contract.ts';
-import type { PartnerView } from '../api.ts';
-import { buildPolicies, CONSENT_METHODS, DATA_KINDS, policyTextOf, PURPOSES } from '../model/terms.ts';
+import {
+  buildPolicies,
+  CONSENT_METHODS,
+  DATA_KINDS,
+  policyTextOf,
+  PURPOSES,
+} from '#appliance/business/governance/sharing/model/terms.ts';
 import { TermsView } from './terms.tsx';
 
 type Values = Body<'POST /api/sharing/agreements'>;

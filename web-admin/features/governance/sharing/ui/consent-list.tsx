@@ -1,6 +1,7 @@
 /** The consents to one agreement: find a patient, record a consent, or withdraw one. */
 import { Button, Flex, Form, Input, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { AgreementView, ConsentView } from '#appliance/business/governance/sharing/schemas.ts';
 import type { ApiResponse, Body } from '#web-admin/http/contract.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -13,9 +14,8 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AgreementView, ConsentView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
-import { hasEnded } from '../model/terms.ts';
+import { hasEnded } from '#appliance/business/governance/sharing/model/terms.ts';
 import { ConsentRecordings } from './consent-recordings.tsx';
 
 type Found = ApiResponse<'POST /api/sharing/agreements/:agreementId/consents/search'>;

@@ -1,5 +1,6 @@
 /** Lists a consenting patient's recordings, and requests the grant that lets the partner download one. */
 import type { ReactNode } from 'react';
+import type { AgreementView, ConsentView } from '#appliance/business/governance/sharing/schemas.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,8 +12,8 @@ import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard } from '../../../recording/keys/ui/approval-key.tsx';
 import { useSignRequest } from '../../../recording/recordings/ui/use-sign-request.ts';
-import type { AgreementView, ConsentView, SharedRecordingView } from '../api.ts';
-import { caseNumberOf } from '../model/terms.ts';
+import type { SharedRecordingView } from '../api.ts';
+import { caseNumberOf } from '#appliance/business/governance/sharing/model/terms.ts';
 
 const GRANT_HOURS = 168;
 

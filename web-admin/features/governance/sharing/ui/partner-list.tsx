@@ -1,6 +1,7 @@
 /** The partners, their keys and their co-signatures of the audit log. */
 import { Button, Empty, Flex, Form, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { PartnerInput, PartnerView } from '#appliance/business/governance/sharing/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
@@ -13,7 +14,6 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { PartnerInput, PartnerView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
 
 const KEY_LENGTH_MAX = 20_000;

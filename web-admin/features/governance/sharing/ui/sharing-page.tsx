@@ -2,13 +2,13 @@
 import { Button, Empty, Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
+import type { AgreementView, PartnerView } from '#appliance/business/governance/sharing/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { AgreementView, PartnerView } from '../api.ts';
 import { SHARING_MANAGERS } from '../model/roles.ts';
 import { AgreementDetail, StateTag } from './agreement-detail.tsx';
 import { AgreementForm } from './agreement-form.tsx';

@@ -2,7 +2,7 @@
 import { Col, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
-import type { Terms } from '../model/terms.ts';
+import type { Terms } from '#appliance/business/governance/sharing/model/terms.ts';
 
 export function TermsView(props: {
   readonly partnerName: string;

@@ -1,18 +1,8 @@
 /** Reduces a patient to what an agent sees without a grant. Pure. */
-import { maskNumber } from '#cluster/base/masks.js';
+import { maskIdentifier, maskNumber } from '#cluster/base/masks.js';
 import { ageRangeOf } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { PatientSummary } from '../api.js';
-
-const SHOWN_CHARACTERS = 2;
-/** A shorter identifier keeps only its end. */
-const LONG_IDENTIFIER = 8;
-
-function maskIdentifier(identifier: string): string {
-  const start = identifier.length < LONG_IDENTIFIER ? '' : identifier.slice(0, SHOWN_CHARACTERS);
-  const end = identifier.length > 2 * SHOWN_CHARACTERS ? identifier.slice(-SHOWN_CHARACTERS) : '';
-  return start.padEnd(identifier.length - end.length, '*') + end;
-}
 
 /** Null if a year or a month of birth leaves the age open. */
 function ageOf(birthDate: string, today: string): number | null {

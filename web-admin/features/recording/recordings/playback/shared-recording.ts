@@ -26,7 +26,7 @@ export const loadExport = () => import('#cluster/openpgp/export.js');
  * @returns The key's fingerprint, in upper case.
  * @throws EXPORT_KEY_...
  */
-export async function checkOpenPgpKey(key: string, nowWallMs: number): Promise<string> {
+async function checkOpenPgpKey(key: string, nowWallMs: number): Promise<string> {
   return (await (await loadExport()).checkRecipientKey(key, nowWallMs)).toUpperCase();
 }
 

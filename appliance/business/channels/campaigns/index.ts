@@ -1,0 +1,9 @@
+/** The campaign service, as admin uses it. */
+export {
+  createCampaign,
+  editCampaign,
+  exportRecipients,
+  getCampaign,
+  listCampaigns,
+  listRecipients,
+} from './staff-campaigns.js';

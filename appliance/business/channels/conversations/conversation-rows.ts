@@ -1,0 +1,150 @@
+/** Plans writes to the conversation tables and reads their rows, in any process. Every statement is safe to repeat. */
+import type {
+  Conversation,
+  ConversationMessage,
+  ConversationNotice,
+  ConversationState,
+  MessageBody,
+} from '#cluster/contracts/conversations.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+
+export type NewConversation = Pick<Conversation, 'id' | 'channel' | 'state' | 'language' | 'createdWallMs'> &
+  Partial<Pick<Conversation, 'phone' | 'patientRef'>>;
+
+export type NewMessage = MessageBody &
+  Pick<ConversationMessage, 'id' | 'sender' | 'wallMs'> &
+  Partial<Pick<ConversationMessage, 'author' | 'notice'>>;
+
+/** A condition on the conversation's row, such as `['state = ? AND agent = ?', 'active', '1001']`. */
+export type Condition = Statement;
+
+export const inState = (state: ConversationState): Condition => ['state = ?', state];
+export const IS_OPEN: Condition = ["state <> 'ended'"];
+
+/** The ID of the message that holds the number which a chat's patient has entered for an emergency callback. */
+export const CALLBACK_MESSAGE_ID = 'callback';
+
+const OWN = 'FROM conversation_messages WHERE conversation_id = conversations.id';
+
+/**
+ * An expression on a conversation's row: since when its agent has owed a reply, or NULL. The time starts at the
+ * assignment, or at the patient's first message after the agent's last one.
+ */
+export const UNANSWERED_WALL_MS = `(SELECT MIN(wall_ms) ${OWN} AND (sender = 'patient' OR notice = 'assigned')
+  AND position >= (SELECT MAX(position) ${OWN} AND (sender = 'agent' OR notice = 'assigned')))`;
+
+/** @param id Unique in the conversation. A notice that may occur only once uses a fixed one. */
+export function noticeOf(id: string, notice: ConversationNotice, wallMs: number): NewMessage {
+  return { id, sender: 'system', notice, text: '', wallMs };
+}
+
+/** Returns the values of `phone_hash` and `phone`. The hash is the same as in tickets. */
+export function sealPhone(dataKey: DataKeyPort, phone: string | null): readonly [SqlValue, SqlValue] {
+  if (phone === null) return [null, null];
+  return [partyHashes(dataKey, phone)[0] ?? null, dataKey.encrypt('conversations.phone', phone)];
+}
+
+/** The statement does nothing if the conversation exists. */
+export function planOpenConversation(dataKey: DataKeyPort, conversation: NewConversation): Statement {
+  const { id, channel, state, language, phone = null, patientRef = null } = conversation;
+  const wallMs = Math.floor(conversation.createdWallMs);
+  const sql = `INSERT INTO conversations
+    (id, channel, state, language, patient_ref, phone_hash, phone, created_wall_ms, changed_wall_ms, seen_wall_ms)
+    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+  return [
+    sql,
+    id,
+    channel,
+    state,
+    language,
+    patientRef,
+    ...sealPhone(dataKey, phone),
+    wallMs,
+    wallMs,
+    wallMs,
+  ];
+}
+
+/** The statement does nothing if a message with this ID exists, or if the conversation does not meet the condition. */
+export function planAddMessage(
+  dataKey: DataKeyPort,
+  conversationId: string,
+  message: NewMessage,
+  [condition, ...values]: Condition = IS_OPEN,
+): Statement {
+  const { id, sender, wallMs, author = null, notice = null, ...body } = message;
+  const sql = `INSERT INTO conversation_messages (conversation_id, id, position, sender, author, notice, wall_ms, sealed)
+    SELECT id, ?, (SELECT COUNT(*) FROM conversation_messages WHERE conversation_id = conversations.id), ?, ?, ?, ?, ?
+    FROM conversations WHERE id = ? AND (${condition}) ON CONFLICT DO NOTHING`;
+  const sealed = dataKey.encrypt('conversation_messages.sealed', JSON.stringify(body));
+  return [sql, id, sender, author, notice, Math.floor(wallMs), sealed, conversationId, ...values];
+}
+
+/** Adds the notice `ended` and ends the conversation, if it is open and meets the condition. */
+export function planEndConversation(
+  dataKey: DataKeyPort,
+  id: string,
+  endedBy: NonNullable<Conversation['endedBy']>,
+  wallMs: number,
+  [condition, ...values]: Condition = IS_OPEN,
+): readonly Statement[] {
+  // The notice moves `changed_wall_ms`, which the condition may test, so the update depends on the notice instead.
+  const sql = `UPDATE conversations SET state = 'ended', ended_by = ?, ended_wall_ms = ?, bot = NULL
+    WHERE id = ? AND state <> 'ended'
+    AND EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'ended')`;
+  const notice = noticeOf('ended', 'ended', wallMs);
+  return [
+    planAddMessage(dataKey, id, notice, [`state <> 'ended' AND (${condition})`, ...values]),
+    [sql, endedBy, Math.floor(wallMs), id],
+  ];
+}
+
+/** Selects a conversation's messages for `readMessage`, oldest first. */
+export function selectMessages(conversationId: string): Statement {
+  return [
+    'SELECT * FROM conversation_messages WHERE conversation_id = ? ORDER BY position, wall_ms',
+    conversationId,
+  ];
+}
+
+export function readMessage(dataKey: DataKeyPort, row: Row): ConversationMessage {
+  const body = dataKey.decrypt('conversation_messages.sealed', String(row['sealed']));
+  return {
+    ...(JSON.parse(body) as MessageBody),
+    id: String(row['id']),
+    sender: row['sender'] as ConversationMessage['sender'],
+    author: row['author'] as string | null,
+    notice: row['notice'] as ConversationMessage['notice'],
+    wallMs: Number(row['wall_ms']),
+  };
+}
+
+/** Reads a row of `SELECT * FROM conversations`. */
+export function readConversation(dataKey: DataKeyPort, row: Row): Conversation {
+  const phone = row['phone'] as string | null;
+  return {
+    id: String(row['id']),
+    revision: Number(row['revision']),
+    channel: row['channel'] as Conversation['channel'],
+    state: row['state'] as Conversation['state'],
+    language: row['language'] as Conversation['language'],
+    department: row['department'] as string | null,
+    priority: Number(row['priority']),
+    skills: JSON.parse(String(row['skills'])) as string[],
+    agent: row['agent'] as string | null,
+    disposition: row['disposition'] as string | null,
+    callback: row['callback'] as Conversation['callback'],
+    endedBy: row['ended_by'] as Conversation['endedBy'],
+    patientRef: row['patient_ref'] as string | null,
+    phone: phone === null ? null : dataKey.decrypt('conversations.phone', phone),
+    createdWallMs: Number(row['created_wall_ms']),
+    changedWallMs: Number(row['changed_wall_ms']),
+    seenWallMs: Number(row['seen_wall_ms']),
+    emergencyWallMs: row['emergency_wall_ms'] as number | null,
+    queuedWallMs: row['queued_wall_ms'] as number | null,
+    answeredWallMs: row['answered_wall_ms'] as number | null,
+    endedWallMs: row['ended_wall_ms'] as number | null,
+  };
+}

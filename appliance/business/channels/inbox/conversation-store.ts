@@ -1,0 +1,127 @@
+/** The reads of conversations for the staff, and the statements that move one between the queue and the agents. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { Conversation, ConversationNotice } from '#cluster/contracts/conversations.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import {
+  CALLBACK_MESSAGE_ID,
+  noticeOf,
+  planAddMessage,
+  readConversation,
+  readMessage,
+  UNANSWERED_WALL_MS,
+  type Condition,
+} from '../conversations/conversation-rows.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+
+export interface TrackedConversation extends Conversation {
+  /** Since when the agent of an active conversation has owed a reply. */
+  readonly unansweredWallMs: number | null;
+}
+
+/** An agent keeps an ended conversation this long, to choose a disposition or create a ticket. */
+export const WRAP_UP_MS = 600_000;
+export const SELECT = `SELECT *, iif(state = 'active', ${UNANSWERED_WALL_MS}, NULL) AS unanswered FROM conversations`;
+
+export function readTracked({ dataKey }: ServiceContext, row: Row): TrackedConversation {
+  return { ...readConversation(dataKey, row), unansweredWallMs: row['unanswered'] as number | null };
+}
+
+export async function findConversation(
+  context: ServiceContext,
+  id: string,
+): Promise<TrackedConversation | undefined> {
+  const [row] = await context.store.readLatest([`${SELECT} WHERE id = ?`, id]);
+  return row && readTracked(context, row);
+}
+
+/** Whether the conversation is in the agent's workspace. */
+export function isHandledBy(
+  conversation: Conversation,
+  agentId: string | undefined,
+  nowWallMs: number,
+): boolean {
+  const { agent, state, disposition, endedWallMs } = conversation;
+  const isInWrapUp = disposition === null && endedWallMs !== null && nowWallMs - endedWallMs < WRAP_UP_MS;
+  return agent === agentId && (state === 'active' || isInWrapUp);
+}
+
+/** Holds while the conversation is open, and with the same agent or in the queue as when it was read. */
+export function isUnmoved({ state, agent }: Conversation): Condition {
+  return ["state = ? AND state <> 'ended' AND agent IS ?", state, agent];
+}
+
+/** The revision names the notice, so two nodes that make the same move announce it once. */
+function moveNotice({ revision }: Conversation, notice: ConversationNotice, wallMs: number) {
+  return noticeOf(`${notice}-${String(revision)}`, notice, wallMs);
+}
+
+/** The statements do nothing if the conversation has moved, or if the agent has reached the limit. */
+export function planAssign(
+  { dataKey, clock, directory }: ServiceContext,
+  conversation: Conversation,
+  to: { readonly agentId: string; readonly departmentId: string | null; readonly limit: number },
+): readonly Statement[] {
+  const { id, emergencyWallMs } = conversation;
+  const wallMs = nowOf(clock);
+  const [unmoved, ...seen] = isUnmoved(conversation);
+  const condition = `${unmoved} AND (SELECT COUNT(*) FROM conversations o WHERE o.state = 'active' AND o.agent = ?) < ?`;
+  const values = [...seen, to.agentId, to.limit + Number(emergencyWallMs !== null)];
+  const name = directory().agents.find((agent) => agent.id === to.agentId)?.name ?? '';
+  const notice = { ...moveNotice(conversation, 'assigned', wallMs), author: to.agentId, text: name };
+  const sql = `UPDATE conversations SET state = 'active', agent = ?, department = ?,
+    answered_wall_ms = COALESCE(answered_wall_ms, ?) WHERE id = ? AND ${condition}`;
+  return [
+    planAddMessage(dataKey, id, notice, [condition, ...values]),
+    [sql, to.agentId, to.departmentId, wallMs, id, ...values],
+  ];
+}
+
+/**
+ * Returns a conversation to the queue, with its original waiting time.
+ * @param departmentId Given for a transfer. The row then keeps its agent, which tells the ACD to choose another.
+ */
+export function planRequeue(
+  { dataKey, clock }: ServiceContext,
+  conversation: Conversation,
+  departmentId?: string,
+): readonly Statement[] {
+  const { id } = conversation;
+  const [condition, ...values] = isUnmoved(conversation);
+  const notice = moveNotice(
+    conversation,
+    departmentId === undefined ? 'requeued' : 'transferred',
+    clock.wallMs(),
+  );
+  const [change, ...changed] =
+    departmentId === undefined ? ['agent = NULL'] : ["department = ?, skills = '[]'", departmentId];
+  return [
+    planAddMessage(dataKey, id, notice, [condition, ...values]),
+    [
+      `UPDATE conversations SET state = 'queued', ${change} WHERE id = ? AND ${condition}`,
+      ...changed,
+      id,
+      ...values,
+    ],
+  ];
+}
+
+/** Returns the number that the patient has entered for a callback, or else the conversation's own. */
+export async function findPatientNumber(
+  { store, dataKey }: ServiceContext,
+  { id, phone }: Conversation,
+): Promise<string | null> {
+  const sql = 'SELECT * FROM conversation_messages WHERE conversation_id = ? AND id = ?';
+  const [row] = await store.readLatest([sql, id, CALLBACK_MESSAGE_ID]);
+  return row === undefined ? phone : readMessage(dataKey, row).text;
+}
+
+/** Records whether call control has queued the emergency callback, and tells the patient. */
+export function planCallbackAnswer(
+  { dataKey, clock }: DataContext,
+  id: string,
+  isQueued: boolean,
+): readonly Statement[] {
+  const notice = noticeOf('callbackAnswer', isQueued ? 'callbackQueued' : 'callbackRefused', clock.wallMs());
+  const sql = "UPDATE conversations SET callback = ? WHERE id = ? AND callback = 'requested'";
+  return [planAddMessage(dataKey, id, notice), [sql, isQueued ? 'queued' : 'refused', id]];
+}

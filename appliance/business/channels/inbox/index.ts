@@ -1,0 +1,17 @@
+/** The inbox service, as admin uses it. */
+export { listCannedReplies, saveCannedReplies } from './canned-replies.js';
+export { findConversation, findPatientNumber, isHandledBy, isUnmoved } from './conversation-store.js';
+export { Dispatcher } from './dispatcher.js';
+export { inboxErrors } from './errors.js';
+export { InboxMonitor } from './inbox-monitor.js';
+export {
+  endConversation,
+  getConversation,
+  inboxOf,
+  listSupervised,
+  readMessages,
+  saveLimit,
+  sendReply,
+  transferConversation,
+  type InboxContext,
+} from './staff-conversations.js';

@@ -1,0 +1,256 @@
+/** What agents and supervisors do with conversations. */
+import { HOUR_MS } from '#cluster/base/durations.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import type { Conversation } from '#cluster/contracts/conversations.js';
+import type { Revised } from '#cluster/store/department-settings.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { ServiceContext } from '../../base/context.js';
+import { numberFor, type Actor } from '../../base/model/actor.js';
+import { findAgent } from '../../base/model/directory-lookups.js';
+import { supervises } from '../../base/model/supervised.js';
+import {
+  CALLBACK_MESSAGE_ID,
+  planAddMessage,
+  planEndConversation,
+  readMessage,
+  selectMessages,
+} from '../conversations/conversation-rows.js';
+import {
+  findConversation,
+  isHandledBy,
+  isUnmoved,
+  planAssign,
+  planRequeue,
+  readTracked,
+  SELECT,
+  type TrackedConversation,
+} from './conversation-store.js';
+import { inboxErrors } from './errors.js';
+import type { InboxMonitor } from './inbox-monitor.js';
+import { DISPOSITION_FIX, TARGET_FIX } from './model/limits.js';
+import type { ConversationSummary, InboxAgent, InboxView, MessageView } from './schemas.js';
+
+export interface InboxContext extends ServiceContext {
+  readonly monitor: InboxMonitor;
+  readonly listAgents: () => readonly InboxAgent[];
+}
+
+interface TransferTarget {
+  readonly departmentId?: string;
+  readonly agentId?: string;
+}
+
+const SMS_VALID_MS = 4 * HOUR_MS;
+/** An outgoing SMS and its message have the same ID. */
+const DELIVERIES = `SELECT id, state FROM sms_messages WHERE +state <> 'received'
+  AND id IN (SELECT id FROM conversation_messages WHERE conversation_id = ?)`;
+const ENDED = `${SELECT} WHERE state = 'ended' AND department IS NOT NULL
+  AND (? OR emergency_wall_ms IS NOT NULL OR department IN (SELECT value FROM json_each(?)))
+  ORDER BY changed_wall_ms DESC LIMIT 100`;
+
+/** Every supervisor sees emergencies. A chat that never left the bot is not supervised. */
+function isSupervisedBy(account: Actor, { department, emergencyWallMs }: Conversation): boolean {
+  if (department === null) return false;
+  return (
+    supervises(account, [department]) || (emergencyWallMs !== null && account.roles.includes('supervisor'))
+  );
+}
+
+function summaryOf(account: Actor, conversation: TrackedConversation): ConversationSummary {
+  const { id, revision, channel, state, callback, disposition, endedBy, unansweredWallMs } = conversation;
+  return {
+    conversationId: id,
+    revision,
+    channel,
+    state,
+    departmentId: conversation.department,
+    agentId: state === 'queued' ? null : conversation.agent,
+    number: numberFor(account, conversation.phone ?? ''),
+    isEmergency: conversation.emergencyWallMs !== null,
+    callback,
+    disposition,
+    endedBy,
+    queuedWallMs: conversation.queuedWallMs ?? conversation.createdWallMs,
+    unansweredWallMs,
+  };
+}
+
+/** @param departmentIds Those of the seat at which the agent is logged in. */
+export function inboxOf(
+  { monitor, clock }: InboxContext,
+  account: Actor,
+  agentId: string,
+  departmentIds: readonly string[],
+): InboxView {
+  const all = monitor.conversations;
+  const own = all.filter((one) => isHandledBy(one, agentId, clock.wallMs()));
+  const waiting = all.filter(
+    ({ state, department }) => state === 'queued' && departmentIds.includes(department ?? ''),
+  );
+  const limit = monitor.limitOf(agentId).value;
+  return {
+    version: [waiting.length, limit, own.length, Math.max(0, ...own.map(({ revision }) => revision))].join(
+      '.',
+    ),
+    conversations: own.map((one) => summaryOf(account, one)),
+    waiting: waiting.length,
+    limit,
+  };
+}
+
+/** Lists the open and the last 100 ended conversations that the account supervises. */
+export async function listSupervised(
+  context: InboxContext,
+  account: Actor,
+): Promise<readonly ConversationSummary[]> {
+  const { monitor, store } = context;
+  await monitor.ensureLoaded();
+  const scope = [Number(supervises(account, [])), JSON.stringify(account.departments)];
+  const ended = (await store.readLatest([ENDED, ...scope])).map((row) => readTracked(context, row));
+  const open = monitor.conversations.filter(
+    ({ id, state }) => state !== 'ended' && ended.every((one) => one.id !== id),
+  );
+  return [...open, ...ended]
+    .filter((one) => isSupervisedBy(account, one))
+    .map((one) => summaryOf(account, one));
+}
+
+/** @throws PANEL_NOT_FOUND unless the account supervises the agent. */
+export async function saveLimit(
+  { monitor, listAgents }: InboxContext,
+  account: Actor,
+  agentId: string,
+  limit: Revised<number>,
+): Promise<void> {
+  const agent = listAgents().find((one) => one.agentId === agentId);
+  if (agent === undefined || !supervises(account, agent.departmentIds))
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'supervised agent', id: agentId });
+  await monitor.limitSetting.save(agentId, limit);
+  await monitor.reloadLimits();
+}
+
+/** @throws CONVERSATION_NOT_FOUND unless the account handles or supervises the conversation. */
+export async function getConversation(
+  context: ServiceContext,
+  account: Actor,
+  id: string,
+): Promise<Conversation> {
+  const { directory, clock, audit } = context;
+  const conversation = await findConversation(context, id);
+  if (conversation === undefined) throw inboxErrors.CONVERSATION_NOT_FOUND();
+  const agentId = findAgent(directory(), account.name)?.id;
+  if (isHandledBy(conversation, agentId, clock.wallMs()) || isSupervisedBy(account, conversation))
+    return conversation;
+  audit(account.accountId, 'conversationDenied', id, 'refused', {});
+  throw inboxErrors.CONVERSATION_NOT_FOUND();
+}
+
+export async function readMessages(
+  { store, dataKey }: ServiceContext,
+  { id, channel }: Pick<Conversation, 'id' | 'channel'>,
+): Promise<readonly MessageView[]> {
+  const rows = await store.readLatest(selectMessages(id));
+  const deliveries = channel === 'sms' ? await store.readLatest([DELIVERIES, id]) : [];
+  const states = new Map(deliveries.map((row) => [row['id'], String(row['state'])]));
+  return rows
+    .map((row) => readMessage(dataKey, row))
+    .map(({ id: messageId, sender, author, notice, text, wallMs }) => ({
+      messageId,
+      sender,
+      agentId: author,
+      notice,
+      text: messageId === CALLBACK_MESSAGE_ID ? maskNumber(text) : text,
+      wallMs,
+      delivery: states.get(messageId) ?? null,
+    }));
+}
+
+/** An SMS is queued first, so that the gateway's rules can reject it. Both steps are safe to repeat. */
+export async function sendReply(
+  { monitor, business, store, dataKey, directory, clock }: InboxContext,
+  account: Actor,
+  { id, channel, state, agent, phone }: Conversation,
+  { messageId, text }: Pick<MessageView, 'messageId' | 'text'>,
+): Promise<void> {
+  const author = findAgent(directory(), account.name)?.id ?? '';
+  let storedId = `agent-${messageId}`;
+  if (channel === 'sms') {
+    if (state !== 'active' || agent !== author) throw inboxErrors.CONVERSATION_CHANGED();
+    const messages = [
+      { key: `reply ${id} ${messageId}`, number: phone ?? '', values: [{ name: 'text', value: text }] },
+    ];
+    const { ids } = await business('queueSms', {
+      purpose: 'reply',
+      validMs: SMS_VALID_MS,
+      messages,
+    });
+    storedId = ids[0] ?? storedId;
+  }
+  const message = { id: storedId, sender: 'agent', author, text, wallMs: clock.wallMs() } as const;
+  // An SMS that is on its way belongs in the transcript, whatever has happened since.
+  const condition: Statement = channel === 'sms' ? ['true'] : ["state = 'active' AND agent = ?", author];
+  await monitor.write([planAddMessage(dataKey, id, message, condition)]);
+  const sql = 'SELECT 1 FROM conversation_messages WHERE conversation_id = ? AND id = ?';
+  if ((await store.readOnce([sql, id, storedId])).length === 0) throw inboxErrors.CONVERSATION_CHANGED();
+}
+
+function planTransfer(
+  context: InboxContext,
+  conversation: Conversation,
+  { departmentId, agentId }: TransferTarget,
+): readonly Statement[] {
+  if ((departmentId === undefined) === (agentId === undefined))
+    throw badField('departmentId', 'exactly one of departmentId and agentId is required', TARGET_FIX);
+  const { state, agent, department, emergencyWallMs } = conversation;
+  if (state === 'ended') throw inboxErrors.CONVERSATION_CHANGED();
+  const others = context
+    .listAgents()
+    .filter((one) => one.isOnline && (one.agentId !== agent || state === 'queued'));
+  if (departmentId !== undefined) {
+    const isServed = others.some((one) => one.agentId !== agent && one.departmentIds.includes(departmentId));
+    if (!isServed) throw inboxErrors.CONVERSATION_NO_AGENT();
+    return planRequeue(context, conversation, departmentId);
+  }
+  const target = others.find((one) => one.agentId === agentId);
+  if (target === undefined || target.active >= target.limit + Number(emergencyWallMs !== null))
+    throw inboxErrors.CONVERSATION_NO_AGENT();
+  const shared = target.departmentIds.find((id) => id === department);
+  return planAssign(context, conversation, {
+    ...target,
+    departmentId: shared ?? target.departmentIds[0] ?? department,
+  });
+}
+
+/** @throws CONVERSATION_NO_AGENT, CONVERSATION_CHANGED */
+export async function transferConversation(
+  context: InboxContext,
+  conversation: Conversation,
+  to: TransferTarget,
+): Promise<void> {
+  await context.monitor.ensureLoaded();
+  await context.monitor.write(planTransfer(context, conversation, to));
+  const moved = await findConversation(context, conversation.id);
+  const isMoved = to.agentId === undefined ? moved?.state !== 'ended' : moved?.agent === to.agentId;
+  if (!isMoved) throw inboxErrors.CONVERSATION_CHANGED();
+}
+
+/** If the patient has already ended the conversation, this only stores the disposition. */
+export async function endConversation(
+  context: InboxContext,
+  conversation: Conversation,
+  disposition: string,
+): Promise<void> {
+  const { monitor, dataKey, clock, directory } = context;
+  const { dispositions } = directory();
+  if (dispositions.length > 0 && dispositions.every(({ code }) => code !== disposition))
+    throw badField('disposition', 'it is not a disposition code', DISPOSITION_FIX);
+  const { id } = conversation;
+  const note =
+    "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";
+  await monitor.write([
+    ...planEndConversation(dataKey, id, 'agent', clock.wallMs(), isUnmoved(conversation)),
+    [note, disposition, id],
+  ]);
+  if ((await findConversation(context, id))?.state !== 'ended') throw inboxErrors.CONVERSATION_CHANGED();
+}

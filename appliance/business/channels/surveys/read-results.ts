@@ -1,0 +1,58 @@
+/** Reads survey results from the local replica. A survey belongs to the period in which it was offered. */
+import type { Statement } from '#cluster/store/store-port.js';
+import { surveyTicketId } from '#firmware-config/schema/survey-types.js';
+import type { DataContext } from '../../base/context.js';
+import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
+import type { SurveyFilter, SurveyResponse, SurveyResults, Tally } from './schemas.js';
+import { openPersonal } from './survey-responses.js';
+
+type TallyRow = Omit<Tally, 'scores'> & { readonly scores: string };
+type ResponseRow = Omit<SurveyResponse, 'comment' | 'ticketId'> & Record<'sealed' | 'ticket', string | null>;
+
+const SCORES = ['1', '2', '3', '4', '5'].map((score) => `SUM(score IS ${score})`).join(', ');
+const MATCHES = `offered_wall_ms BETWEEN ?1 AND ?2 AND (?3 IS NULL OR department = ?3) AND (?4 IS NULL OR channel = ?4)
+  AND (?5 IS NULL OR agent = ?5) AND (?6 IS NULL OR department IN (SELECT value FROM json_each(?6)))`;
+const QUESTIONS = `SELECT questionnaire_id AS questionnaireId, answer.key AS questionId, COUNT(*) AS answers,
+  AVG(answer.value) AS average FROM survey_responses, json_each(survey_responses.answers) answer WHERE ${MATCHES} GROUP BY 1, 2`;
+const RESPONSES = `SELECT contact_id AS contactId, channel, department, agent, answered_wall_ms AS answeredWallMs, score,
+  sealed, ticket FROM survey_responses WHERE ${MATCHES} AND score IS NOT NULL ORDER BY offered_wall_ms DESC LIMIT 200`;
+
+function matching(sql: string, actor: Actor, filter: SurveyFilter): Statement {
+  const { from, to, department = null, channel = null, agent = null } = filter;
+  return [sql, from, to, department, channel, agent, scopeParameterOf(actor)];
+}
+
+export async function readResults(
+  { store }: DataContext,
+  actor: Actor,
+  filter: SurveyFilter,
+): Promise<SurveyResults> {
+  const tally = async (key: string): Promise<readonly Tally[]> => {
+    const sql = `SELECT CAST(${key} AS TEXT) AS key, COUNT(*) AS offered, json_array(${SCORES}) AS scores
+      FROM survey_responses WHERE ${MATCHES} GROUP BY ${key}`;
+    const rows = await store.scan<TallyRow>(matching(sql, actor, filter));
+    return rows.map((row) => ({ ...row, scores: JSON.parse(row.scores) as number[] }));
+  };
+  const [days, departments, agents, channels, questions] = await Promise.all([
+    tally('CAST((offered_wall_ms - ?1) / 86400000 AS INTEGER)'),
+    tally('department'),
+    tally("COALESCE(agent, '')"),
+    tally('channel'),
+    store.scan<SurveyResults['questions'][number]>(matching(QUESTIONS, actor, filter)),
+  ]);
+  return { days, departments, agents, channels, questions };
+}
+
+/** The caller's number is left out. A ticket has it for the follow-up. */
+export async function listResponses(
+  { store, dataKey }: DataContext,
+  actor: Actor,
+  filter: SurveyFilter,
+): Promise<readonly SurveyResponse[]> {
+  const rows = await store.scan<ResponseRow>(matching(RESPONSES, actor, filter));
+  return rows.map(({ sealed, ticket, ...response }) => ({
+    ...response,
+    comment: openPersonal(dataKey, sealed).comment ?? '',
+    ticketId: ticket === 'opened' ? surveyTicketId(response.contactId) : null,
+  }));
+}

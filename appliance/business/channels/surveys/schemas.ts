@@ -1,0 +1,55 @@
+/** The filter and the views of survey results. */
+import Type, { type Static } from 'typebox';
+import { id } from '#firmware-config/schema/fields.js';
+import { SURVEY_CHANNELS } from '#firmware-config/schema/survey-types.js';
+import { nullable, strict, type Frozen } from '../../base/schemas.js';
+
+const wallMs = Type.Integer({ minimum: 0 });
+const Channel = Type.Enum(SURVEY_CHANNELS, { description: 'Choose a survey channel.' });
+
+export const SurveyFilter = Type.Object(
+  {
+    from: wallMs,
+    to: wallMs,
+    department: Type.Optional(id('the department')),
+    channel: Type.Optional(Channel),
+    agent: Type.Optional(Type.String({ minLength: 1, maxLength: 64 })),
+  },
+  strict,
+);
+export type SurveyFilter = Static<typeof SurveyFilter>;
+
+const Tally = Type.Object({
+  key: Type.String(),
+  offered: Type.Integer(),
+  scores: Type.Array(Type.Integer(), { description: 'The number of answers with each score from 1 to 5.' }),
+});
+export type Tally = Frozen<Static<typeof Tally>>;
+
+export const SurveyResults = Type.Object({
+  days: Type.Array(Tally, { description: 'The key counts the days from the start of the period.' }),
+  departments: Type.Array(Tally),
+  agents: Type.Array(Tally),
+  channels: Type.Array(Tally),
+  questions: Type.Array(
+    Type.Object({
+      questionnaireId: Type.String(),
+      questionId: Type.String(),
+      answers: Type.Integer(),
+      average: Type.Number({ description: 'From 1 to 5 for a rating, and from 0 to 1 for yes or no.' }),
+    }),
+  ),
+});
+export type SurveyResults = Frozen<Static<typeof SurveyResults>>;
+
+export const SurveyResponse = Type.Object({
+  contactId: Type.String(),
+  channel: Channel,
+  department: Type.String(),
+  agent: nullable(Type.String()),
+  answeredWallMs: Type.Number(),
+  score: Type.Integer(),
+  comment: Type.String(),
+  ticketId: nullable(Type.String()),
+});
+export type SurveyResponse = Static<typeof SurveyResponse>;

@@ -1,0 +1,210 @@
+/** The block, watch and allow lists, and the warning that an agent sees. */
+import { endOfDay, isDay } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { batchesOf } from '#cluster/base/lists.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
+import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
+import {
+  IS_IN_FORCE,
+  matchingKeys,
+  PREFIX_DIGITS_MIN,
+  selectEntries,
+  type ListEntry,
+} from '#cluster/risk/numbers.js';
+import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
+import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
+import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import { numberFor, type Actor } from '../../base/model/actor.js';
+import { riskErrors } from './errors.js';
+import { EXPIRY_FIX, NUMBER_FIX } from './model/limits.js';
+import { CsvEntry, type EntryInput, type ListedNumber, type NumberSearch } from './schemas.js';
+
+export interface NewEntry {
+  /** A normalised number or prefix. */
+  readonly number: string;
+  /** `none` removes the entry. */
+  readonly list: RiskList | 'none';
+  readonly note: string;
+  readonly expiresWallMs: number | null;
+}
+
+type Sealed = Pick<NewEntry, 'number' | 'note'>;
+type EntryRow = Omit<ListedNumber, keyof Sealed> & { readonly sealed: string };
+
+export const PAGE_ROWS = 200;
+const IMPORT_ROWS_MAX = 100_000;
+/** Bounds the memory of call control. */
+const ENTRIES_MAX = 200_000;
+/** Kept small because a write blocks all others. */
+const BATCH = 1000;
+const PROBLEMS_MAX = 1000;
+/** The screen pop does not wait longer than this for the warning. */
+const WARNING_TIMEOUT_MS = 300;
+const PUBLIC_PATTERN = new RegExp(`^\\+\\d{${String(PREFIX_DIGITS_MIN)},15}\\*?$`);
+
+export const IS_LISTED = 'list IS NOT NULL AND COALESCE(expires_wall_ms > ?1, true)';
+const SAVE = `INSERT INTO risk_numbers (number_key, list, sealed, expires_wall_ms, changed_by, changed_wall_ms)
+  SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, ?1, ?2 FROM json_each(?3) WHERE true
+  ON CONFLICT DO UPDATE SET list = excluded.list, sealed = excluded.sealed, expires_wall_ms = excluded.expires_wall_ms,
+    changed_by = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1)`;
+const REMOVE = `UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL, changed_by = ?1,
+  changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE list IS NOT NULL AND number_key IN (SELECT value FROM json_each(?3))`;
+const ENTRIES = `SELECT number_key AS entryId, list, sealed, expires_wall_ms AS expiresWallMs, changed_by AS changedBy,
+  changed_wall_ms AS changedWallMs FROM risk_numbers`;
+const PAGE = `${ENTRIES} WHERE ${IS_LISTED} AND list = ?2 AND (?3 IS NULL
+    OR (changed_wall_ms, number_key) < (SELECT changed_wall_ms, number_key FROM risk_numbers WHERE number_key = ?3))
+  ORDER BY changed_wall_ms DESC, number_key DESC LIMIT ${String(PAGE_ROWS)}`;
+const MATCHING = `${ENTRIES} WHERE number_key IN (SELECT value FROM json_each(?2)) AND +${IS_LISTED}`;
+
+/** @throws PANEL_NOT_FOUND until call control has given the panel its configuration. */
+export function getNumberPlan({ directory }: ServiceContext): NumberPlan {
+  const { numberPlan } = directory();
+  if (numberPlan === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'number plan', id: '' });
+  return numberPlan;
+}
+
+export function showTo(actor: Actor, number: string): string {
+  return number.endsWith('*') ? number : numberFor(actor, number);
+}
+
+/** A prefix needs its country code, because a few digits could be the start of a local or of a mobile number. */
+function findPattern(typed: string, plan: NumberPlan): string | undefined {
+  const written = plainText(typed);
+  if (written.endsWith('*') && !written.startsWith('+')) return undefined;
+  const pattern = written.endsWith('*')
+    ? normalisePattern(written, plan)
+    : (normaliseTypedNumber(written, plan) ?? '');
+  return PUBLIC_PATTERN.test(pattern) ? pattern : undefined;
+}
+
+function getPattern(context: ServiceContext, written: string): string {
+  const pattern = findPattern(written.trim(), getNumberPlan(context));
+  if (pattern === undefined) throw badField('number', 'is not a public number or prefix', NUMBER_FIX);
+  return pattern;
+}
+
+/** @returns Null for an empty date, and undefined for one that is invalid or past. */
+function findExpiry(context: ServiceContext, date: string): number | null | undefined {
+  if (date === '') return null;
+  if (!isDay(date)) return undefined;
+  const wallMs = endOfDay(date, context.timeZone);
+  return wallMs > nowOf(context.clock) ? wallMs : undefined;
+}
+
+function openEntry({ dataKey }: ServiceContext, sealed: string): Sealed {
+  return JSON.parse(dataKey.decrypt('risk_numbers.sealed', sealed)) as Sealed;
+}
+
+/**
+ * Writes in batches. A failure leaves the earlier ones in place, and repeating the request completes it.
+ * @throws RISK_LISTS_FULL, and the errors of the store and the data key.
+ */
+export async function saveEntries(
+  context: DataContext,
+  accountId: string,
+  entries: readonly NewEntry[],
+): Promise<void> {
+  const { dataKey } = context;
+  const [listed] = await context.store.readLatest([
+    `SELECT COUNT(*) AS count FROM risk_numbers WHERE ${IS_LISTED}`,
+    nowOf(context.clock),
+  ]);
+  const added = entries.filter(({ list }) => list !== 'none').length;
+  if (added > 0 && Number(listed?.['count']) + added > ENTRIES_MAX)
+    throw riskErrors.RISK_LISTS_FULL({ count: ENTRIES_MAX });
+  for (const batch of batchesOf(entries, BATCH)) {
+    const removed: string[] = [];
+    const rows = batch.flatMap(({ number, list, note, expiresWallMs }) => {
+      // An entry under an earlier data key must not outlive its replacement.
+      const keys = numberKeys(dataKey, number);
+      removed.push(...keys.slice(list === 'none' ? 0 : 1));
+      if (list === 'none') return [];
+      const sealed = dataKey.encrypt('risk_numbers.sealed', JSON.stringify({ number, note }));
+      return [[keys[0], list, sealed, expiresWallMs]];
+    });
+    await context.store.write([
+      [SAVE, accountId, nowOf(context.clock), JSON.stringify(rows)],
+      [REMOVE, accountId, nowOf(context.clock), JSON.stringify(removed)],
+    ]);
+  }
+}
+
+/** @throws RISK_BAD_CSV with the problems by line. */
+export async function parseCsv(context: ServiceContext, csv: string): Promise<readonly NewEntry[]> {
+  const plan = getNumberPlan(context);
+  const file = await readCsv(csv, CsvEntry, IMPORT_ROWS_MAX);
+  const problems: LineProblem[] = [...file.problems];
+  const expiries = new Map<string, ReturnType<typeof findExpiry>>();
+  const entries = new Map<string, NewEntry>();
+  for (const { line, value } of file.rows) {
+    const { list, note = '', expiresOn = '' } = value;
+    if (!expiries.has(expiresOn)) expiries.set(expiresOn, findExpiry(context, expiresOn));
+    const [number, expiresWallMs] = [findPattern(value.number, plan), expiries.get(expiresOn)];
+    if (number === undefined)
+      problems.push({ line, column: 'number', problem: 'is not valid', fix: NUMBER_FIX });
+    else if (entries.has(number))
+      problems.push({ line, column: 'number', problem: 'is repeated', fix: 'List each number once.' });
+    else entries.set(number, { number, list, note, expiresWallMs: expiresWallMs ?? null });
+    if (expiresWallMs === undefined)
+      problems.push({ line, column: 'expiresOn', problem: 'is not valid', fix: EXPIRY_FIX });
+  }
+  if (problems.length === 0) return [...entries.values()];
+  const fields = problems
+    .sort((a, b) => a.line - b.line)
+    .slice(0, PROBLEMS_MAX)
+    .map(({ line, column, problem, fix }) => ({ path: `${String(line)}:${column}`, problem, fix }));
+  throw riskErrors.RISK_BAD_CSV({ count: problems.length, problems: fields });
+}
+
+/** Returns what an agent should know about a calling number. Never rejects, because the screen pop must not fail with it. */
+export async function findRiskWarning(context: ServiceContext, written: string) {
+  const store = context.store.within(WARNING_TIMEOUT_MS);
+  try {
+    const number = normaliseTypedNumber(written, getNumberPlan(context));
+    if (number === undefined) return undefined;
+    const keys = matchingKeys(context.dataKey, number);
+    const sql = `SELECT rule FROM risk_events WHERE ${IS_IN_FORCE} AND number_key IN (SELECT value FROM json_each(?2))`;
+    const [entries, events] = await Promise.all([
+      store.readReplica<ListEntry>(selectEntries(keys, nowOf(context.clock))),
+      store.readReplica([sql, nowOf(context.clock), JSON.stringify(keys)]),
+    ]);
+    const entry = entries[0]?.list === 'allow' ? undefined : entries[0];
+    const isAllowed = entries.some(({ list }) => list === 'allow');
+    const rules = isAllowed ? [] : events.map((row) => (JSON.parse(String(row['rule'])) as RiskRule).names);
+    if (entry === undefined) return rules.length === 0 ? undefined : { list: null, note: '', rules };
+    return { list: entry.list, note: openEntry(context, entry.sealed).note, rules };
+  } catch (error) {
+    context.log.debug({ err: error }, 'cannot read the risk warning of a caller');
+    return undefined;
+  }
+}
+
+/** @returns The entries and, for the audit log, the key of the number that was searched for. */
+export async function searchNumbers(context: ServiceContext, actor: Actor, search: NumberSearch) {
+  const { store, dataKey, accounts, clock } = context;
+  const { list, number, afterEntryId = null } = search;
+  const keys = number === undefined ? undefined : matchingKeys(dataKey, getPattern(context, number));
+  const rows = await store.readLatest<EntryRow>(
+    keys ? [MATCHING, nowOf(clock), JSON.stringify(keys)] : [PAGE, nowOf(clock), list, afterEntryId],
+  );
+  const entries = rows.map(({ sealed, changedBy, ...row }): ListedNumber => {
+    const entry = openEntry(context, sealed);
+    return { ...row, ...entry, number: showTo(actor, entry.number), changedBy: accounts.nameOf(changedBy) };
+  });
+  return { entries, searchedKey: keys?.[0] };
+}
+
+/** @returns The ID of the entry. */
+export async function addEntry(context: ServiceContext, actor: Actor, input: EntryInput): Promise<string> {
+  const { list, note = '', expiresOn = '' } = input;
+  const [number, expiresWallMs] = [getPattern(context, input.number), findExpiry(context, expiresOn)];
+  if (expiresWallMs === undefined) throw badField('expiresOn', 'is not valid', EXPIRY_FIX);
+  await saveEntries(context, actor.accountId, [{ number, list, note, expiresWallMs }]);
+  return numberKeys(context.dataKey, number)[0] ?? '';
+}
+
+export function removeEntry({ store, clock }: DataContext, actor: Actor, entryId: string): Promise<void> {
+  return store.write([[REMOVE, actor.accountId, nowOf(clock), JSON.stringify([entryId])]]);
+}

@@ -1,0 +1,49 @@
+/** Finds a patient by identifier, and the calls and conversations that are linked to the patient. */
+import { maskIdentifier, maskName } from '#cluster/base/masks.js';
+import { badField } from '#cluster/base/request-errors.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import type { ServiceContext } from '../../base/context.js';
+import { IDENTIFIER_FIX } from './model/fixes.js';
+
+const REFS = '(SELECT value FROM json_each(?1))';
+/** A screen pop with one candidate links the call only in the audit log. An agent's later choice overrides it. */
+const CONTACTS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${REFS}
+  UNION SELECT id FROM conversations WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM campaign_recipients WHERE patient_ref IN ${REFS} AND call_id IS NOT NULL
+  UNION SELECT subject FROM audit_entries WHERE json_extract(entry, '$.detail.patient') IN ${REFS}
+    AND +action = 'patientViewed' AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = subject)`;
+
+/** Returns the patient's ref and those of the merged records, as a JSON array. */
+export function refsOf({ ref, mergedRefs }: PatientCard): string {
+  return JSON.stringify([ref, ...mergedRefs]);
+}
+
+/** Returns the masked name and patient ID, such as `张** P0****01`. */
+export function labelOf({ patient }: PatientCard): string {
+  return `${maskName(patient.name ?? '')} ${maskIdentifier(patient.id)}`.trim();
+}
+
+/** @param identifier The exact patient ID or ID number. Duplicate records can share an ID number. */
+export async function findPatients(
+  { business }: ServiceContext,
+  identifier: string,
+): Promise<readonly PatientCard[]> {
+  return (await business('patientCards', { identifier, refresh: false })).cards;
+}
+
+/** @throws PANEL_BAD_REQUEST unless exactly one patient has the identifier. */
+export async function getPatient(context: ServiceContext, identifier: string): Promise<PatientCard> {
+  const [card, ...others] = await findPatients(context, identifier);
+  if (card === undefined) throw badField('identifier', 'no patient has it', IDENTIFIER_FIX);
+  if (others.length > 0)
+    throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');
+  return card;
+}
+
+export async function findContactIds(
+  { store }: ServiceContext,
+  card: PatientCard,
+): Promise<readonly string[]> {
+  return (await store.scan([CONTACTS, refsOf(card)])).map((row) => String(row['id']));
+}
