@@ -1,5 +1,5 @@
 /** Routes for agents, seats and the logged-in user's own seat. */
-import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { getOwnAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -85,9 +85,7 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
    * @throws PANEL_NOT_FOUND if the account has no agent, or the agent is not logged in at a seat.
    */
   const params = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
-    const own = findAgent(live.directory, account);
-    if (own === undefined)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
+    const own = getOwnAgent(live.directory, account);
     const seat =
       command.kind === 'login'
         ? command.seatId

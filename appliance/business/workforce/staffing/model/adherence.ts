@@ -1,5 +1,6 @@
 /** Compares an agent's published shifts with the recorded agent states. Pure. */
 import { sum } from '#cluster/base/lists.js';
+import { AdherenceView } from '../schemas.js';
 
 export interface Period {
   readonly fromWallMs: number;
@@ -10,16 +11,6 @@ export interface Period {
 export interface LoggedIn extends Period {
   /** Ready, ringing, talking or in wrap-up. */
   readonly isWorking: boolean;
-}
-
-export interface Adherence {
-  /** Scheduled time that has passed. */
-  readonly scheduledMs: number;
-  /** The scheduled time in which the agent was working. Adherence is its share of `scheduledMs`. */
-  readonly adherentMs: number;
-  readonly notReadyMs: number;
-  /** Work outside the shifts. */
-  readonly unscheduledMs: number;
 }
 
 /** Joins overlapping periods. Two nodes may both record an agent during a takeover. */
@@ -51,7 +42,7 @@ export function measureAdherence(
   period: Period,
   shifts: readonly Period[],
   states: readonly LoggedIn[],
-): Adherence {
+): Omit<AdherenceView, 'agentId'> {
   const scheduled = intersect(shifts, [period]);
   const working = states.filter(({ isWorking }) => isWorking);
   const adherentMs = lengthOf(intersect(working, scheduled));

@@ -1,6 +1,7 @@
 /** Turns a department's forecast into the agents that it needs, normally and in a what-if scenario. Pure. */
 import { sum } from '#cluster/base/lists.js';
 import type { ServiceTarget } from '../../../telephony/queue-metrics/model/queue-metrics.js';
+import type { Forecast } from '../schemas.js';
 import { agentsNeeded, predict, withShrinkage, type Traffic } from './erlang.js';
 import { SLOT_MINUTES } from './week.js';
 
@@ -42,20 +43,7 @@ export interface StaffingOptions {
   readonly patienceSeconds: number | undefined;
 }
 
-export interface SlotStaffing {
-  /** Expected calls in the scenario. */
-  readonly calls: number;
-  /** Agents to schedule for the forecast, including shrinkage. */
-  readonly agents: number;
-  readonly scenarioAgents: number;
-}
-
-export interface Staffing {
-  readonly slots: readonly SlotStaffing[];
-  /** The scenario's results if only the forecast is staffed for; null without calls. */
-  readonly serviceLevelPercent: number | null;
-  readonly abandonmentPercent: number | null;
-}
+type Staffing = Pick<Forecast, 'slots' | 'serviceLevelPercent' | 'abandonmentPercent'>;
 
 export function planStaffing(demand: Demand, options: StaffingOptions, scenario: Scenario): Staffing {
   const { shrinkagePercent, patienceSeconds } = options;

@@ -33,7 +33,7 @@ export interface Suggestion {
 export const EVIDENCE_DAYS = 30;
 export const EVIDENCE_CALLS_MIN = 20;
 /** A keyword moves only the callers who say it before an agent answers, so it needs less evidence than a number. */
-export const SHARES_MIN = { keyword: 0.3, number: 0.5 } as const;
+const SHARES_MIN = { keyword: 0.3, number: 0.5 } as const;
 
 const countOf = (groups: readonly CallGroup[]): number => sum(groups.map(({ calls }) => calls));
 
