@@ -25,7 +25,7 @@ export interface FeatureOptions {
 }
 
 export function createFeatures(context: FeatureContext, options: FeatureOptions): readonly Feature[] {
-  const check: SendCheck = (entries) => campaigns.check.ofOutbox(entries);
+  const check: SendCheck = (entries) => campaigns.check(entries);
   const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
     (await consents.documents.read(key)).pdf;
@@ -63,7 +63,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     chat,
     campaigns,
     surveys,
-    new SurgeFeature(context, { sms, dialer }),
+    new SurgeFeature({ ...context, sms, dialer }),
     new RiskFeature(context),
     { deleteExpired: () => deleteExpiredRows(context) },
   ];

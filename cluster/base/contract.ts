@@ -112,3 +112,7 @@ export function socketClient<C extends Contract>(
 ): Client<C> {
   return createClient<C>((name, params) => callRpc({ ...socket, method: name, params }));
 }
+
+/** The result of a method that has nothing to return. */
+export const DONE = { done: true } as const;
+export type Done = typeof DONE;

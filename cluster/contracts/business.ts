@@ -7,7 +7,7 @@
  */
 import type { InterfaceConfig, InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import type { ChatStatus } from './chat.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import { HIS_BULK_CONTRACT } from './his-bulk.js';
 import { HIS_REVIEW_CONTRACT } from './his-review.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
@@ -248,10 +248,6 @@ export interface OutboxEntry {
   /** The time of the next attempt, while the state is `waiting`. */
   readonly dueWallMs: number;
   readonly problem: string | null;
-}
-
-interface Done {
-  readonly done: true;
 }
 
 export const HIS_CONTRACT = {

@@ -11,7 +11,7 @@ import {
   type RecipientResult,
   type RecipientState,
 } from '#firmware-config/schema/campaign-states.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import {
   array,
   boolean,
@@ -128,10 +128,6 @@ export interface CallTask {
   readonly attempts: number;
   /** Why the patient must no longer be called. */
   readonly bar: ContactBar | null;
-}
-
-interface Done {
-  readonly done: true;
 }
 
 const id = text(64);

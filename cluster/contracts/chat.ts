@@ -1,7 +1,7 @@
 /** The web chat's methods of the business process (docs/developer/chat.md). */
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import type { ConsentPageContract } from './consents.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import type {
   Conversation,
   ConversationLanguage,
@@ -41,10 +41,6 @@ export interface ChatStatus {
   readonly isListening: boolean;
   /** Requests and connections that the listener has refused since the business process started. */
   readonly refused: number;
-}
-
-interface Done {
-  readonly done: true;
 }
 
 /** Chosen at random by the browser. It is the only credential of a conversation, whose ID is its hash. */

@@ -6,7 +6,7 @@ import {
   type SmsPurpose,
   type SmsState,
 } from '#firmware-config/schema/sms-states.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 
 export interface SmsEntry {
@@ -39,10 +39,6 @@ export interface SmsSettingsView {
   readonly hasPortalKey?: boolean;
   /** Authenticates an HTTP gateway's callbacks. Empty until the settings are saved. */
   readonly callbackToken: string;
-}
-
-interface Done {
-  readonly done: true;
 }
 
 const id = text(64);

@@ -1,7 +1,7 @@
 /** Surge handling (docs/administrator/surge.md). The business process decides, and call control applies the measures. */
 import type { SmsState } from '#firmware-config/schema/sms-states.js';
 import type { SurgePlan } from '#firmware-config/schema/surge.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import type { OutboundState } from './dialer.js';
 import { anyValue, array, integer, object, text } from '../base/params.js';
 
@@ -59,10 +59,6 @@ export interface SurgeStatus {
   readonly surges: readonly Surge[];
   /** How the plan's reserve agents were notified of the newest surge. */
   readonly agents: readonly ReserveAgentStatus[];
-}
-
-interface Done {
-  readonly done: true;
 }
 
 const by = text(200);

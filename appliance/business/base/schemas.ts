@@ -1,5 +1,5 @@
 /** Building blocks of the schemas of requests and views. */
-import Type, { type Static, type TSchema } from 'typebox';
+import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox';
 
 export const strict = { additionalProperties: false } as const;
 
@@ -25,3 +25,9 @@ export const flag = Type.Boolean({ description: 'Use true or false.' });
 
 /** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
 export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
+
+/** The request that replaces versioned settings. */
+export function editedSettings<Properties extends TProperties>({ properties }: TObject<Properties>) {
+  const description = 'Give the version of the settings that you have edited.';
+  return Type.Object({ ...properties, version: Type.Integer({ minimum: 0, description }) }, strict);
+}

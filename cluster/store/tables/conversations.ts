@@ -1,4 +1,4 @@
-/** Tables of web chats and SMS conversations (cluster/conversations). `phone`, `bot` and `sealed` are encrypted. */
+/** Tables of web chats and SMS conversations. `phone`, `bot` and `sealed` are encrypted. */
 import { defineTables } from '../table-rules.js';
 
 const NEXT_REVISION = 'revision = (SELECT MAX(revision) + 1 FROM conversations)';

@@ -3,6 +3,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
 import { isOpen, present } from '../../patients/his/records.js';
 import type { CampaignParts } from './campaign-parts.js';
@@ -83,12 +84,12 @@ export class AppointmentReminders {
     const outdated: Recipient[] = [];
     const sinceWallMs = (this.#checkedWallMs ?? now - HOUR_MS) - CHANGE_MARGIN_MS;
     for (const recipient of await recipients.list(OF_CHANGED_PATIENTS, sinceWallMs))
-      if (!(await this.isCurrent(recipient, (await campaigns.get(recipient.campaignId)).settings)))
+      if (!(await isCurrent(this.#parts, recipient, (await campaigns.get(recipient.campaignId)).settings)))
         outdated.push(recipient);
     const queued = outdated.filter(({ state, channel }) => state === 'queued' && channel !== 'agent');
     if (queued.length > 0) {
       const ids = JSON.stringify(queued.map(({ id }) => id));
-      await store.write(planWithdrawal('id IN (SELECT value FROM json_each(?))', ids));
+      await store.write(planWithdrawal(`id IN ${LISTED}`, ids));
     }
     await recipients.save(
       outdated
@@ -96,30 +97,6 @@ export class AppointmentReminders {
         .map((recipient) => ({ ...recipient, state: 'cancelled', result: 'appointmentChanged' })),
     );
     this.#checkedWallMs = now;
-  }
-
-  /** Returns whether the index still agrees with a reminder. A list is trusted where the index knows nothing. */
-  async isCurrent({ content, patientRef }: Recipient, settings: CampaignSettings): Promise<boolean> {
-    const { his, getNumberPlan } = this.#parts;
-    const { link, number } = content;
-    if (link === undefined || patientRef === null) return true;
-    const schedule = await his.findSchedule(patientRef);
-    const appointment = schedule?.appointments.find(({ id }) => id === link.id);
-    if (schedule === undefined || appointment === undefined) return !followsHis(settings);
-    if (!isWanted(appointment, settings) || appointment.startWallMs !== link.startWallMs) return false;
-    return !followsHis(settings) || findPatientNumber(schedule.patient, await getNumberPlan()) === number;
-  }
-
-  /** Passes a confirmation or a cancellation to the HIS outbox, and returns the recipient with the outcome. */
-  async writeAnswer(recipient: Recipient): Promise<Recipient> {
-    const { id, result, callId, content } = recipient;
-    if (result !== 'confirmed' && result !== 'declined') return recipient;
-    const { link, number } = content;
-    const kind = result === 'confirmed' ? 'confirm' : 'cancel';
-    const key = `reminder ${id} ${kind}`;
-    const writeId =
-      link && (await this.#parts.his.writeAnswer({ key, callId: callId ?? id, kind, number, link }));
-    return writeId === undefined ? { ...recipient, result: `${result}Unwritten` } : { ...recipient, writeId };
   }
 
   async #listContacts(
@@ -158,4 +135,31 @@ export class AppointmentReminders {
         };
       });
   }
+}
+
+/** Returns whether the index still agrees with a reminder. A list is trusted where the index knows nothing. */
+export async function isCurrent(
+  parts: CampaignParts,
+  { content, patientRef }: Recipient,
+  settings: CampaignSettings,
+): Promise<boolean> {
+  const { his, getNumberPlan } = parts;
+  const { link, number } = content;
+  if (link === undefined || patientRef === null) return true;
+  const schedule = await his.findSchedule(patientRef);
+  const appointment = schedule?.appointments.find(({ id }) => id === link.id);
+  if (schedule === undefined || appointment === undefined) return !followsHis(settings);
+  if (!isWanted(appointment, settings) || appointment.startWallMs !== link.startWallMs) return false;
+  return !followsHis(settings) || findPatientNumber(schedule.patient, await getNumberPlan()) === number;
+}
+
+/** Passes a confirmation or a cancellation to the HIS outbox, and returns the recipient with the outcome. */
+export async function writeAnswer(parts: CampaignParts, recipient: Recipient): Promise<Recipient> {
+  const { id, result, callId, content } = recipient;
+  if (result !== 'confirmed' && result !== 'declined') return recipient;
+  const { link, number } = content;
+  const kind = result === 'confirmed' ? 'confirm' : 'cancel';
+  const key = `reminder ${id} ${kind}`;
+  const writeId = link && (await parts.his.writeAnswer({ key, callId: callId ?? id, kind, number, link }));
+  return writeId === undefined ? { ...recipient, result: `${result}Unwritten` } : { ...recipient, writeId };
 }

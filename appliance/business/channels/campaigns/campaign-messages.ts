@@ -4,8 +4,8 @@ import type { CampaignVariable } from '#firmware-config/schema/campaign-states.j
 import { fillVariables, listVariables } from '#firmware-config/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
-import type { SmsDraft } from '../sms/feature.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';
+import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { variablesOf } from './campaign-rules.js';
 
 /** `date` is `YYYY-MM-DD`, and `time` is `HH:MM`. */
@@ -39,12 +39,7 @@ export function writeText(template: string | undefined = '', values: Values = {}
 }
 
 export function planSms({ templateId, smsText }: CampaignSettings, number: string, values: Values): SmsDraft {
-  const all = Object.entries({ ...written(values), text: writeText(smsText, values) });
-  return {
-    number,
-    ...(templateId !== undefined && { templateId }),
-    values: all.map(([name, value]) => ({ name, value })),
-  };
+  return draftSms(number, { ...written(values), text: writeText(smsText, values) }, templateId);
 }
 
 export function callTemplateOf({ callText = '', asksAnswer = false }: CampaignSettings): string {

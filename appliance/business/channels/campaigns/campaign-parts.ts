@@ -14,7 +14,7 @@ export interface CampaignServices {
   readonly his: OutreachIndex;
 }
 
-/** What the classes of this feature share. */
+/** What the modules of this feature share. */
 export interface CampaignParts extends FeatureContext, CampaignServices {
   readonly campaigns: CampaignStore;
   readonly recipients: RecipientStore;

@@ -1,11 +1,13 @@
 /** The table of campaigns, and the counts of their recipients. */
+import { nowOf } from '#cluster/base/clock.js';
 import type {
   Campaign,
   CampaignProgress,
   CampaignSettings,
   Selection,
 } from '#cluster/contracts/campaigns.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { CampaignState } from '#firmware-config/schema/campaign-states.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -19,6 +21,8 @@ export interface StoredCampaign extends Campaign {
   readonly endsWallMs: number | null;
 }
 
+type CampaignRow = Omit<StoredCampaign, 'settings' | 'selection'> & Record<'settings' | 'selection', string>;
+
 const TRANSITIONS = {
   start: { from: ['draft'], to: 'running' },
   pause: { from: ['running'], to: 'paused' },
@@ -26,24 +30,11 @@ const TRANSITIONS = {
   stop: { from: ['preparing', 'draft', 'running', 'paused'], to: 'stopped' },
 } as const;
 
-const IN_LIST = 'IN (SELECT value FROM json_each(?))';
-const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state ${IN_LIST}`;
+const SELECT = `SELECT id, state, settings, selection, created_by AS createdBy, approved_by AS approvedBy,
+  created_wall_ms AS createdWallMs, changed_wall_ms AS changedWallMs, started_wall_ms AS startedWallMs,
+  ends_wall_ms AS endsWallMs FROM campaigns`;
+const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED}`;
 const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft'`;
-
-function campaignOf(row: Row): StoredCampaign {
-  return {
-    id: String(row['id']),
-    state: row['state'] as CampaignState,
-    settings: JSON.parse(String(row['settings'])) as CampaignSettings,
-    selection: JSON.parse(String(row['selection'])) as StoredCampaign['selection'],
-    createdBy: String(row['created_by']),
-    approvedBy: row['approved_by'] as string | null,
-    createdWallMs: Number(row['created_wall_ms']),
-    changedWallMs: Number(row['changed_wall_ms']),
-    startedWallMs: row['started_wall_ms'] as number | null,
-    endsWallMs: row['ends_wall_ms'] as number | null,
-  };
-}
 
 export class CampaignStore {
   readonly #context: FeatureContext;
@@ -54,26 +45,23 @@ export class CampaignStore {
 
   /** @throws CAMPAIGN_NOT_FOUND */
   async get(id: string): Promise<StoredCampaign> {
-    const [row] = await this.#context.store.readLatest(['SELECT * FROM campaigns WHERE id = ?', id]);
-    if (row === undefined) throw businessErrors.CAMPAIGN_NOT_FOUND();
-    return campaignOf(row);
+    const [campaign] = await this.#list('WHERE id = ?', id);
+    if (campaign === undefined) throw businessErrors.CAMPAIGN_NOT_FOUND();
+    return campaign;
   }
 
-  async listInState(state: CampaignState): Promise<readonly StoredCampaign[]> {
-    const sql = 'SELECT * FROM campaigns WHERE state = ? ORDER BY created_wall_ms';
-    return (await this.#context.store.readLatest([sql, state])).map(campaignOf);
+  listInState(state: CampaignState): Promise<readonly StoredCampaign[]> {
+    return this.#list('WHERE state = ? ORDER BY created_wall_ms', state);
   }
 
-  async listRecent(): Promise<readonly StoredCampaign[]> {
-    const sql =
-      "SELECT * FROM campaigns ORDER BY state IN ('stopped', 'finished'), created_wall_ms DESC LIMIT 200";
-    return (await this.#context.store.readLatest([sql])).map(campaignOf);
+  listRecent(): Promise<readonly StoredCampaign[]> {
+    return this.#list("ORDER BY state IN ('stopped', 'finished'), created_wall_ms DESC LIMIT 200");
   }
 
   /** @returns A function that gives the counts of one of the campaigns. */
   async readCounts(ids: readonly string[]): Promise<(id: string) => CampaignProgress['counts']> {
     const sql = `SELECT campaign_id, channel, state, NULLIF(result, '') AS result, count FROM campaign_counts
-      WHERE campaign_id ${IN_LIST} AND count > 0`;
+      WHERE campaign_id IN ${LISTED} AND count > 0`;
     const rows = await this.#context.store.readLatest([sql, JSON.stringify(ids)]);
     return (id) =>
       rows.flatMap(({ campaign_id: owner, ...count }) =>
@@ -85,7 +73,7 @@ export class CampaignStore {
   add(id: string, settings: CampaignSettings, by: string): Promise<void> {
     const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms)
       VALUES (?, ?, 'preparing', ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     return this.#context.store.write([[sql, id, settings.kind, JSON.stringify(settings), by, now, now]]);
   }
 
@@ -94,12 +82,15 @@ export class CampaignStore {
     const sql = `UPDATE campaigns SET state = ?, selection = ?, changed_wall_ms = ?
       WHERE id = ? AND state = 'preparing' AND COALESCE(json_extract(selection, '$.afterRef'), '') <= ?`;
     const state = isComplete ? 'draft' : 'preparing';
-    return [sql, state, JSON.stringify(selection), this.#nowWallMs(), id, selection?.afterRef ?? ''];
+    return [sql, state, JSON.stringify(selection), nowOf(this.#context.clock), id, selection?.afterRef ?? ''];
   }
 
   saveSettings(id: string, settings: CampaignSettings, effects: readonly Statement[]): Promise<void> {
     const sql = 'UPDATE campaigns SET settings = ?, changed_wall_ms = ? WHERE id = ?';
-    return this.#context.store.write([[sql, JSON.stringify(settings), this.#nowWallMs(), id], ...effects]);
+    return this.#context.store.write([
+      [sql, JSON.stringify(settings), nowOf(this.#context.clock), id],
+      ...effects,
+    ]);
   }
 
   /**
@@ -113,14 +104,9 @@ export class CampaignStore {
     effects: readonly Statement[],
   ): Promise<void> {
     const { from, to } = TRANSITIONS[action];
-    const now = this.#nowWallMs();
-    const start: Statement = [
-      START,
-      now,
-      followsHis(settings) ? null : now + validMsOf(settings),
-      approvedBy,
-      id,
-    ];
+    const now = nowOf(this.#context.clock);
+    const endsWallMs = followsHis(settings) ? null : now + validMsOf(settings);
+    const start: Statement = [START, now, endsWallMs, approvedBy, id];
     await this.#context.store.write([
       ...(action === 'start' ? [start] : []),
       [CONTROL, to, now, id, JSON.stringify(from)],
@@ -131,7 +117,12 @@ export class CampaignStore {
     if (state !== to && state !== 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
   }
 
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
+  async #list(...[clauses, ...values]: Statement): Promise<readonly StoredCampaign[]> {
+    const rows = await this.#context.store.readLatest<CampaignRow>([`${SELECT} ${clauses}`, ...values]);
+    return rows.map((row) => ({
+      ...row,
+      settings: JSON.parse(row.settings) as CampaignSettings,
+      selection: JSON.parse(row.selection) as StoredCampaign['selection'],
+    }));
   }
 }

@@ -1,10 +1,14 @@
 /** Decides whether a patient may be contacted now. The SMS outbox, the dialer and the call lists all ask here. */
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 import type { SendCheck } from '../../base/send-check.js';
-import type { AppointmentReminders } from './appointment-reminders.js';
+import { isCurrent } from './appointment-reminders.js';
 import type { CampaignParts } from './campaign-parts.js';
 import type { Recipient } from './recipient-store.js';
+
+/** The reason for each recipient or outbox entry that must not be contacted, keyed by ID. */
+type Bars = ReadonlyMap<string, ContactBar>;
 
 interface Subject {
   readonly id: string;
@@ -13,60 +17,50 @@ interface Subject {
   readonly recipient: Recipient | undefined;
 }
 
-export class ContactCheck {
-  readonly #parts: CampaignParts;
-  readonly #reminders: AppointmentReminders;
+export async function checkOutbox(parts: CampaignParts, entries: Parameters<SendCheck>[0]): Promise<Bars> {
+  if (entries.length === 0) return new Map();
+  const ids = JSON.stringify(entries.map(({ id }) => id));
+  const found = await parts.recipients.list(`delivery_id IN ${LISTED}`, ids);
+  return check(
+    parts,
+    entries.map(({ id, number }) => ({
+      id,
+      number,
+      recipient: found.find(({ deliveryId }) => deliveryId === id),
+    })),
+  );
+}
 
-  constructor(parts: CampaignParts, reminders: AppointmentReminders) {
-    this.#parts = parts;
-    this.#reminders = reminders;
+export function checkRecipients(parts: CampaignParts, recipients: readonly Recipient[]): Promise<Bars> {
+  return check(
+    parts,
+    recipients.map((recipient) => ({ id: recipient.id, number: recipient.content.number, recipient })),
+  );
+}
+
+async function check(parts: CampaignParts, subjects: readonly Subject[]): Promise<Bars> {
+  const { his, campaigns, recipients } = parts;
+  await his.catchUp();
+  const bars = new Map<string, ContactBar>();
+  const known = new Map<string, CampaignSettings>();
+  for (const { id, recipient } of subjects) {
+    if (recipient?.content.link === undefined) continue;
+    const settings = known.get(recipient.campaignId) ?? (await campaigns.get(recipient.campaignId)).settings;
+    known.set(recipient.campaignId, settings);
+    if (!(await isCurrent(parts, recipient, settings))) bars.set(id, 'appointmentChanged');
   }
-
-  readonly ofOutbox: SendCheck = async (entries) => {
-    if (entries.length === 0) return new Map();
-    const ids = JSON.stringify(entries.map(({ id }) => id));
-    const found = await this.#parts.recipients.list('delivery_id IN (SELECT value FROM json_each(?))', ids);
-    return this.#check(
-      entries.map(({ id, number }) => ({
-        id,
+  const [optedOut, areDeceased] = await Promise.all([
+    recipients.filterDoNotContact(subjects.map(({ number }) => number)),
+    his.areDeceased(
+      subjects.map(({ number, recipient }) => ({
         number,
-        recipient: found.find(({ deliveryId }) => deliveryId === id),
+        ref: recipient?.patientRef ?? undefined,
+        name: recipient?.content.values.name,
       })),
-    );
-  };
-
-  /** @returns The reason for each recipient who must not be contacted, keyed by ID. */
-  ofRecipients(recipients: readonly Recipient[]): Promise<ReadonlyMap<string, ContactBar>> {
-    return this.#check(
-      recipients.map((recipient) => ({ id: recipient.id, number: recipient.content.number, recipient })),
-    );
-  }
-
-  async #check(subjects: readonly Subject[]): Promise<ReadonlyMap<string, ContactBar>> {
-    const { his, campaigns, recipients } = this.#parts;
-    await his.catchUp();
-    const bars = new Map<string, ContactBar>();
-    const known = new Map<string, CampaignSettings>();
-    for (const { id, recipient } of subjects) {
-      if (recipient?.content.link === undefined) continue;
-      const settings =
-        known.get(recipient.campaignId) ?? (await campaigns.get(recipient.campaignId)).settings;
-      known.set(recipient.campaignId, settings);
-      if (!(await this.#reminders.isCurrent(recipient, settings))) bars.set(id, 'appointmentChanged');
-    }
-    const [optedOut, areDeceased] = await Promise.all([
-      recipients.filterDoNotContact(subjects.map(({ number }) => number)),
-      his.areDeceased(
-        subjects.map(({ number, recipient }) => ({
-          number,
-          ref: recipient?.patientRef ?? undefined,
-          name: recipient?.content.values.name,
-        })),
-      ),
-    ]);
-    for (const [index, { id, number }] of subjects.entries())
-      if (areDeceased[index] === true) bars.set(id, 'deceased');
-      else if (optedOut.has(number)) bars.set(id, 'doNotContact');
-    return bars;
-  }
+    ),
+  ]);
+  for (const [index, { id, number }] of subjects.entries())
+    if (areDeceased[index] === true) bars.set(id, 'deceased');
+    else if (optedOut.has(number)) bars.set(id, 'doNotContact');
+  return bars;
 }

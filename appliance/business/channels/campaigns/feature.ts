@@ -1,5 +1,6 @@
 /** Reminders and broadcasts (docs/developer/campaigns.md). */
 import { randomBytes } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import {
@@ -9,20 +10,21 @@ import {
   type CampaignsContract,
   type CampaignSettings,
 } from '#cluster/contracts/campaigns.js';
-import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import { DONE, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
 import { Timestamps } from '#cluster/hl7/timestamp.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
+import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { AppointmentReminders } from './appointment-reminders.js';
-import { CallLists } from './call-lists.js';
-import { CampaignDispatcher } from './campaign-dispatcher.js';
+import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
+import { dispatch, isQuiet, settleNews } from './campaign-dispatcher.js';
 import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
 import { checkSettings, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
 import { CampaignStore, type StoredCampaign } from './campaign-store.js';
-import { ContactCheck } from './contact-check.js';
+import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
 import { readList } from './read-list.js';
 import { planWithdrawal, RecipientStore } from './recipient-store.js';
@@ -30,7 +32,6 @@ import { selectAudience } from './select-audience.js';
 
 type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
 
-const DONE = { done: true } as const;
 /** Between two rounds while there is work. It lets receipts and recipients share a commit. */
 const ROUND_PAUSE_MS = 1000;
 /** Another node continues a selection that has made no progress for this long. */
@@ -55,11 +56,9 @@ const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
 
 export class CampaignsFeature implements Feature {
-  readonly check: ContactCheck;
+  readonly check: SendCheck = (entries) => checkOutbox(this.#parts, entries);
   readonly #parts: CampaignParts;
   readonly #reminders: AppointmentReminders;
-  readonly #dispatcher: CampaignDispatcher;
-  readonly #callLists: CallLists;
   readonly #sender: JobRunner;
   /** Separate from the sender, because reading the patient index can take minutes. */
   readonly #selector: JobRunner;
@@ -80,13 +79,10 @@ export class CampaignsFeature implements Feature {
         if (numberPlan.current === undefined) throw businessErrors.BUSINESS_NO_ROUTING();
         return numberPlan.current;
       },
-      nowWallMs: () => Math.floor(context.clock.wallMs()),
+      nowWallMs: () => nowOf(context.clock),
     };
     this.#parts = parts;
     this.#reminders = new AppointmentReminders(parts);
-    this.check = new ContactCheck(parts, this.#reminders);
-    this.#dispatcher = new CampaignDispatcher(parts, this.#reminders, this.check);
-    this.#callLists = new CallLists(parts, this.#dispatcher, this.#reminders, this.check);
     this.#sender = new JobRunner(context, { name: 'run-campaigns', run: () => this.#send() });
     this.#selector = new JobRunner(context, {
       name: 'select-recipients-of-campaigns',
@@ -114,7 +110,6 @@ export class CampaignsFeature implements Feature {
 
   get panel(): Handlers<CampaignsContract> {
     const { campaigns, recipients, getNumberPlan } = this.#parts;
-    const callLists = this.#callLists;
     return {
       campaigns: async () => {
         const recent = await campaigns.listRecent();
@@ -130,10 +125,10 @@ export class CampaignsFeature implements Feature {
         const number = findPatientNumber({ phones: [written] }, await getNumberPlan()) ?? written;
         return { entries: await recipients.listEntries({ ...filter, number }) };
       },
-      callLists: (agent) => callLists.list(agent),
-      takeCallTask: async (request) => ({ task: await callLists.take(request) }),
-      dialCallTask: async (request) => ({ number: await callLists.dial(request) }),
-      finishCallTask: (request) => callLists.finish(request).then(() => DONE),
+      callLists: (agent) => listCallLists(this.#parts, agent),
+      takeCallTask: async (request) => ({ task: await takeTask(this.#parts, request) }),
+      dialCallTask: async (request) => ({ number: await dialTask(this.#parts, request) }),
+      finishCallTask: (request) => finishTask(this.#parts, request).then(() => DONE),
     };
   }
 
@@ -165,9 +160,9 @@ export class CampaignsFeature implements Feature {
     const { campaigns, clock } = this.#parts;
     while (this.#isWorking()) {
       await this.#reminders.cancelOutdated();
-      const steps = [await this.#dispatcher.settle(), await keepHouse(this.#parts)];
+      const steps = [await settleNews(this.#parts), await keepHouse(this.#parts)];
       for (const campaign of await campaigns.listInState('running'))
-        steps.push(await this.#dispatcher.dispatch(campaign));
+        steps.push(await dispatch(this.#parts, campaign));
       if (!steps.includes(true)) return;
       await clock.sleep(ROUND_PAUSE_MS);
     }
@@ -193,7 +188,7 @@ export class CampaignsFeature implements Feature {
   ): CampaignProgress {
     return {
       ...campaign,
-      isQuiet: this.#dispatcher.isQuiet(campaign.settings),
+      isQuiet: isQuiet(this.#parts, campaign.settings),
       counts: countsOf(campaign.id),
     };
   }

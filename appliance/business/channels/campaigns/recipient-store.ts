@@ -2,10 +2,12 @@
  * The table of recipients. Both nodes work on it at once: a change applies only if the row still has the revision that
  * was read, so it is also safe to repeat.
  */
+import { nowOf } from '#cluster/base/clock.js';
 import type { CampaignsContract, RecipientEntry } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { OutboundState } from '#cluster/contracts/dialer.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type {
   CampaignChannel,
   RecipientResult,
@@ -62,7 +64,6 @@ export interface Recipient {
 export const OUTBOX_TABLES = { sms: 'sms_messages', call: 'outbound_calls' } as const;
 
 const SEALED = 'campaign_recipients.sealed';
-const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 /** The members of a JSON parameter that lists rows. */
 const given = (...names: readonly string[]): string =>
   names.map((name) => `json_extract(given.value, '$.${name}')`).join(', ');
@@ -146,7 +147,16 @@ export class RecipientStore {
     const condition = `state = 'waiting' AND campaign_id = ? AND channel = ? AND due_wall_ms <= ? ORDER BY due_wall_ms
       LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM campaign_recipients
         WHERE state = 'queued' AND campaign_id = ? AND channel = ?)))`;
-    return this.list(condition, campaignId, channel, this.#nowWallMs(), count, window, campaignId, channel);
+    return this.list(
+      condition,
+      campaignId,
+      channel,
+      nowOf(this.#context.clock),
+      count,
+      window,
+      campaignId,
+      channel,
+    );
   }
 
   /** Adds the contacts whose keys are new. Only a campaign that follows the HIS takes any after its preparation. */
@@ -162,7 +172,7 @@ export class RecipientStore {
         return { id: idOf(contact, channel), channel, state, result, hash, patientRef, due, expires, sealed };
       });
     });
-    return [ADD, campaignId, this.#nowWallMs(), JSON.stringify(rows), campaignId];
+    return [ADD, campaignId, nowOf(this.#context.clock), JSON.stringify(rows), campaignId];
   }
 
   /** Returns the contacts that `planAdd` would add. */
@@ -171,7 +181,7 @@ export class RecipientStore {
     contacts: readonly Contact[],
   ): Promise<readonly Contact[]> {
     const ids = contacts.flatMap((contact) => channels.map((channel) => idOf(contact, channel)));
-    const sql = `SELECT id FROM campaign_recipients WHERE id ${IN_LIST} AND (${IS_REVIVABLE}) IS NOT TRUE`;
+    const sql = `SELECT id FROM campaign_recipients WHERE id IN ${LISTED} AND (${IS_REVIVABLE}) IS NOT TRUE`;
     const known = new Set((await this.#context.store.read([sql, JSON.stringify(ids)])).map(({ id }) => id));
     return contacts.filter((contact) => channels.some((channel) => !known.has(idOf(contact, channel))));
   }
@@ -180,7 +190,7 @@ export class RecipientStore {
   async save(recipients: readonly Recipient[]): Promise<void> {
     if (recipients.length === 0) return;
     const fields = ['id', 'revision', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId'];
-    await this.#context.store.write([[SAVE, this.#nowWallMs(), JSON.stringify(recipients, fields)]]);
+    await this.#context.store.write([[SAVE, nowOf(this.#context.clock), JSON.stringify(recipients, fields)]]);
   }
 
   /**
@@ -198,10 +208,10 @@ export class RecipientStore {
       revision,
       deliveryId: deliveryIds[index],
     }));
-    const removeOrphans = `DELETE FROM ${outbox} WHERE id ${IN_LIST} AND +state = 'waiting'
+    const removeOrphans = `DELETE FROM ${outbox} WHERE id IN ${LISTED} AND +state = 'waiting'
       AND NOT EXISTS (SELECT 1 FROM campaign_recipients WHERE delivery_id = ${outbox}.id)`;
     return [
-      [handOver(outbox), this.#nowWallMs(), JSON.stringify(rows)],
+      [handOver(outbox), nowOf(this.#context.clock), JSON.stringify(rows)],
       [removeOrphans, JSON.stringify(deliveryIds)],
     ];
   }
@@ -210,7 +220,7 @@ export class RecipientStore {
   async filterDoNotContact(numbers: readonly string[]): Promise<ReadonlySet<string>> {
     const { store, dataKey } = this.#context;
     const hashes = numbers.map((number) => dataKey.hashes(number));
-    const sql = `SELECT * FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC`;
+    const sql = `SELECT * FROM sms_opt_outs WHERE number_hash IN ${LISTED} ORDER BY wall_ms DESC`;
     const rows = await store.read([sql, JSON.stringify(hashes.flat())]);
     const latest = (index: number): Row | undefined =>
       rows.find((row) => hashes[index]?.includes(String(row['number_hash'])));
@@ -242,7 +252,7 @@ export class RecipientStore {
         changed_wall_ms AS changedWallMs, sealed,
         iif(write_id = '', 'done', (SELECT o.state FROM his_outbox o WHERE o.id = write_id)) AS writeState
       FROM campaign_recipients WHERE campaign_id = ? AND rowid < ? AND state = COALESCE(?, state)
-        AND result IS COALESCE(?, result) AND (? IS NULL OR number_hash ${IN_LIST}) ORDER BY rowid DESC LIMIT ?`;
+        AND result IS COALESCE(?, result) AND (? IS NULL OR number_hash IN ${LISTED}) ORDER BY rowid DESC LIMIT ?`;
     const rows = await store.readLatest([sql, id, beforePosition, state, result, hashes, hashes, limit]);
     return rows.map(({ sealed, ...row }) => {
       const content = this.#open(sealed);
@@ -258,9 +268,5 @@ export class RecipientStore {
 
   #open(sealed: unknown): Content {
     return JSON.parse(this.#context.dataKey.decrypt(SEALED, String(sealed))) as Content;
-  }
-
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 }

@@ -1,4 +1,5 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import {
@@ -7,7 +8,8 @@ import {
   type ChatContract,
   type ChatStatus,
 } from '#cluster/contracts/chat.js';
-import type { Handlers } from '#cluster/base/contract.js';
+import { DONE, type Handlers } from '#cluster/base/contract.js';
+import { LISTED } from '#cluster/store/store.js';
 import { planEndConversation } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -29,10 +31,8 @@ interface Parts extends Pick<PatientChatsParts, 'conversations' | 'queue' | 'off
 const PRESENCE_PAUSE_MS = 30_000;
 const LISTENER_SILENT_MS = 30_000;
 const BOT_IDLE_MS = 30 * 60_000;
-const DONE = { done: true } as const;
 
 const UNCHANGED = 'SELECT id FROM conversations WHERE state = ? AND changed_wall_ms < ? LIMIT 200';
-const LISTED = 'id IN (SELECT value FROM json_each(?))';
 
 export class ChatFeature implements Feature {
   readonly #context: FeatureContext;
@@ -45,16 +45,12 @@ export class ChatFeature implements Feature {
   #refused = 0;
 
   constructor(context: FeatureContext, parts: Parts) {
-    const { conversations, queue, offerRating, codes, selfService } = parts;
-    const settings = new ChatSettingsStore(context.store.configVersions);
-    const articles = new PublicArticles(context);
-    const bot = new Bot(context, { articles, codes, selfService });
     this.#context = context;
     this.#parts = parts;
-    this.#settings = settings;
-    this.#articles = articles;
-    this.#bot = bot;
-    this.#chats = new PatientChats(context, { conversations, queue, offerRating, settings, bot, codes });
+    this.#settings = new ChatSettingsStore(context.store.configVersions);
+    this.#articles = new PublicArticles(context);
+    this.#bot = new Bot(context, { ...parts, articles: this.#articles });
+    this.#chats = new PatientChats(context, { ...parts, settings: this.#settings, bot: this.#bot });
     this.#listenerMs = context.clock.monotonicMs();
   }
 
@@ -133,25 +129,25 @@ export class ChatFeature implements Feature {
   }
 
   async deleteExpired(): Promise<void> {
-    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const nowWallMs = nowOf(this.#context.clock);
     const find = (): Promise<readonly string[]> =>
       this.#findUnchanged('ended', nowWallMs - this.#settings.active.settings.retentionDays * DAY_MS);
     if ((await find()).length === 0) return;
     // A replica that is behind may lack a change to a longer period.
     await this.#settings.readAtLeader();
     await this.#parts.conversations.write([
-      [`DELETE FROM conversations WHERE ${LISTED}`, JSON.stringify(await find())],
+      [`DELETE FROM conversations WHERE id IN ${LISTED}`, JSON.stringify(await find())],
     ]);
   }
 
   /** While chats are open, stores which browsers are still there, and ends the chats that were left with the bot. */
   async #notePresence(): Promise<number> {
-    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const nowWallMs = nowOf(this.#context.clock);
     const statements = [...(await this.#planIdle(nowWallMs))];
     const { seen } = this.#chats;
     if (seen.size > 0)
       statements.push([
-        `UPDATE conversations SET seen_wall_ms = ? WHERE ${LISTED}`,
+        `UPDATE conversations SET seen_wall_ms = ? WHERE id IN ${LISTED}`,
         nowWallMs,
         JSON.stringify([...seen]),
       ]);

@@ -4,13 +4,15 @@ import type { ChatView, PublicContract, SendOutcome } from '#cluster/contracts/c
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
+  CONVERSATION_COLUMNS,
   planAddMessage,
   planEndConversation,
   planOpenConversation,
   readConversation,
   sealPhone,
+  type ConversationRow,
 } from '../conversations/conversation-rows.js';
-import type { Statement } from '#cluster/store/store-port.js';
+import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -56,8 +58,9 @@ const MESSAGES_MAX = 400;
 const KEEP_ALL = Number.MAX_SAFE_INTEGER;
 const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
 
-const PROGRESS = `SELECT c.*, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored, SUM(m.id = ?) AS is_answered
-  FROM conversations c LEFT JOIN conversation_messages m ON m.conversation_id = c.id WHERE c.id = ? GROUP BY c.id`;
+const PROGRESS = `SELECT ${CONVERSATION_COLUMNS}, bot, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored,
+  SUM(m.id = ?) AS is_answered FROM conversations LEFT JOIN conversation_messages m ON conversation_id = conversations.id
+  WHERE conversations.id = ? GROUP BY conversations.id`;
 const OPEN_CHATS = `SELECT COUNT(*) AS count FROM conversations
   WHERE state IN ('bot', 'queued', 'active') AND channel = 'chat'`;
 
@@ -182,25 +185,18 @@ export class PatientChats {
     if (turn === 'handOver') return queue.handOver(id);
     // If both nodes answer from the same state, only the first answer counts.
     const isUnchanged = "state = 'bot' AND bot IS ?";
-    const update = (columns: string, ...values: readonly (string | number | boolean | null)[]): Statement => [
+    const update = (columns: string, ...values: readonly SqlValue[]): Statement => [
       `UPDATE conversations SET ${columns} WHERE id = ? AND ${isUnchanged}`,
       ...values,
       id,
       sealedBot,
     ];
     const { verified, codeRequest } = turn;
+    const patient = verified && [verified.patientRef, ...sealPhone(dataKey, verified.phone)];
     const reply = { ...turn.reply, id: `b-${request.id}`, sender: 'bot', wallMs: clock.wallMs() } as const;
     await conversations.write([
       planAddMessage(dataKey, id, reply, [isUnchanged, sealedBot]),
-      ...(verified === undefined
-        ? []
-        : [
-            update(
-              'patient_ref = ?, phone_hash = ?, phone = ?',
-              verified.patientRef,
-              ...sealPhone(dataKey, verified.phone),
-            ),
-          ]),
+      ...(patient ? [update('patient_ref = ?, phone_hash = ?, phone = ?', ...patient)] : []),
       update('bot = ?', dataKey.encrypt('conversations.bot', JSON.stringify(turn.state))),
     ]);
     if (codeRequest !== undefined) codes.send(codeRequest);
@@ -208,11 +204,16 @@ export class PatientChats {
 
   async #readProgress(id: string, request: Send): Promise<Progress | undefined> {
     const { store, dataKey } = this.#context;
-    const [row] = await store.read([PROGRESS, `p-${request.id}`, `b-${request.id}`, id]);
+    const [row] = await store.read<Row & ConversationRow>([
+      PROGRESS,
+      `p-${request.id}`,
+      `b-${request.id}`,
+      id,
+    ]);
     if (row === undefined) return undefined;
     const sealedBot = row['bot'] as string | null;
     return {
-      conversation: readConversation(dataKey, row),
+      conversation: readConversation<ConversationRow>(dataKey, row),
       sealedBot,
       botState:
         sealedBot === null ? IDLE : (JSON.parse(dataKey.decrypt('conversations.bot', sealedBot)) as BotState),

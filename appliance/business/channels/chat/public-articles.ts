@@ -1,8 +1,8 @@
 /** Finds the published articles of the knowledge base that are marked as public. The bot can read no others. */
 import { dayOf } from '#cluster/base/calendar.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
 import { matchSubject } from '#firmware-config/knowledge/model/search-terms.js';
-import type { Row } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 
 export interface PublicArticle {
@@ -15,9 +15,9 @@ const FOUND_MAX = 3;
 const TEXT_CHARACTERS_MAX = 2000;
 /** The parameter is today's date. */
 const IS_PUBLIC = "is_public AND state = 'published' AND COALESCE(expires_on, '9') >= ?";
-const SEARCH = `SELECT article_id, title, html FROM
-  (SELECT rowid AS id, rank AS score FROM article_search WHERE article_search MATCH ?)
-  CROSS JOIN article_versions ON version_id = id WHERE ${IS_PUBLIC} ORDER BY score LIMIT ?`;
+const SEARCH = `SELECT article_id AS id, title, html FROM
+  (SELECT rowid AS found, rank AS score FROM article_search WHERE article_search MATCH ?)
+  CROSS JOIN article_versions ON version_id = found WHERE ${IS_PUBLIC} ORDER BY score LIMIT ?`;
 const STOP_WORDS =
   /\b(?:an|and|are|at|can|do|does|for|get|have|how|in|is|it|me|my|of|on|or|the|to|what|when|where|with|you|your)\b/gi;
 
@@ -34,14 +34,6 @@ function plainTextOf(html: string): string {
   return text.length > TEXT_CHARACTERS_MAX ? `${text.slice(0, TEXT_CHARACTERS_MAX)}…` : text;
 }
 
-function articleOf(row: Row): PublicArticle {
-  return {
-    id: String(row['article_id']),
-    title: String(row['title']),
-    text: plainTextOf(String(row['html'])),
-  };
-}
-
 export class PublicArticles {
   readonly #context: FeatureContext;
 
@@ -53,18 +45,23 @@ export class PublicArticles {
   async search(question: string): Promise<readonly PublicArticle[]> {
     const match = matchSubject(question.replaceAll(STOP_WORDS, ' '));
     if (match === undefined) return [];
-    return (await this.#context.store.readReplica([SEARCH, match, this.#today(), FOUND_MAX])).map(articleOf);
+    return this.#read([SEARCH, match, this.#today(), FOUND_MAX]);
   }
 
-  async find(id: string): Promise<readonly PublicArticle[]> {
-    const sql = `SELECT article_id, title, html FROM article_versions WHERE article_id = ? AND ${IS_PUBLIC}`;
-    return (await this.#context.store.readReplica([sql, id, this.#today()])).map(articleOf);
+  find(id: string): Promise<readonly PublicArticle[]> {
+    const sql = `SELECT article_id AS id, title, html FROM article_versions WHERE article_id = ? AND ${IS_PUBLIC}`;
+    return this.#read([sql, id, this.#today()]);
   }
 
   async count(): Promise<number> {
     const sql = `SELECT COUNT(*) AS count FROM article_versions WHERE ${IS_PUBLIC}`;
     const [row] = await this.#context.store.readReplica([sql, this.#today()]);
     return Number(row?.['count']);
+  }
+
+  async #read(statement: Statement): Promise<readonly PublicArticle[]> {
+    const rows = await this.#context.store.readReplica<Record<'id' | 'title' | 'html', string>>(statement);
+    return rows.map(({ html, ...article }) => ({ ...article, text: plainTextOf(html) }));
   }
 
   #today(): string {

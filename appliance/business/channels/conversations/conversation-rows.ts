@@ -20,8 +20,16 @@ export type NewMessage = MessageBody &
 /** A condition on the conversation's row, such as `['state = ? AND agent = ?', 'active', '1001']`. */
 export type Condition = Statement;
 
+/** A row of `CONVERSATION_COLUMNS`. `skills` is JSON, and `phone` is encrypted. */
+export type ConversationRow = Omit<Conversation, 'skills'> & { readonly skills: string };
+
+export const CONVERSATION_COLUMNS = `conversations.id AS id, revision, channel, state, language, department, priority, skills,
+  agent, disposition, callback, ended_by AS endedBy, patient_ref AS patientRef, phone, created_wall_ms AS createdWallMs,
+  changed_wall_ms AS changedWallMs, seen_wall_ms AS seenWallMs, emergency_wall_ms AS emergencyWallMs,
+  queued_wall_ms AS queuedWallMs, answered_wall_ms AS answeredWallMs, ended_wall_ms AS endedWallMs`;
+
 export const inState = (state: ConversationState): Condition => ['state = ?', state];
-export const IS_OPEN: Condition = ["state <> 'ended'"];
+const IS_OPEN: Condition = ["state <> 'ended'"];
 
 /** The ID of the message that holds the number which a chat's patient has entered for an emergency callback. */
 export const CALLBACK_MESSAGE_ID = 'callback';
@@ -52,19 +60,8 @@ export function planOpenConversation(dataKey: DataKeyPort, conversation: NewConv
   const wallMs = Math.floor(conversation.createdWallMs);
   const sql = `INSERT INTO conversations
     (id, channel, state, language, patient_ref, phone_hash, phone, created_wall_ms, changed_wall_ms, seen_wall_ms)
-    VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-  return [
-    sql,
-    id,
-    channel,
-    state,
-    language,
-    patientRef,
-    ...sealPhone(dataKey, phone),
-    wallMs,
-    wallMs,
-    wallMs,
-  ];
+    VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?8) ON CONFLICT DO NOTHING`;
+  return [sql, id, channel, state, language, patientRef, ...sealPhone(dataKey, phone), wallMs];
 }
 
 /** The statement does nothing if a message with this ID exists, or if the conversation does not meet the condition. */
@@ -121,30 +118,11 @@ export function readMessage(dataKey: DataKeyPort, row: Row): ConversationMessage
   };
 }
 
-/** Reads a row of `SELECT * FROM conversations`. */
-export function readConversation(dataKey: DataKeyPort, row: Row): Conversation {
-  const phone = row['phone'] as string | null;
+export function readConversation<T extends ConversationRow>(dataKey: DataKeyPort, row: T) {
+  const { skills, phone, ...rest } = row;
   return {
-    id: String(row['id']),
-    revision: Number(row['revision']),
-    channel: row['channel'] as Conversation['channel'],
-    state: row['state'] as Conversation['state'],
-    language: row['language'] as Conversation['language'],
-    department: row['department'] as string | null,
-    priority: Number(row['priority']),
-    skills: JSON.parse(String(row['skills'])) as string[],
-    agent: row['agent'] as string | null,
-    disposition: row['disposition'] as string | null,
-    callback: row['callback'] as Conversation['callback'],
-    endedBy: row['ended_by'] as Conversation['endedBy'],
-    patientRef: row['patient_ref'] as string | null,
+    ...rest,
+    skills: JSON.parse(skills) as readonly string[],
     phone: phone === null ? null : dataKey.decrypt('conversations.phone', phone),
-    createdWallMs: Number(row['created_wall_ms']),
-    changedWallMs: Number(row['changed_wall_ms']),
-    seenWallMs: Number(row['seen_wall_ms']),
-    emergencyWallMs: row['emergency_wall_ms'] as number | null,
-    queuedWallMs: row['queued_wall_ms'] as number | null,
-    answeredWallMs: row['answered_wall_ms'] as number | null,
-    endedWallMs: row['ended_wall_ms'] as number | null,
   };
 }

@@ -6,7 +6,13 @@ import {
   type ConversationMessage,
   type ConversationsContract,
 } from '#cluster/contracts/conversations.js';
-import { readConversation, readMessage, selectMessages } from './conversation-rows.js';
+import {
+  CONVERSATION_COLUMNS,
+  readConversation,
+  readMessage,
+  selectMessages,
+  type ConversationRow,
+} from './conversation-rows.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
@@ -15,8 +21,9 @@ import type { ChangeSignal } from './change-signal.js';
 type ChangeListener = (changed: readonly Conversation[]) => void;
 
 const WAIT_MS_MAX = 60_000;
+const SELECT = `SELECT ${CONVERSATION_COLUMNS} FROM conversations`;
 /** The latest row is always included, because the revision decreases if that row is deleted or lost in a DR promotion. */
-const CHANGED = `SELECT * FROM conversations
+const CHANGED = `${SELECT}
   WHERE revision >= MIN(? + 1, (SELECT MAX(revision) FROM conversations)) ORDER BY revision`;
 
 const MESSAGES_FROM = `WITH numbered AS (
@@ -78,7 +85,7 @@ export class Conversations implements Feature {
 
   async find(id: string): Promise<Conversation | undefined> {
     const { store, dataKey } = this.#context;
-    const [row] = await store.read(['SELECT * FROM conversations WHERE id = ?', id]);
+    const [row] = await store.read<ConversationRow>([`${SELECT} WHERE id = ?`, id]);
     return row && readConversation(dataKey, row);
   }
 
@@ -99,11 +106,6 @@ export class Conversations implements Feature {
     const rows = await store.read([MESSAGES_FROM, id, lastId]);
     const skipped = rows[0]?.['id'] === lastId ? Number(rows[0]['number']) : 0;
     return { skipped, messages: rows.slice(skipped > 0 ? 1 : 0).map((row) => readMessage(dataKey, row)) };
-  }
-
-  /** The listener is called on every serving node. It does not learn of changes from before this process started. */
-  onChange(listener: ChangeListener): void {
-    this.#listeners.add(listener);
   }
 
   /** `changed` resolves to true when a matching conversation changes, and to false after `waitMs` or `cancel`. */
@@ -134,8 +136,8 @@ export class Conversations implements Feature {
     const { store, dataKey, isServing } = this.#context;
     if (!isServing()) return;
     const known = this.#revision;
-    const rows = await store.read([CHANGED, known ?? Number.MAX_SAFE_INTEGER - 1]);
-    this.#revision = Number(rows.at(-1)?.['revision'] ?? 0);
+    const rows = await store.read<ConversationRow>([CHANGED, known ?? Number.MAX_SAFE_INTEGER - 1]);
+    this.#revision = rows.at(-1)?.revision ?? 0;
     if (rows.length === 0 || this.#revision === known) return;
     const changed = rows.map((row) => readConversation(dataKey, row));
     for (const listener of [...this.#listeners]) listener(changed);

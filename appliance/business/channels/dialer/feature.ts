@@ -3,6 +3,7 @@
  * to call control only by the process that has read its own claim back from the leader. A claim that expires makes the
  * outcome unknown; it never makes the call wait again.
  */
+import { nowOf } from '#cluster/base/clock.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import {
@@ -17,6 +18,7 @@ import {
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
@@ -39,13 +41,14 @@ export interface OutboundResult {
   readonly problem: string | null;
 }
 
+type ClaimMethod = DialerContract['claimOutboundCalls'];
+
 const SEALED = 'outbound_calls.sealed';
 const QUEUED_AT_ONCE_MAX = 500;
 export const SPEECH_CHARACTERS_MAX = 300;
 /** Longer than the ringing and two readings of the longest message. */
 const CLAIM_MS = 300_000;
 
-const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 const ADD = `INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed)
   VALUES (?, ?, ?, 'waiting', ?, ?, ?) ON CONFLICT (id) DO NOTHING`;
 const WORK: AtMostOnce = {
@@ -130,7 +133,7 @@ export class DialerFeature implements Feature {
     const { store, dataKey } = this.#context;
     const { purpose, validMs, calls } = request;
     if (calls.length === 0) return [];
-    const [priority, now] = [OUTBOUND_PURPOSES.indexOf(purpose), this.#nowWallMs()];
+    const [priority, now] = [OUTBOUND_PURPOSES.indexOf(purpose), nowOf(this.#context.clock)];
     const ids = calls.map(({ key }) => outboundIdOf(key));
     await store.write([
       ...calls.map(({ key, number, speech, keys }): Statement => {
@@ -145,31 +148,22 @@ export class DialerFeature implements Feature {
 
   /** Cancels those of the calls that are still waiting. */
   cancel(ids: readonly string[]): Promise<void> {
-    const sql = `UPDATE outbound_calls SET state = 'cancelled' WHERE id ${IN_LIST} AND +state = 'waiting'`;
+    const sql = `UPDATE outbound_calls SET state = 'cancelled' WHERE id IN ${LISTED} AND +state = 'waiting'`;
     return this.#context.store.write([[sql, JSON.stringify(ids)]]);
   }
 
   /** @returns The results of the calls that exist, keyed by ID. */
   async readResults(ids: readonly string[]): Promise<ReadonlyMap<string, OutboundResult>> {
-    const sql = `SELECT id, state, pressed_key, call_id, problem FROM outbound_calls WHERE id ${IN_LIST}`;
-    const rows = await this.#context.store.readLatest([sql, JSON.stringify(ids)]);
-    return new Map(
-      rows.map((row) => [
-        String(row['id']),
-        {
-          state: row['state'] as OutboundState,
-          pressedKey: row['pressed_key'] as string | null,
-          callId: row['call_id'] as string | null,
-          problem: row['problem'] as string | null,
-        },
-      ]),
-    );
+    const sql = `SELECT id, state, pressed_key AS pressedKey, call_id AS callId, problem FROM outbound_calls WHERE id IN ${LISTED}`;
+    const { store } = this.#context;
+    const rows = await store.readLatest<OutboundResult & { id: string }>([sql, JSON.stringify(ids)]);
+    return new Map(rows.map(({ id, ...result }) => [id, result]));
   }
 
   async #readBacklog(): Promise<number> {
     const { store } = this.#context;
     const [row = {}] = await store.readReplica([BACKLOG]);
-    const [expiryWallMs, now] = [Number(row['expiry'] ?? IDLE), this.#nowWallMs()];
+    const [expiryWallMs, now] = [Number(row['expiry'] ?? IDLE), nowOf(this.#context.clock)];
     this.#waitingPriority = Number(row['priority'] ?? Infinity);
     if (expiryWallMs <= now)
       await store.write([
@@ -180,18 +174,13 @@ export class DialerFeature implements Feature {
     return row['priority'] === null ? expiryWallMs : AGAIN;
   }
 
-  async #claim({
-    lines,
-    bulkLines,
-  }: ParamsOf<DialerContract['claimOutboundCalls']>): Promise<
-    ResultOf<DialerContract['claimOutboundCalls']>
-  > {
+  async #claim({ lines, bulkLines }: ParamsOf<ClaimMethod>): Promise<ResultOf<ClaimMethod>> {
     const { store, dataKey, isServing } = this.#context;
     if (!isServing() || this.#waitingPriority === Infinity) return { calls: [], hasMore: false };
     const bulk = Math.min(lines, bulkLines);
     const wanted = this.#waitingPriority === SURGE_PRIORITY ? lines : bulk;
     if (wanted === 0) return { calls: [], hasMore: true };
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     const { claim, rows } = await claimDue(store, WORK, now, {
       selections: [
         { where: ['priority <= ? AND expires_wall_ms > ?', SURGE_PRIORITY, now], limit: ['?', lines] },
@@ -225,9 +214,5 @@ export class DialerFeature implements Feature {
         stopped.map(({ id, claim }) => [END, state, null, null, bars?.get(id) ?? null, id, claim]),
       );
     return calls.filter((call) => !stopped.includes(call));
-  }
-
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 }

@@ -4,34 +4,40 @@ import type { Conversation, ConversationNotice } from '#cluster/contracts/conver
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import {
   CALLBACK_MESSAGE_ID,
+  CONVERSATION_COLUMNS,
   noticeOf,
   planAddMessage,
   readConversation,
   readMessage,
   UNANSWERED_WALL_MS,
   type Condition,
+  type ConversationRow,
 } from '../conversations/conversation-rows.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 
 export interface TrackedConversation extends Conversation {
   /** Since when the agent of an active conversation has owed a reply. */
   readonly unansweredWallMs: number | null;
 }
 
+type TrackedRow = ConversationRow & Pick<TrackedConversation, 'unansweredWallMs'>;
+
 /** An agent keeps an ended conversation this long, to choose a disposition or create a ticket. */
 export const WRAP_UP_MS = 600_000;
-export const SELECT = `SELECT *, iif(state = 'active', ${UNANSWERED_WALL_MS}, NULL) AS unanswered FROM conversations`;
+const SELECT = `SELECT ${CONVERSATION_COLUMNS},
+  iif(state = 'active', ${UNANSWERED_WALL_MS}, NULL) AS unansweredWallMs FROM conversations`;
 
-export function readTracked({ dataKey }: ServiceContext, row: Row): TrackedConversation {
-  return { ...readConversation(dataKey, row), unansweredWallMs: row['unanswered'] as number | null };
+export async function listConversations(
+  { store, dataKey }: DataContext,
+  [condition, ...values]: Condition,
+  read: 'readLatest' | 'readReplica' = 'readLatest',
+): Promise<readonly TrackedConversation[]> {
+  const rows = await store[read]<TrackedRow>([`${SELECT} WHERE ${condition}`, ...values]);
+  return rows.map((row) => readConversation(dataKey, row));
 }
 
-export async function findConversation(
-  context: ServiceContext,
-  id: string,
-): Promise<TrackedConversation | undefined> {
-  const [row] = await context.store.readLatest([`${SELECT} WHERE id = ?`, id]);
-  return row && readTracked(context, row);
+export async function findConversation(context: DataContext, id: string): Promise<Conversation | undefined> {
+  return (await listConversations(context, ['id = ?', id]))[0];
 }
 
 /** Whether the conversation is in the agent's workspace. */
@@ -87,21 +93,14 @@ export function planRequeue(
 ): readonly Statement[] {
   const { id } = conversation;
   const [condition, ...values] = isUnmoved(conversation);
-  const notice = moveNotice(
-    conversation,
-    departmentId === undefined ? 'requeued' : 'transferred',
-    clock.wallMs(),
-  );
-  const [change, ...changed] =
-    departmentId === undefined ? ['agent = NULL'] : ["department = ?, skills = '[]'", departmentId];
+  const [notice, change, ...changed] =
+    departmentId === undefined
+      ? (['requeued', 'agent = NULL'] as const)
+      : (['transferred', "department = ?, skills = '[]'", departmentId] as const);
+  const sql = `UPDATE conversations SET state = 'queued', ${change} WHERE id = ? AND ${condition}`;
   return [
-    planAddMessage(dataKey, id, notice, [condition, ...values]),
-    [
-      `UPDATE conversations SET state = 'queued', ${change} WHERE id = ? AND ${condition}`,
-      ...changed,
-      id,
-      ...values,
-    ],
+    planAddMessage(dataKey, id, moveNotice(conversation, notice, clock.wallMs()), [condition, ...values]),
+    [sql, ...changed, id, ...values],
   ];
 }
 

@@ -1,14 +1,17 @@
 /** Ends the queued and active conversations that have fallen silent. One that is still owed a reply becomes a ticket. */
+import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
   CALLBACK_MESSAGE_ID,
+  CONVERSATION_COLUMNS,
   inState,
   noticeOf,
   planAddMessage,
   planEndConversation,
   readConversation,
   UNANSWERED_WALL_MS,
+  type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -16,6 +19,8 @@ import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
+
+type OldRow = ConversationRow & Record<'isOwed' | 'isTold', number>;
 
 /** The silence after which a conversation ends, by who wrote last. */
 const SILENCE_MS = {
@@ -29,8 +34,8 @@ const DESCRIPTION_MAX = 4000;
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 50;
 
-const OLD = `SELECT *, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS is_owed,
-    EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS is_told
+const OLD = `SELECT ${CONVERSATION_COLUMNS}, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS isOwed,
+    EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS isTold
   FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms < ?`;
 const NEXT_OLD = `SELECT MIN(queued_wall_ms) + ${String(BUSY_NOTICE_MS)} AS due
   FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms >= ?`;
@@ -84,15 +89,15 @@ export async function endSilentConversations(
 ): Promise<number> {
   const { store, dataKey, clock } = context;
   if (!dataKey.isLoaded) return AGAIN;
-  const nowWallMs = Math.floor(clock.wallMs());
+  const nowWallMs = nowOf(clock);
   const statements: Statement[] = [];
   const [next] = await store.readReplica([NEXT_OLD, nowWallMs - BUSY_NOTICE_MS]);
   let dueWallMs = Number(next?.['due'] ?? IDLE);
-  for (const row of await store.readReplica([OLD, nowWallMs - BUSY_NOTICE_MS])) {
+  for (const row of await store.readReplica<OldRow>([OLD, nowWallMs - BUSY_NOTICE_MS])) {
     if (statements.length >= BATCH) break;
     const conversation = readConversation(dataKey, row);
     const { id, channel, revision, answeredWallMs } = conversation;
-    const isOwed = row['is_owed'] === 1;
+    const isOwed = row.isOwed === 1;
     const timeoutWallMs = timeoutWallMsOf(conversation, isOwed);
     dueWallMs = Math.min(dueWallMs, timeoutWallMs);
     if (timeoutWallMs < nowWallMs)
@@ -100,7 +105,7 @@ export async function endSilentConversations(
         ...planEndConversation(dataKey, id, 'timeout', nowWallMs, ['revision = ?', revision]),
         ...(isOwed ? await planTicket(context, conversations, conversation) : []),
       );
-    else if (channel === 'chat' && answeredWallMs === null && row['is_told'] === 0)
+    else if (channel === 'chat' && answeredWallMs === null && row.isTold === 0)
       statements.push(planAddMessage(dataKey, id, noticeOf('busy', 'closed', nowWallMs), inState('queued')));
   }
   if (statements.length > 0) await conversations.write(statements);

@@ -1,4 +1,5 @@
 /** Puts chats and SMS conversations into the queue (docs/developer/inbox.md). The panel assigns them to agents. */
+import { nowOf } from '#cluster/base/clock.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { CALLBACK_MESSAGE_ID, planAddMessage } from '../conversations/conversation-rows.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
@@ -98,7 +99,7 @@ export class InboxFeature implements Feature {
 
   async #getQueueContext(): Promise<QueueContext> {
     const { dataKey, clock } = this.#context;
-    return { dataKey, routing: await this.#getRouting(), nowWallMs: Math.floor(clock.wallMs()) };
+    return { dataKey, routing: await this.#getRouting(), nowWallMs: nowOf(clock) };
   }
 
   /** @throws BUSINESS_NO_ROUTING until call control has stored the first routing config. */

@@ -7,7 +7,7 @@ import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
-import { readTracked, SELECT, WRAP_UP_MS, type TrackedConversation } from './conversation-store.js';
+import { listConversations, WRAP_UP_MS, type TrackedConversation } from './conversation-store.js';
 import { DEFAULT_LIMIT } from './model/limits.js';
 
 /** The agents who have the workspace open, at any panel. */
@@ -23,9 +23,8 @@ const IDLE_WAIT_MS = 5000;
 const PAUSE_MS = 30;
 
 /** The latest row is included for its revision. */
-const CURRENT = `${SELECT} WHERE state IN ('queued', 'active') OR (state = 'ended' AND changed_wall_ms > ?)
+const CURRENT = `state IN ('queued', 'active') OR (state = 'ended' AND changed_wall_ms > ?)
   OR revision = (SELECT MAX(revision) FROM conversations)`;
-const CHANGED = `${SELECT} WHERE revision > ?`;
 
 export class InboxMonitor {
   /** The limits on concurrent conversations. They are keyed by agent ID instead of by department. */
@@ -70,11 +69,14 @@ export class InboxMonitor {
   /** Reads everything again, which also corrects what a restore or a DR promotion has changed. */
   reload(): Promise<void> {
     return this.#inTurn(async () => {
-      const { store, clock } = this.#context;
-      const statement: Statement = [CURRENT, nowOf(clock) - WRAP_UP_MS];
+      const { clock } = this.#context;
       // An idle site asks only the local replica.
-      const rows = await (this.isInUse ? store.readLatest(statement) : store.readReplica(statement));
-      const conversations = rows.map((row) => readTracked(this.#context, row));
+      const read = this.isInUse ? 'readLatest' : 'readReplica';
+      const conversations = await listConversations(
+        this.#context,
+        [CURRENT, nowOf(clock) - WRAP_UP_MS],
+        read,
+      );
       this.#conversations = new Map();
       this.#revision = 0;
       this.#apply(conversations);
@@ -141,13 +143,12 @@ export class InboxMonitor {
 
   /** Never rejects: the next reload makes up for a failed read, and the store has its own alarms. */
   #readChanges(): Promise<void> {
-    const { store, log } = this.#context;
     return this.#inTurn(async () => {
       if (this.#reloadedMs === -Infinity) return;
-      const rows = await store.readLatest([CHANGED, this.#revision]);
-      if (rows.length > 0) this.#apply(rows.map((row) => readTracked(this.#context, row)));
+      const changed = await listConversations(this.#context, ['revision > ?', this.#revision]);
+      if (changed.length > 0) this.#apply(changed);
     }).catch((error: unknown) => {
-      log.debug({ err: error }, 'cannot read the changed conversations');
+      this.#context.log.debug({ err: error }, 'cannot read the changed conversations');
     });
   }
 

@@ -2,8 +2,10 @@
  * Adds each received SMS to its sender's open conversation, or to a new one. The transaction that adds a message also
  * marks the SMS, so it is added once however many nodes try, or die while trying.
  */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
+import { LISTED } from '#cluster/store/store.js';
 import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
@@ -12,6 +14,7 @@ import type { Routing } from '#firmware-config/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import type { Conversations } from '../conversations/feature.js';
+import { draftSms } from '../sms/model/sms-draft.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { SEALED } from '../sms/sms-outbox.js';
@@ -44,10 +47,10 @@ const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
   WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
   ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}`;
 const OPEN = `SELECT id FROM conversations
-  WHERE phone_hash IN (SELECT value FROM json_each(?)) AND channel = 'sms' AND +state <> 'ended'`;
+  WHERE phone_hash IN ${LISTED} AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
-  WHERE number_hash IN (SELECT value FROM json_each(?)) AND created_wall_ms > ? AND purpose IN ('reminder', 'broadcast', 'reply')
+  WHERE number_hash IN ${LISTED} AND created_wall_ms > ? AND purpose IN ('reminder', 'broadcast', 'reply')
   AND +state IN ('sent', 'delivered', 'unknown') ORDER BY created_wall_ms DESC LIMIT 1`;
 const MARK = "UPDATE sms_messages SET claim = 'inbox' WHERE id = ?";
 /** If the conversation has ended in the meantime, the SMS stays unmarked and opens a new one. */
@@ -72,13 +75,13 @@ export class SmsConversations {
   /** Asks the local replica, so that an idle site puts no load on the leader. */
   async hasWork(): Promise<boolean> {
     const { store, clock } = this.#context;
-    return (await store.readReplica([UNMARKED, Math.floor(clock.wallMs()) - DAY_MS])).length > 0;
+    return (await store.readReplica([UNMARKED, nowOf(clock) - DAY_MS])).length > 0;
   }
 
   /** @returns Whether more messages may be waiting. */
   async addBatch(): Promise<boolean> {
     const { store, dataKey, clock } = this.#context;
-    const nowWallMs = Math.floor(clock.wallMs());
+    const nowWallMs = nowOf(clock);
     const rows = await store.read([UNMARKED, nowWallMs - DAY_MS]);
     if (rows.length === 0) return false;
     const queue = { dataKey, routing: await this.#parts.getRouting(), nowWallMs };
@@ -140,23 +143,17 @@ export class SmsConversations {
         phone,
         createdWallMs: wallMs,
       }),
-      ...rows
-        .map((row) => this.#read(row))
-        .map((sent) =>
-          planAddMessage(dataKey, id, {
-            id: sent.id,
-            sender: 'bot',
-            text: hideConsentLinks(sent.text),
-            wallMs: sent.wallMs,
-          }),
-        ),
+      ...rows.map((row) => {
+        const { number, ...sent } = this.#read(row);
+        return planAddMessage(dataKey, id, { ...sent, sender: 'bot', text: hideConsentLinks(sent.text) });
+      }),
     ];
   }
 
   /** The key allows one such SMS in a conversation, so an automatic responder cannot cause a loop. */
   async #sendAdvice(id: string, { number, text }: ReceivedSms): Promise<void> {
-    const values = [{ name: 'text', value: EMERGENCY_ADVICE[languageOf(text)] }];
-    const messages = [{ key: `emergency ${id}`, number, values }];
+    const draft = draftSms(number, { text: EMERGENCY_ADVICE[languageOf(text)] });
+    const messages = [{ key: `emergency ${id}`, ...draft }];
     await this.#parts.sms
       .queue({ purpose: 'reply', validMs: ADVICE_VALID_MS, messages })
       .catch((error: unknown) => {

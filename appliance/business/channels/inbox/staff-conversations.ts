@@ -5,6 +5,7 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { Revised } from '#cluster/store/department-settings.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { findAgent } from '../../base/model/directory-lookups.js';
@@ -16,14 +17,14 @@ import {
   readMessage,
   selectMessages,
 } from '../conversations/conversation-rows.js';
+import { draftSms } from '../sms/model/sms-draft.js';
 import {
   findConversation,
   isHandledBy,
   isUnmoved,
+  listConversations,
   planAssign,
   planRequeue,
-  readTracked,
-  SELECT,
   type TrackedConversation,
 } from './conversation-store.js';
 import { inboxErrors } from './errors.js';
@@ -45,8 +46,8 @@ const SMS_VALID_MS = 4 * HOUR_MS;
 /** An outgoing SMS and its message have the same ID. */
 const DELIVERIES = `SELECT id, state FROM sms_messages WHERE +state <> 'received'
   AND id IN (SELECT id FROM conversation_messages WHERE conversation_id = ?)`;
-const ENDED = `${SELECT} WHERE state = 'ended' AND department IS NOT NULL
-  AND (? OR emergency_wall_ms IS NOT NULL OR department IN (SELECT value FROM json_each(?)))
+const ENDED = `state = 'ended' AND department IS NOT NULL
+  AND (? OR emergency_wall_ms IS NOT NULL OR department IN ${LISTED})
   ORDER BY changed_wall_ms DESC LIMIT 100`;
 
 /** Every supervisor sees emergencies. A chat that never left the bot is not supervised. */
@@ -104,10 +105,10 @@ export async function listSupervised(
   context: InboxContext,
   account: Actor,
 ): Promise<readonly ConversationSummary[]> {
-  const { monitor, store } = context;
+  const { monitor } = context;
   await monitor.ensureLoaded();
   const scope = [Number(supervises(account, [])), JSON.stringify(account.departments)];
-  const ended = (await store.readLatest([ENDED, ...scope])).map((row) => readTracked(context, row));
+  const ended = await listConversations(context, [ENDED, ...scope]);
   const open = monitor.conversations.filter(
     ({ id, state }) => state !== 'ended' && ended.every((one) => one.id !== id),
   );
@@ -177,9 +178,7 @@ export async function sendReply(
   let storedId = `agent-${messageId}`;
   if (channel === 'sms') {
     if (state !== 'active' || agent !== author) throw inboxErrors.CONVERSATION_CHANGED();
-    const messages = [
-      { key: `reply ${id} ${messageId}`, number: phone ?? '', values: [{ name: 'text', value: text }] },
-    ];
+    const messages = [{ key: `reply ${id} ${messageId}`, ...draftSms(phone ?? '', { text }) }];
     const { ids } = await business('queueSms', {
       purpose: 'reply',
       validMs: SMS_VALID_MS,

@@ -1,5 +1,6 @@
 /** SMS in both directions (docs/administrator/sms.md). Other features send through `queue`. */
 import { randomUUID, timingSafeEqual } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import {
   fillVariables,
   isMobileNumber,
@@ -10,7 +11,7 @@ import {
 } from '#firmware-config/sms/model/sms-text.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import { DONE, type Handlers, type ParamsOf, type ResultOf } from '#cluster/base/contract.js';
 import { SMS_CONTRACT, type SmsContract, type SmsStatus } from '#cluster/contracts/sms.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
@@ -22,22 +23,20 @@ import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { findCallbackStatus } from './gateways/http-gateway.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
+import { draftSms, type SmsDraft } from './model/sms-draft.js';
 import { makeReportLink } from './report-link.js';
-import { SmsHistory } from './sms-history.js';
-import { idOf, SmsInbox } from './sms-inbox.js';
+import { countMessages, getText, listMessages, listOptOuts } from './sms-history.js';
+import { idOf, smsIdOf, SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog } from './sms-outbox.js';
 import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
 import { SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
-
-export type SmsDraft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
 
 const QUEUED_AT_ONCE_MAX = 500;
 const DOWN_ALARM_MS = 60_000;
 const REPORT_LINK_MINUTES = 30;
 /** Lets the receipts of a broadcast share a commit. */
 const RECEIPT_PAUSE_MS = 100;
-const DONE = { done: true } as const;
 
 function invalid(field: string, fix: string): Error {
   return businessErrors.SMS_INVALID({
@@ -53,7 +52,6 @@ export class SmsFeature implements Feature {
   readonly #numberPlan: NumberPlanSource;
   readonly #outbox: SmsOutbox;
   readonly #inbox: SmsInbox;
-  readonly #history: SmsHistory;
   readonly #sender: SmsSender;
   readonly #connector: JobRunner;
   readonly #matcher: JobRunner;
@@ -67,7 +65,6 @@ export class SmsFeature implements Feature {
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#outbox = new SmsOutbox(context);
     this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
-    this.#history = new SmsHistory(context);
     this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
     this.#matcher = new JobRunner(context, {
       name: 'apply-sms-receipts',
@@ -130,7 +127,7 @@ export class SmsFeature implements Feature {
   }
 
   get panel(): Handlers<SmsContract> {
-    const [settings, history] = [this.#settings, this.#history];
+    const [settings, context] = [this.#settings, this.#context];
     return {
       smsSettings: async () => {
         await settings.refresh();
@@ -149,14 +146,15 @@ export class SmsFeature implements Feature {
       sendSmsNow: (request) => this.#sendNow(request),
       cancelSms: ({ ids }) => this.#outbox.cancel(ids).then(() => DONE),
       smsMessages: async ({ number, ...filter }) => ({
-        entries: await history.list(
+        entries: await listMessages(
+          context,
           number === undefined ? filter : { ...filter, number: this.#getNumber(number) },
         ),
       }),
-      smsCounts: ({ sinceWallMs }) => history.count(sinceWallMs),
-      smsText: async ({ id }) => ({ text: await history.getText(id) }),
+      smsCounts: ({ sinceWallMs }) => countMessages(context, sinceWallMs),
+      smsText: async ({ id }) => ({ text: await getText(context, id) }),
       smsOptOuts: async ({ number }) => ({
-        entries: await history.listOptOuts(number && (await this.#getAnyNumber(number))),
+        entries: await listOptOuts(context, number && (await this.#getAnyNumber(number))),
       }),
       setSmsOptOut: async ({ number, isOptedOut, by }) => {
         await this.#inbox.setOptOut(await this.#getAnyNumber(number), isOptedOut, by);
@@ -183,7 +181,7 @@ export class SmsFeature implements Feature {
     if (messages.length === 0 || messages.length > QUEUED_AT_ONCE_MAX)
       throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
     const outgoing = messages.map((draft) => ({
-      id: idOf(`out ${draft.key}`),
+      id: smsIdOf(draft.key),
       content: this.#compose(draft, settings),
     }));
     const ids = outgoing.map(({ id }) => id);
@@ -238,8 +236,7 @@ export class SmsFeature implements Feature {
     const link = makeReportLink({ url, key: portalKey }, patient.id, clock.wallMs() + validMs);
     const minutes = String(validMinutes);
     const text = `请在${minutes}分钟内打开链接查看您的报告，请勿转发：${link}`;
-    const values = Object.entries({ link, minutes, text }).map(([name, value]) => ({ name, value }));
-    const message = { key: `report ${key}`, number, values, ...(templateId !== undefined && { templateId }) };
+    const message = { key: `report ${key}`, ...draftSms(number, { link, minutes, text }, templateId) };
     // The purpose `code` also hides the link in the panel.
     const [id = ''] = await this.queue({ purpose: 'code', validMs: validMs / 2, messages: [message] });
     const [row] = await store.read(['SELECT state FROM sms_messages WHERE id = ?', id]);
@@ -342,7 +339,7 @@ export class SmsFeature implements Feature {
   }: ParamsOf<SmsContract['sendSmsNow']>): Promise<ResultOf<SmsContract['sendSmsNow']>> {
     const link = await this.#getLink();
     const message = { id: idOf(randomUUID()), content: this.#compose(draft, link.settings) };
-    const startedWallMs = Math.floor(this.#context.clock.wallMs());
+    const startedWallMs = nowOf(this.#context.clock);
     const result = await this.#sender.sendNow(link, message);
     // An alert about the store must not wait for the store.
     if (this.#context.isServing())
@@ -353,13 +350,8 @@ export class SmsFeature implements Feature {
     return { state: result.outcome === 'unknown' ? 'unknown' : 'failed', problem: result.problem };
   }
 
-  async #storeCallback({
-    token,
-    id,
-    status,
-    from,
-    text,
-  }: ParamsOf<SmsContract['smsCallback']>): Promise<void> {
+  async #storeCallback(callback: ParamsOf<SmsContract['smsCallback']>): Promise<void> {
+    const { token, id, status, from, text } = callback;
     const { settings, callbackToken } = this.#settings.active;
     const isRight = timingSafeEqual(Buffer.from(idOf(token)), Buffer.from(idOf(callbackToken)));
     if (!isRight || settings.gateway.kind !== 'http') throw businessErrors.SMS_NOT_FOUND();

@@ -1,4 +1,5 @@
 /** Sends one-time codes by SMS, but only to patients' registered numbers and within limits. */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
@@ -8,7 +9,8 @@ import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { CODE_VALID_MS, type CodeRequest, type CodesPort } from '../../base/sms-port.js';
 import type { SmsFeature } from './feature.js';
-import { idOf } from './sms-inbox.js';
+import { draftSms } from './model/sms-draft.js';
+import { smsIdOf } from './sms-inbox.js';
 
 type FindPatients = Handlers<BusinessContract>['patientCards'];
 
@@ -19,10 +21,10 @@ const SIGNING_LIMITS = { numberPerHour: 6, numberPerDay: 8, sitePerHour: 600 };
 /** Further requests use only the patient index, so that a flood cannot load the HIS that callers also need. */
 const HIS_QUERIES_MAX = 2;
 
-const SENT = `SELECT
-  (SELECT COUNT(*) FROM sms_messages WHERE purpose = 'code' AND created_wall_ms > ?) AS site_hour,
-  COALESCE(SUM(created_wall_ms > ?), 0) AS hour, COUNT(*) AS day
-  FROM sms_messages WHERE number_hash = ? AND purpose = 'code' AND created_wall_ms > ?`;
+/** The parameters are the number's hash, the times an hour and a day ago, and the three limits. */
+const IS_LIMITED = `SELECT TOTAL(created_wall_ms > ?2) >= ?4 OR COUNT(*) >= ?5
+    OR (SELECT COUNT(*) FROM sms_messages WHERE purpose = 'code' AND created_wall_ms > ?2) >= ?6 AS is_limited
+  FROM sms_messages WHERE number_hash = ?1 AND purpose = 'code' AND created_wall_ms > ?3`;
 const SENT_STATES = ['sending', 'sent', 'delivered', 'unknown'];
 
 export class OneTimeCodes implements CodesPort {
@@ -80,7 +82,7 @@ export class OneTimeCodes implements CodesPort {
   async #readState(key: string): Promise<string> {
     const [row] = await this.#context.store.read([
       'SELECT state FROM sms_messages WHERE id = ?',
-      idOf(`out ${key}`),
+      smsIdOf(key),
     ]);
     return String(row?.['state']);
   }
@@ -102,35 +104,18 @@ export class OneTimeCodes implements CodesPort {
 
   async #queue(
     { key, phone, code, text, templateId }: CodeRequest,
-    limits: typeof ANONYMOUS_LIMITS,
+    { numberPerHour, numberPerDay, sitePerHour }: typeof ANONYMOUS_LIMITS,
   ): Promise<boolean> {
     const { store, dataKey, clock, log } = this.#context;
-    const nowWallMs = Math.floor(clock.wallMs());
-    const hourAgo = nowWallMs - HOUR_MS;
-    const [sent] = await store.read([
-      SENT,
-      hourAgo,
-      hourAgo,
-      dataKey.hashes(phone)[0] ?? '',
-      nowWallMs - DAY_MS,
-    ]);
-    if (
-      Number(sent?.['hour']) >= limits.numberPerHour ||
-      Number(sent?.['day']) >= limits.numberPerDay ||
-      Number(sent?.['site_hour']) >= limits.sitePerHour
-    ) {
+    const [hash = ''] = dataKey.hashes(phone);
+    const since = [HOUR_MS, DAY_MS].map((ms) => nowOf(clock) - ms);
+    const [row] = await store.read([IS_LIMITED, hash, ...since, numberPerHour, numberPerDay, sitePerHour]);
+    if (row?.['is_limited'] !== 0) {
       log.info('a one-time code was not sent, because a limit has been reached');
       return false;
     }
-    const values = [
-      { name: 'code', value: code },
-      { name: 'text', value: text.replace('{code}', code) },
-    ];
-    await this.#sms.queue({
-      purpose: 'code',
-      validMs: CODE_VALID_MS,
-      messages: [{ key, number: phone, values, ...(templateId !== undefined && { templateId }) }],
-    });
+    const draft = draftSms(phone, { code, text: text.replace('{code}', code) }, templateId);
+    await this.#sms.queue({ purpose: 'code', validMs: CODE_VALID_MS, messages: [{ key, ...draft }] });
     return true;
   }
 }

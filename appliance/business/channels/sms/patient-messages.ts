@@ -3,6 +3,7 @@ import { localeTimeText } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
+import { draftSms } from './model/sms-draft.js';
 import { ANONYMOUS_LIMITS, type OneTimeCodes } from './one-time-codes.js';
 import type { SmsFeature } from './feature.js';
 import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './sms-settings.js';
@@ -59,9 +60,8 @@ export class PatientMessages implements PatientMessagesPort {
     const time = localeTimeText(startWallMs, timeZone, 'zh-CN', { timeStyle: 'short' });
     const change = CHANGES[kind];
     const text = `您${date} ${time}的门诊${change}。如非本人操作，请致电医院。`;
-    const values = Object.entries({ date, time, change, text }).map(([name, value]) => ({ name, value }));
     const templateId = this.#findTemplate(CHANGE_TEMPLATE);
-    const message = { key, number, values, ...(templateId !== undefined && { templateId }) };
+    const message = { key, ...draftSms(number, { date, time, change, text }, templateId) };
     try {
       // A reply has no daily limit and no opt-out, either of which an impostor could use to suppress it.
       await this.#sms.queue({ purpose: 'reply', validMs: NOTICE_VALID_MS, messages: [message] });

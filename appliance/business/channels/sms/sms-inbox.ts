@@ -1,9 +1,11 @@
 /** Stores replies, receipts and opt-outs. */
 import { randomUUID } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { IDLE } from '#cluster/jobs/job.js';
+import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';
 import { findOptOut } from './opt-out-replies.js';
@@ -28,9 +30,11 @@ const ADD = `INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, 
 const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out, changed_by, wall_ms, sealed)
   VALUES (?, ?, ?, ?, ?)`;
 const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
-  WHERE number_hash IN (SELECT value FROM json_each(?)) AND +state = 'waiting' AND priority >= ?`;
+  WHERE number_hash IN ${LISTED} AND +state = 'waiting' AND priority >= ?`;
 
 export const idOf = (key: string): string => sha256Of(key).slice(0, 32);
+/** Returns the ID of the outgoing message with this idempotency key. */
+export const smsIdOf = (key: string): string => idOf(`out ${key}`);
 
 export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;
@@ -60,33 +64,22 @@ export class SmsInbox implements InboundSink {
   }
 
   async #store({ from, text, gatewayId, part }: InboundSms): Promise<void> {
-    const { store, dataKey } = this.#context;
+    const { dataKey } = this.#context;
     if (part === undefined)
       return this.#write(this.#planReply(idOf(`in ${gatewayId ?? randomUUID()}`), { from, text }));
     const reference = [dataKey.hashes(from)[0], part.reference, part.count].join(' ');
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ from, text }));
-    await this.#write([
-      [
-        'INSERT OR IGNORE INTO sms_parts VALUES (?, ?, ?, ?)',
-        reference,
-        part.position,
-        this.#nowWallMs(),
-        sealed,
-      ],
-    ]);
-    const rows = await store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
-    if (rows.length >= part.count) await this.#join(reference, rows);
+    const sql = 'INSERT OR IGNORE INTO sms_parts VALUES (?, ?, ?, ?)';
+    await this.#write([[sql, reference, part.position, nowOf(this.#context.clock), sealed]]);
+    await this.#join(reference, part.count);
   }
 
   /** Stores the long replies whose missing parts have not arrived, with a mark in their place. */
   async joinOverdue(): Promise<number> {
     const { store } = this.#context;
     const sql = 'SELECT DISTINCT reference FROM sms_parts WHERE wall_ms < ? LIMIT 100';
-    for (const row of await store.readReplica([sql, this.#nowWallMs() - PARTS_WAIT_MS])) {
-      const reference = String(row['reference']);
-      const rows = await store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
-      if (rows.length > 0) await this.#join(reference, rows);
-    }
+    for (const row of await store.readReplica([sql, nowOf(this.#context.clock) - PARTS_WAIT_MS]))
+      await this.#join(String(row['reference']), 1);
     const [oldest] = await store.readReplica(['SELECT MIN(wall_ms) AS wall_ms FROM sms_parts']);
     return Number(oldest?.['wall_ms'] ?? IDLE) + PARTS_WAIT_MS;
   }
@@ -97,7 +90,9 @@ export class SmsInbox implements InboundSink {
   }
 
   /** Both nodes may join the same parts, so the ID is derived from them. */
-  #join(reference: string, rows: readonly Row[]): Promise<void> {
+  async #join(reference: string, partsMin: number): Promise<void> {
+    const rows = await this.#context.store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
+    if (rows.length < partsMin) return;
     const parts = new Map(
       rows.map(({ position, sealed }) => [
         position,
@@ -120,7 +115,7 @@ export class SmsInbox implements InboundSink {
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, text }));
     const isOptedOut = findOptOut(text)?.isOptedOut;
     return [
-      [ADD, id, dataKey.hashes(number)[0] ?? '', this.#nowWallMs(), sealed],
+      [ADD, id, dataKey.hashes(number)[0] ?? '', nowOf(this.#context.clock), sealed],
       ...(isOptedOut === undefined ? [] : this.#planOptOut(number, isOptedOut, null)),
     ];
   }
@@ -129,7 +124,14 @@ export class SmsInbox implements InboundSink {
     const { dataKey } = this.#context;
     const hashes = dataKey.hashes(number);
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number }));
-    const change: Statement = [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, this.#nowWallMs(), sealed];
+    const change: Statement = [
+      OPT_OUT,
+      hashes[0] ?? '',
+      Number(isOptedOut),
+      by,
+      nowOf(this.#context.clock),
+      sealed,
+    ];
     // An entry under another data key must not outlive its replacement.
     const changes = [
       change,
@@ -151,14 +153,13 @@ export class SmsInbox implements InboundSink {
     const receipts: Receipt[] = [];
     const committed = this.#last.then(() => {
       this.#next = undefined;
-      return this.#context.store.write([...statements, ...planReceipts(receipts, this.#nowWallMs())]);
+      return this.#context.store.write([
+        ...statements,
+        ...planReceipts(receipts, nowOf(this.#context.clock)),
+      ]);
     });
     this.#last = committed.catch(() => undefined);
     this.#next = { statements, receipts, committed };
     return this.#next;
-  }
-
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 }

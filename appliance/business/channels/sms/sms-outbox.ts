@@ -2,9 +2,11 @@
  * The table of outgoing messages. A message is sent only by the process that has read its own claim back from the leader.
  * A claim that expires makes the outcome unknown; it never makes the message due again.
  */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
+import { LISTED } from '#cluster/store/store.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
@@ -43,14 +45,15 @@ const CLAIM_MS = 120_000;
 const RETRY_MS = 5000;
 const CLOCK_MARGIN_MS = 100;
 
-const IN_LIST = 'IN (SELECT value FROM json_each(?))';
+const OF_NUMBER = 'number_hash IN (SELECT value FROM json_each(?2))';
 const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, state)
-  VALUES (?, ?, ?, ?, ?, ?, ?, CASE
-    WHEN ? AND (SELECT is_opted_out FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC) THEN 'optedOut'
-    WHEN ? <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
-      WHERE number_hash ${IN_LIST} AND created_wall_ms > ? AND purpose NOT ${IN_LIST}
+  VALUES (?1, ?2 ->> 0, ?3, ?4, ?5, ?6, ?7, CASE
+    WHEN ?4 >= ${String(OPTIONAL_PRIORITY)}
+      AND (SELECT is_opted_out FROM sms_opt_outs WHERE ${OF_NUMBER} ORDER BY wall_ms DESC) THEN 'optedOut'
+    WHEN ?8 <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
+      WHERE ${OF_NUMBER} AND created_wall_ms > ?5 - ${String(DAY_MS)} AND purpose NOT IN ('${UNLIMITED.join("', '")}')
       AND state IN ('waiting', 'sending', 'sent', 'delivered', 'unknown')) THEN 'limited'
-    ELSE ? END)
+    ELSE ?9 END)
   ON CONFLICT (id) DO NOTHING`;
 /** The limit counts the claims of all nodes in the last second. */
 const RATE_LIMIT = 'MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))';
@@ -126,7 +129,7 @@ export class SmsOutbox {
   /** Claims the most urgent messages that are due, within the site's rate. */
   async claim(countMax: number, perSecond: number): Promise<Claim> {
     const { store, dataKey } = this.#context;
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     const { claim: token, rows } = await claimDue(store, WORK, now, {
       selections: [
         {
@@ -151,12 +154,12 @@ export class SmsOutbox {
   }
 
   cancel(ids: readonly string[]): Promise<void> {
-    const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id ${IN_LIST} AND +state = 'waiting'`;
+    const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id IN ${LISTED} AND +state = 'waiting'`;
     return this.#context.store.write([[sql, JSON.stringify(ids)]]);
   }
 
   expire(): Promise<void> {
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     return this.#context.store.write([
       ["UPDATE sms_messages SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
       planExpiry(WORK, now),
@@ -164,7 +167,7 @@ export class SmsOutbox {
   }
 
   async readBacklog(): Promise<Backlog> {
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     const [row = {}] = await this.#context.store.readReplica([BACKLOG]);
     const [due, expiry] = [Number(row['due'] ?? IDLE), Number(row['expiry'] ?? IDLE)];
     return {
@@ -187,33 +190,14 @@ export class SmsOutbox {
   ): Statement {
     const { purpose, validMs, limit, state } = options;
     const { dataKey } = this.#context;
-    const hashes = dataKey.hashes(content.number);
-    const [hash = ''] = hashes;
-    const [priority, now] = [SMS_PURPOSES.indexOf(purpose), this.#nowWallMs()];
-    const row = [
-      id,
-      hash,
-      purpose,
-      priority,
-      now,
-      now + validMs,
-      dataKey.encrypt(SEALED, JSON.stringify(content)),
-    ];
-    const optOut = [priority >= OPTIONAL_PRIORITY, JSON.stringify(hashes)];
-    return [
-      ADD,
-      ...row,
-      ...optOut,
-      limit,
-      JSON.stringify(hashes),
-      now - DAY_MS,
-      JSON.stringify(UNLIMITED),
-      state,
-    ];
+    const hashes = JSON.stringify(dataKey.hashes(content.number));
+    const [priority, now] = [SMS_PURPOSES.indexOf(purpose), nowOf(this.#context.clock)];
+    const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
+    return [ADD, id, hashes, purpose, priority, now, now + validMs, sealed, limit, state];
   }
 
   #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {
-    const now = this.#nowWallMs();
+    const now = nowOf(this.#context.clock);
     const ends = [...results].map(([id, result]) => {
       const gatewayIds = result.outcome === 'sent' ? result.gatewayIds : [];
       const problem = result.outcome === 'sent' ? null : result.problem;
@@ -230,9 +214,5 @@ export class SmsOutbox {
       [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts']), token],
       [LINK, links],
     ];
-  }
-
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 }

@@ -3,8 +3,10 @@
  * response that gives its message an ID, and at another node.
  */
 import { randomUUID } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { DELIVERED } from './gateways/sms-gateway.js';
 import { listReadings, matchReceipt, normaliseId, type Spelling, type Submission } from './match-receipt.js';
@@ -34,7 +36,7 @@ const SUBMISSIONS = `SELECT message_id AS messageId, gateway_id AS gatewayId, nu
         AND wall_ms >= (SELECT activated_wall_ms FROM config_versions WHERE kind = 'sms' AND is_active)
         ORDER BY wall_ms DESC LIMIT 1),
       (SELECT 'unproven' FROM sms_messages WHERE state = 'unknown' AND claimed_wall_ms > ?)) AS usual
-  FROM sms_submissions JOIN sms_messages ON id = message_id WHERE gateway_id IN (SELECT value FROM json_each(?))`;
+  FROM sms_submissions JOIN sms_messages ON id = message_id WHERE gateway_id IN ${LISTED}`;
 /** The other node may have applied the receipt in the meantime. */
 const APPLY = `UPDATE sms_submissions SET status = r.status, spelling = given.value ->> 'spelling'
   FROM json_each(?) given CROSS JOIN sms_unmatched_receipts r ON r.id = given.value ->> 'id'
@@ -48,7 +50,7 @@ const SETTLE = `UPDATE sms_messages SET state = iif(failure IS NULL, 'delivered'
 const REMOVE = "DELETE FROM sms_unmatched_receipts WHERE id IN (SELECT value ->> 'id' FROM json_each(?))";
 /** A later receipt may show the spelling, and a merge may bring the message. The pause doubles with each attempt. */
 const POSTPONE = `UPDATE sms_unmatched_receipts SET due_wall_ms = ? + MAX(200, ? - wall_ms)
-  WHERE id IN (SELECT value FROM json_each(?))`;
+  WHERE id IN ${LISTED}`;
 
 export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): readonly Statement[] {
   const rows = receipts.map((one) => ({ ...one, id: randomUUID(), gatewayId: normaliseId(one.gatewayId) }));
@@ -56,7 +58,7 @@ export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): r
 }
 
 export async function hasDueReceipts({ store, clock }: FeatureContext): Promise<boolean> {
-  return (await store.readReplica([DUE, Math.floor(clock.wallMs()), 1])).length > 0;
+  return (await store.readReplica([DUE, nowOf(clock), 1])).length > 0;
 }
 
 export async function readNextReceiptWallMs({ store }: FeatureContext): Promise<number> {
@@ -65,7 +67,7 @@ export async function readNextReceiptWallMs({ store }: FeatureContext): Promise<
 }
 
 export async function applyReceipts({ store, clock, isServing }: FeatureContext): Promise<void> {
-  const now = Math.floor(clock.wallMs());
+  const now = nowOf(clock);
   for (let count = BATCH; count === BATCH && isServing();) {
     const receipts = (await store.read([DUE, now, BATCH])).map((row) => ({
       id: String(row['id']),

@@ -3,8 +3,9 @@
  * their own. The store lets only one run be open, and makes the second node's decision a no-op.
  */
 import { randomUUID } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { Handlers } from '#cluster/base/contract.js';
+import { DONE, type Handlers } from '#cluster/base/contract.js';
 import {
   LOAD_CONTRACT,
   SURGE_CONTRACT,
@@ -14,21 +15,24 @@ import {
   type SurgeStatus,
 } from '#cluster/contracts/surge.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { SurgePlan } from '#firmware-config/schema/surge.js';
-import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
+import { serve, type Feature, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';
-import { ReserveAgents, type Channels } from './reserve-agents.js';
+import { describeAgents, dismissAgents, summonAgents, type SurgeContext } from './reserve-agents.js';
 import { SurgePlanStore } from './surge-plan-store.js';
+
+type SurgeRow = Surge & { readonly notified: 'none' | 'start' | 'end' };
 
 /** Call control reports every 5 s. */
 const REPORT_VALID_MS = 20_000;
 const DECISION_PAUSE_MS = 2000;
 const LISTED_MAX = 20;
-const DONE = { done: true } as const;
 
-const NEWEST = 'SELECT * FROM surges ORDER BY started_wall_ms DESC LIMIT ?';
+const NEWEST = `SELECT id, cause, wait_seconds AS waitSeconds, trunk_percent AS trunkPercent, started_wall_ms AS startedWallMs,
+  until_wall_ms AS untilWallMs, ended_wall_ms AS endedWallMs, started_by AS startedBy, ended_by AS endedBy, notified
+  FROM surges ORDER BY started_wall_ms DESC LIMIT ?`;
 /** The last condition refuses an automatic start that was decided before the newest run was known. */
 const START = `INSERT INTO surges (id, cause, wait_seconds, trunk_percent, started_wall_ms, until_wall_ms, started_by)
   SELECT ?, ?, ?, ?, MAX(?, COALESCE((SELECT MAX(started_wall_ms) + 1 FROM surges), 0)), ?, ?
@@ -37,32 +41,16 @@ const START = `INSERT INTO surges (id, cause, wait_seconds, trunk_percent, start
 const EXTEND = 'UPDATE surges SET until_wall_ms = MAX(until_wall_ms, ?) WHERE ended_wall_ms IS NULL';
 const END = 'UPDATE surges SET ended_wall_ms = ?, ended_by = ? WHERE ended_wall_ms IS NULL';
 
-function toSurge(row: Row): Surge {
-  return {
-    id: String(row['id']),
-    cause: row['cause'] as Surge['cause'],
-    waitSeconds: Number(row['wait_seconds']),
-    trunkPercent: Number(row['trunk_percent']),
-    startedWallMs: Number(row['started_wall_ms']),
-    untilWallMs: Number(row['until_wall_ms']),
-    endedWallMs: row['ended_wall_ms'] as number | null,
-    startedBy: row['started_by'] as string | null,
-    endedBy: row['ended_by'] as string | null,
-  };
-}
-
 export class SurgeFeature implements Feature {
-  readonly #context: FeatureContext;
+  readonly #context: SurgeContext;
   readonly #plans: SurgePlanStore;
-  readonly #agents: ReserveAgents;
   readonly #decider: JobRunner;
   #trend: LoadTrend | undefined;
   #latest: Surge | undefined;
 
-  constructor(context: FeatureContext, channels: Channels) {
+  constructor(context: SurgeContext) {
     this.#context = context;
     this.#plans = new SurgePlanStore(context);
-    this.#agents = new ReserveAgents(context, channels);
     this.#decider = new JobRunner(context, {
       name: 'decide-surge',
       pauseMs: DECISION_PAUSE_MS,
@@ -89,7 +77,7 @@ export class SurgeFeature implements Feature {
       reportLoad: (report) => {
         const { plan } = this.#plans.active;
         this.#trend = followLoad(this.#recentTrend, report, plan, this.#context.clock.monotonicMs());
-        if (decideSurge(plan, this.#latest, this.#trend, this.#nowWallMs()) !== undefined)
+        if (decideSurge(plan, this.#latest, this.#trend, nowOf(this.#context.clock)) !== undefined)
           this.#decider.trigger();
         const { trunkIds, callbackAfterSeconds, announcement } = plan;
         return { measures: this.#isRunning ? { trunkIds, callbackAfterSeconds, announcement } : null };
@@ -114,11 +102,11 @@ export class SurgeFeature implements Feature {
       },
       surgeStatus: () => this.#readStatus(),
       startSurge: async ({ minutes, by }) => {
-        const untilWallMs = this.#nowWallMs() + minutes * 60_000;
+        const untilWallMs = nowOf(this.#context.clock) + minutes * 60_000;
         await this.#change([this.#planStart('manual', untilWallMs, by), [EXTEND, untilWallMs]]);
         return DONE;
       },
-      endSurge: ({ by }) => this.#change([[END, this.#nowWallMs(), by]]).then(() => DONE),
+      endSurge: ({ by }) => this.#change([[END, nowOf(this.#context.clock), by]]).then(() => DONE),
     };
   }
 
@@ -130,9 +118,9 @@ export class SurgeFeature implements Feature {
     const { store, isServing, log } = this.#context;
     if (!isServing()) return;
     await this.#plans.load();
-    const [row] = await store.readReplica([NEWEST, 1]);
-    this.#latest = row && toSurge(row);
-    const [trend, now] = [this.#recentTrend, this.#nowWallMs()];
+    const [row] = await store.readReplica<SurgeRow>([NEWEST, 1]);
+    this.#latest = row;
+    const [trend, now] = [this.#recentTrend, nowOf(this.#context.clock)];
     const decision = trend && decideSurge(this.#plans.active.plan, this.#latest, trend, now);
     if (decision !== undefined) {
       log.info({ ...decision, ...trend?.load }, 'the load starts or ends the surge plan');
@@ -142,7 +130,7 @@ export class SurgeFeature implements Feature {
           : [`${END} AND until_wall_ms <= ?`, now, null, now],
       ]);
     }
-    if (decision !== undefined || (row !== undefined && row['notified'] !== this.#dueNotice))
+    if (decision !== undefined || (row !== undefined && row.notified !== this.#dueNotice))
       await this.#notify();
   }
 
@@ -162,17 +150,8 @@ export class SurgeFeature implements Feature {
   #planStart(cause: Surge['cause'], untilWallMs: number, by: string | null): Statement {
     const { waitSeconds = 0, trunkPercent = 0 } = this.#recentTrend?.load ?? {};
     const knownWallMs = by === null ? (this.#latest?.startedWallMs ?? 0) : null;
-    return [
-      START,
-      randomUUID(),
-      cause,
-      waitSeconds,
-      trunkPercent,
-      this.#nowWallMs(),
-      untilWallMs,
-      by,
-      knownWallMs,
-    ];
+    const now = nowOf(this.#context.clock);
+    return [START, randomUUID(), cause, waitSeconds, trunkPercent, now, untilWallMs, by, knownWallMs];
   }
 
   /** @throws SURGE_NOT_SERVING */
@@ -180,35 +159,33 @@ export class SurgeFeature implements Feature {
     const { store, isServing } = this.#context;
     if (!isServing()) throw businessErrors.SURGE_NOT_SERVING();
     await store.write(statements);
-    const [row] = await store.read([NEWEST, 1]);
-    this.#latest = row && toSurge(row);
+    const [row] = await store.read<SurgeRow>([NEWEST, 1]);
+    this.#latest = row;
   }
 
   /** Reads from the leader, because an outdated replica could summon the agents to a surge that is over. */
   async #notify(): Promise<void> {
     const { store } = this.#context;
-    const [row] = await store.read([NEWEST, 1]);
-    this.#latest = row && toSurge(row);
+    const [row] = await store.read<SurgeRow>([NEWEST, 1]);
+    this.#latest = row;
     const notice = this.#dueNotice;
-    if (row === undefined || row['notified'] === notice) return;
+    if (row === undefined || row.notified === notice) return;
     await this.#plans.readAtLeader();
-    const [id, { plan }] = [String(row['id']), this.#plans.active];
-    if (notice === 'start') await this.#agents.summon(id, plan);
-    else if (row['notified'] === 'start') await this.#agents.dismiss(id, plan);
+    const [{ id }, { plan }] = [row, this.#plans.active];
+    if (notice === 'start') await summonAgents(this.#context, id, plan);
+    else if (row.notified === 'start') await dismissAgents(this.#context, id, plan);
     await store.write([["UPDATE surges SET notified = ? WHERE id = ? AND notified <> 'end'", notice, id]]);
   }
 
   async #readStatus(): Promise<SurgeStatus> {
-    const surges = (await this.#context.store.readLatest([NEWEST, LISTED_MAX])).map(toSurge);
+    const rows = await this.#context.store.readLatest<SurgeRow>([NEWEST, LISTED_MAX]);
+    const surges = rows.map(({ notified, ...surge }) => surge);
     const [newest] = surges;
     return {
       load: this.#recentTrend?.load ?? null,
       surges,
-      agents: newest === undefined ? [] : await this.#agents.describe(newest.id, this.#plans.active.plan),
+      agents:
+        newest === undefined ? [] : await describeAgents(this.#context, newest.id, this.#plans.active.plan),
     };
-  }
-
-  #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 }

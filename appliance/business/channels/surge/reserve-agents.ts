@@ -1,14 +1,16 @@
 /** Notifies the reserve agents. Each message and call has a key, so both nodes may notify them, and repeatedly. */
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { ReserveAgentStatus } from '#cluster/contracts/surge.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { SmsState } from '#firmware-config/schema/sms-states.js';
 import type { ReserveAgent, SurgePlan } from '#firmware-config/schema/surge.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { outboundIdOf, type DialerFeature } from '../dialer/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
-import { idOf } from '../sms/sms-inbox.js';
+import { draftSms } from '../sms/model/sms-draft.js';
+import { smsIdOf } from '../sms/sms-inbox.js';
 
-export interface Channels {
+export interface SurgeContext extends FeatureContext {
   readonly sms: Pick<SmsFeature, 'panel' | 'queue' | 'status'>;
   readonly dialer: Pick<DialerFeature, 'cancel' | 'queue' | 'readResults'>;
 }
@@ -19,73 +21,78 @@ const QUESTION = '可以到岗请按一，不能到岗请按二。';
 const END_MESSAGE = '医院服务中心来电高峰已结束，尚未到岗的同事无需前来，谢谢。';
 
 const keyOf = (surgeId: string, { number }: ReserveAgent): string => `surge ${surgeId} ${number}`;
-const smsIdOf = (key: string): string => idOf(`out ${key}`);
 
-export class ReserveAgents {
-  readonly #context: FeatureContext;
-  readonly #channels: Channels;
+/** An agent who should get an SMS is called if SMS is disabled or its gateway is down. */
+export async function summonAgents(
+  context: SurgeContext,
+  surgeId: string,
+  { agents, message }: SurgePlan,
+): Promise<void> {
+  const { sms, dialer } = context;
+  const texted = agents.filter(({ way }) => way !== 'call');
+  const hasSms = (await sendTexts(context, surgeId, texted, message)) && sms.status.health !== 'down';
+  const speech = [message, QUESTION].map((text) => ({ kind: 'text' as const, text }));
+  const keys = Object.values(KEYS).join('');
+  const calls = agents
+    .filter(({ way }) => way !== 'sms' || !hasSms)
+    .map((agent) => ({ key: keyOf(surgeId, agent), number: agent.number, speech, keys }));
+  await dialer.queue({ purpose: 'surge', validMs: VALID_MS, calls });
+}
 
-  constructor(context: FeatureContext, channels: Channels) {
-    this.#context = context;
-    this.#channels = channels;
-  }
+/** Cancels the notices that are still waiting, and tells the agents who get SMS that the surge is over. */
+export async function dismissAgents(
+  context: SurgeContext,
+  surgeId: string,
+  { agents }: SurgePlan,
+): Promise<void> {
+  const { sms, dialer } = context;
+  if (agents.length === 0) return;
+  const keys = agents.map((agent) => keyOf(surgeId, agent));
+  await dialer.cancel(keys.map(outboundIdOf));
+  await sms.panel.cancelSms({ ids: keys.map(smsIdOf) });
+  const texted = agents.filter(({ way }) => way !== 'call');
+  await sendTexts(context, `${surgeId} end`, texted, END_MESSAGE);
+}
 
-  /** An agent who should get an SMS is called if SMS is disabled or its gateway is down. */
-  async summon(surgeId: string, { agents, message }: SurgePlan): Promise<void> {
-    const { sms, dialer } = this.#channels;
-    const texted = agents.filter(({ way }) => way !== 'call');
-    const hasSms = (await this.#text(surgeId, texted, message)) && sms.status.health !== 'down';
-    const speech = [message, QUESTION].map((text) => ({ kind: 'text' as const, text }));
-    const keys = Object.values(KEYS).join('');
-    const calls = agents
-      .filter(({ way }) => way !== 'sms' || !hasSms)
-      .map((agent) => ({ key: keyOf(surgeId, agent), number: agent.number, speech, keys }));
-    await dialer.queue({ purpose: 'surge', validMs: VALID_MS, calls });
-  }
+export async function describeAgents(
+  context: SurgeContext,
+  surgeId: string,
+  { agents }: SurgePlan,
+): Promise<readonly ReserveAgentStatus[]> {
+  const keys = agents.map((agent) => keyOf(surgeId, agent));
+  const sql = `SELECT id, state FROM sms_messages WHERE id IN ${LISTED}`;
+  const [calls, messages] = await Promise.all([
+    context.dialer.readResults(keys.map(outboundIdOf)),
+    context.store.readLatest([sql, JSON.stringify(keys.map(smsIdOf))]),
+  ]);
+  const smsStates = new Map(messages.map(({ id, state }) => [String(id), state as SmsState]));
+  return agents.map((agent) => {
+    const key = keyOf(surgeId, agent);
+    const { state = null, pressedKey = null } = calls.get(outboundIdOf(key)) ?? {};
+    return {
+      name: agent.name,
+      sms: smsStates.get(smsIdOf(key)) ?? null,
+      call: state,
+      isComing: pressedKey === null ? null : pressedKey === KEYS.coming,
+    };
+  });
+}
 
-  /** Cancels the notices that are still waiting, and tells the agents who get SMS that the surge is over. */
-  async dismiss(surgeId: string, { agents }: SurgePlan): Promise<void> {
-    const { sms, dialer } = this.#channels;
-    if (agents.length === 0) return;
-    const keys = agents.map((agent) => keyOf(surgeId, agent));
-    await dialer.cancel(keys.map(outboundIdOf));
-    await sms.panel.cancelSms({ ids: keys.map(smsIdOf) });
-    const texted = agents.filter(({ way }) => way !== 'call');
-    await this.#text(`${surgeId} end`, texted, END_MESSAGE);
-  }
-
-  async describe(surgeId: string, { agents }: SurgePlan): Promise<readonly ReserveAgentStatus[]> {
-    const keys = agents.map((agent) => keyOf(surgeId, agent));
-    const sql = 'SELECT id, state FROM sms_messages WHERE id IN (SELECT value FROM json_each(?))';
-    const [calls, messages] = await Promise.all([
-      this.#channels.dialer.readResults(keys.map(outboundIdOf)),
-      this.#context.store.readLatest([sql, JSON.stringify(keys.map(smsIdOf))]),
-    ]);
-    const smsStates = new Map(messages.map(({ id, state }) => [String(id), state as SmsState]));
-    return agents.map((agent) => {
-      const key = keyOf(surgeId, agent);
-      const { state = null, pressedKey = null } = calls.get(outboundIdOf(key)) ?? {};
-      return {
-        name: agent.name,
-        sms: smsStates.get(smsIdOf(key)) ?? null,
-        call: state,
-        isComing: pressedKey === null ? null : pressedKey === KEYS.coming,
-      };
-    });
-  }
-
-  /** @returns false if the messages were refused. */
-  async #text(eventId: string, agents: readonly ReserveAgent[], value: string): Promise<boolean> {
-    if (agents.length === 0) return true;
-    const values = [{ name: 'text', value }];
-    const messages = agents.map((agent) => ({ key: keyOf(eventId, agent), number: agent.number, values }));
-    try {
-      await this.#channels.sms.queue({ purpose: 'alert', validMs: VALID_MS, messages });
-      return true;
-    } catch (error) {
-      if (!isOperatingError(error, 'SMS_DISABLED') && !isOperatingError(error, 'SMS_INVALID')) throw error;
-      this.#context.log.warn({ err: error }, 'failed to send SMS to the reserve agents');
-      return false;
-    }
+/** @returns false if the messages were refused. */
+async function sendTexts(
+  context: SurgeContext,
+  eventId: string,
+  agents: readonly ReserveAgent[],
+  text: string,
+): Promise<boolean> {
+  if (agents.length === 0) return true;
+  const messages = agents.map((one) => ({ key: keyOf(eventId, one), ...draftSms(one.number, { text }) }));
+  try {
+    await context.sms.queue({ purpose: 'alert', validMs: VALID_MS, messages });
+    return true;
+  } catch (error) {
+    if (!isOperatingError(error, 'SMS_DISABLED') && !isOperatingError(error, 'SMS_INVALID')) throw error;
+    context.log.warn({ err: error }, 'failed to send SMS to the reserve agents');
+    return false;
   }
 }

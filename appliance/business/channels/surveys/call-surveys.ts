@@ -1,24 +1,28 @@
 /** Reads the CDRs: it stores the results of keypad surveys, and creates the SMS links for sampled calls. */
+import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { SurveyChannel } from '#firmware-config/schema/survey-types.js';
 import type { SurveySettings } from '#firmware-config/schema/surveys.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SurveyLinks } from './survey-links.js';
-import { BATCH, findSampled, textOrNull, type Contact, type SurveyResponses } from './survey-responses.js';
+import { BATCH, findSampled, type Contact, type SurveyResponses } from './survey-responses.js';
+
+type CallRow = Omit<Contact, 'channel' | 'phone'> & { readonly caller: string };
+type KeypadRow = CallRow & { readonly wallMs: number; readonly detail: string };
 
 /** A link is created only for a call that has ended within this time. */
 const RECENT_MS = 30 * MINUTE_MS;
 const CALL_MS_MAX = 120 * MINUTE_MS;
 
 const PATIENT = `COALESCE((SELECT patient_ref FROM call_patients WHERE call_id = calls.call_id),
-  (SELECT patient_ref FROM his_identity_checks WHERE call_id = calls.call_id AND patient_ref IS NOT NULL)) AS patient_ref`;
+  (SELECT patient_ref FROM his_identity_checks WHERE call_id = calls.call_id AND patient_ref IS NOT NULL)) AS patientRef`;
 const IS_NEW = 'NOT EXISTS (SELECT 1 FROM survey_responses WHERE contact_id = calls.call_id)';
 
-const KEYPAD_SURVEYS = `SELECT calls.call_id, caller, agent, survey.wall_ms, survey.detail, ${PATIENT},
+const KEYPAD_SURVEYS = `SELECT calls.call_id AS contactId, caller, agent, survey.wall_ms AS wallMs, survey.detail, ${PATIENT},
     json_extract(survey.detail, '$.department') AS department
   FROM call_steps survey INDEXED BY call_steps_survey JOIN calls ON calls.call_id = survey.call_id
   WHERE survey.kind = 'surveyExit' AND survey.wall_ms > ? AND calls.revision > 0 AND ${IS_NEW}
@@ -26,7 +30,7 @@ const KEYPAD_SURVEYS = `SELECT calls.call_id, caller, agent, survey.wall_ms, sur
   LIMIT ${String(BATCH)}`;
 
 /** An emergency phrase during the conversation also excludes a call, unless it was marked as a false alarm. */
-const SERVED_CALLS = `SELECT call_id, caller, agent, department, ${PATIENT} FROM calls
+const SERVED_CALLS = `SELECT call_id AS contactId, caller, agent, department, ${PATIENT} FROM calls
   WHERE opened_wall_ms > ? AND ended_wall_ms > ? AND direction = 'inbound' AND end_reason = 'completed'
     AND is_emergency = 0 AND agent IS NOT NULL AND department IS NOT NULL AND ${IS_NEW}
     AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = calls.call_id AND kind IN ('surveyStarted', 'surveyExit'))
@@ -50,22 +54,19 @@ export class CallSurveys {
   /** Stores the keypad surveys that have ended within the given time. */
   async storeKeypadSurveys(withinMs: number): Promise<void> {
     const { store, clock } = this.#context;
-    const rows = await store.readReplica([KEYPAD_SURVEYS, Math.floor(clock.wallMs()) - withinMs]);
+    const rows = await store.readReplica<KeypadRow>([KEYPAD_SURVEYS, nowOf(clock) - withinMs]);
     if (rows.length > 0) await store.write(rows.flatMap((row) => this.#planKeypadSurvey(row)));
   }
 
   async createLinks(settings: SurveySettings): Promise<void> {
     if (!settings.rules.some(({ channel, percent }) => channel === 'sms' && percent > 0)) return;
     const { store, clock } = this.#context;
-    const sinceWallMs = Math.floor(clock.wallMs()) - RECENT_MS;
-    const rows = await store.readReplica([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
-    const ids = rows.map((row) => String(row['call_id']));
-    this.#skipped = new Set(ids.filter((id) => this.#skipped.has(id)));
-    const sampled = rows.filter((row) => {
-      const contactId = String(row['call_id']);
-      const contact = { contactId, channel: 'sms', department: String(row['department']) } as const;
-      return !this.#skipped.has(contactId) && findSampled(settings, contact) !== undefined;
-    });
+    const sinceWallMs = nowOf(clock) - RECENT_MS;
+    const rows = await store.readReplica<CallRow>([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
+    this.#skipped = new Set(rows.map(({ contactId }) => contactId).filter((id) => this.#skipped.has(id)));
+    const sampled = rows.filter(
+      (row) => !this.#skipped.has(row.contactId) && findSampled(settings, { ...row, channel: 'sms' }),
+    );
     if (sampled.length === 0) return;
     await this.#numberPlan.load();
     const offers = new Map<string, readonly Statement[]>();
@@ -81,11 +82,9 @@ export class CallSurveys {
     if (offers.size > 0) await store.write([...offers.values()].flat());
   }
 
-  #planKeypadSurvey(row: Row): readonly Statement[] {
+  #planKeypadSurvey({ wallMs, detail, ...row }: KeypadRow): readonly Statement[] {
     const contact = this.#contactOf(row, 'call');
-    const wallMs = Number(row['wall_ms']);
-    const detail = JSON.parse(String(row['detail'])) as Readonly<Record<string, string>>;
-    const { questionnaire = '', answers = '' } = detail;
+    const { questionnaire = '', answers = '' } = JSON.parse(detail) as Readonly<Record<string, string>>;
     const offer = this.#responses.planOffer(contact, questionnaire, wallMs);
     if (answers === '') return [offer];
     const given = [...new URLSearchParams(answers)].map(([id, value]) => ({
@@ -105,14 +104,7 @@ export class CallSurveys {
       : number.startsWith(`+${plan.countryCode}`);
   }
 
-  #contactOf(row: Row, channel: SurveyChannel): Contact {
-    return {
-      contactId: String(row['call_id']),
-      channel,
-      department: String(row['department']),
-      agent: textOrNull(row['agent']),
-      patientRef: textOrNull(row['patient_ref']),
-      phone: showNumber(this.#context.dataKey, 'calls.caller', String(row['caller'])),
-    };
+  #contactOf({ caller, ...row }: CallRow, channel: SurveyChannel): Contact {
+    return { ...row, channel, phone: showNumber(this.#context.dataKey, 'calls.caller', caller) };
   }
 }

@@ -8,6 +8,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
+import { draftSms } from '../sms/model/sms-draft.js';
 import { exchange, withoutTrailingSlash } from './outside-service.js';
 import type { SurveyLinks } from './survey-links.js';
 import type { ActiveSurveySettings } from './survey-settings.js';
@@ -66,12 +67,7 @@ export class LinkCourier {
     const messages = links.map(({ contactId, phone, token }) => {
       const link = `${withoutTrailingSlash(url)}/s/${token}`;
       const text = `感谢您的来电，请评价本次服务 ${link} 退订回TD`;
-      return {
-        key: `survey ${contactId}`,
-        number: phone,
-        ...(templateId !== undefined && { templateId }),
-        values: Object.entries({ link, token, text }).map(([name, value]) => ({ name, value })),
-      };
+      return { key: `survey ${contactId}`, ...draftSms(phone, { link, token, text }, templateId) };
     });
     // A message that waits for the gateway must not be sent during the night.
     await this.#sms.queue({ purpose: 'survey', validMs: (toHour * 60 - minutes) * MINUTE_MS, messages });

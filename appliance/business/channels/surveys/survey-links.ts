@@ -1,7 +1,9 @@
 /** Creates survey links, and accepts one answer for each. Links are found by the hash of their token. */
 import { randomBytes } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/surveys/answers.js';
 import type { SurveyPage } from '#cluster/surveys/form.js';
 import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
@@ -74,7 +76,7 @@ export class SurveyLinks {
 
   /** Reads from the leader, because an outside service deletes the answer to a link that is not found. */
   async findByHashes(tokenHashes: readonly string[]): Promise<readonly Link[]> {
-    const sql = `${LINKS} WHERE token_hash IN (SELECT value FROM json_each(?))`;
+    const sql = `${LINKS} WHERE token_hash IN ${LISTED}`;
     return this.#linksOf(await this.#context.store.read([sql, JSON.stringify(tokenHashes)]));
   }
 
@@ -96,18 +98,17 @@ export class SurveyLinks {
 
   async listUnsent(): Promise<readonly Link[]> {
     const sql = `${LINKS} WHERE ${IS_UNSENT} ORDER BY expires_wall_ms LIMIT ${String(BATCH)}`;
-    return this.#linksOf(await this.#context.store.readReplica([sql, this.#nowWallMs]));
+    return this.#linksOf(await this.#context.store.readReplica([sql, nowOf(this.#context.clock)]));
   }
 
   async countUnsent(): Promise<number> {
     const sql = `SELECT COUNT(*) AS count FROM survey_links WHERE ${IS_UNSENT}`;
-    const [row] = await this.#context.store.readReplica([sql, this.#nowWallMs]);
+    const [row] = await this.#context.store.readReplica([sql, nowOf(this.#context.clock)]);
     return Number(row?.['count']);
   }
 
   markSent(links: readonly Link[], isOutside: boolean): Promise<void> {
-    const sql =
-      "UPDATE survey_links SET state = 'sent', is_outside = ? WHERE contact_id IN (SELECT value FROM json_each(?))";
+    const sql = `UPDATE survey_links SET state = 'sent', is_outside = ? WHERE contact_id IN ${LISTED}`;
     const ids = JSON.stringify(links.map(({ contactId }) => contactId));
     return this.#context.store.write([[sql, Number(isOutside), ids]]);
   }
@@ -123,7 +124,7 @@ export class SurveyLinks {
     const { store } = this.#context;
     const isExpired = `expires_wall_ms + is_outside * ${String(FETCHED_LATE_MS)} < ?`;
     const expired = `SELECT contact_id FROM survey_links WHERE ${isExpired}`;
-    const nowWallMs = this.#nowWallMs;
+    const nowWallMs = nowOf(this.#context.clock);
     if ((await store.readReplica([`${expired} LIMIT 1`, nowWallMs])).length === 0) return;
     await store.write([
       [
@@ -132,10 +133,6 @@ export class SurveyLinks {
       ],
       [`DELETE FROM survey_links WHERE ${isExpired}`, nowWallMs],
     ]);
-  }
-
-  get #nowWallMs(): number {
-    return Math.floor(this.#context.clock.wallMs());
   }
 
   #linksOf(rows: readonly Row[]): readonly Link[] {

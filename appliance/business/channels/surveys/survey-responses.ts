@@ -3,10 +3,11 @@
  * effect once however many nodes send it.
  */
 import { createHash } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import { surveyTicketId, type SurveyChannel } from '#firmware-config/schema/survey-types.js';
@@ -35,13 +36,20 @@ interface Personal {
   readonly comment?: string;
 }
 
+interface LowScore extends Omit<Contact, 'agent' | 'phone'> {
+  readonly questionnaireId: string;
+  readonly score: number;
+  readonly answers: string;
+  readonly sealed: string | null;
+}
+
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 export const BATCH = 50;
 /** After this time only the scores remain. It is also the longest `repeatAfterDays`. */
 const PERSONAL_DATA_MS = 180 * DAY_MS;
 const FIELD = 'survey_responses.sealed';
-
-export const textOrNull = (value: Row[string]): string | null => (typeof value === 'string' ? value : null);
+const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score, answers, sealed,
+  questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
 
 export function openPersonal(dataKey: DataKeyPort, sealed: string | null): Personal {
   return sealed === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, sealed)) as Personal);
@@ -95,7 +103,7 @@ export class SurveyResponses {
       `SELECT 1 FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
         AND offered_wall_ms > ? AND contact_id <> ? LIMIT 1`,
       ...hashes,
-      Math.floor(clock.wallMs()) - settings.repeatAfterDays * DAY_MS,
+      nowOf(clock) - settings.repeatAfterDays * DAY_MS,
       contact.contactId,
     ]);
     return recent.length === 0 ? questionnaire : undefined;
@@ -146,16 +154,13 @@ export class SurveyResponses {
   /** Opens a ticket for each low score. */
   async openTickets(): Promise<void> {
     const { store, dataKey } = this.#context;
-    const rows = await store.readReplica([
-      `SELECT * FROM survey_responses WHERE ticket = 'due' LIMIT ?`,
-      BATCH,
-    ]);
+    const rows = await store.readReplica<LowScore>([LOW_SCORES, BATCH]);
     if (rows.length === 0) return;
     const findDueTimes = await loadSla(this.#context);
     await store.write(
       rows.flatMap((row): Statement[] => [
         planOpenTicket(dataKey, findDueTimes, this.#ticketOf(row)),
-        ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", String(row['contact_id'])],
+        ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
       ]),
     );
   }
@@ -165,29 +170,28 @@ export class SurveyResponses {
     const { store, clock } = this.#context;
     const old =
       'SELECT contact_id FROM survey_responses WHERE sealed IS NOT NULL AND offered_wall_ms < ? LIMIT 2000';
-    const beforeWallMs = Math.floor(clock.wallMs()) - PERSONAL_DATA_MS;
+    const beforeWallMs = nowOf(clock) - PERSONAL_DATA_MS;
     if ((await store.readReplica([old, beforeWallMs])).length === 0) return;
     const erase = 'UPDATE survey_responses SET sealed = NULL, phone_hash = NULL, patient_ref = NULL';
     await store.write([[`${erase} WHERE contact_id IN (${old})`, beforeWallMs]]);
   }
 
-  #ticketOf(row: Row): NewTicket {
+  #ticketOf({ contactId, ...row }: LowScore): NewTicket {
     const { dataKey, clock } = this.#context;
     const { questionnaires, ticketDepartmentId } = this.#settings();
-    const contactId = String(row['contact_id']);
-    const { phone, comment = '' } = openPersonal(dataKey, textOrNull(row['sealed']));
-    const questions = questionnaires.find(({ id }) => id === row['questionnaire_id'])?.questions ?? [];
+    const { phone, comment = '' } = openPersonal(dataKey, row.sealed);
+    const questions = questionnaires.find(({ id }) => id === row.questionnaireId)?.questions ?? [];
     return {
       ticketId: surveyTicketId(contactId),
       type: 'complaint',
-      priority: row['score'] === 1 ? 'high' : 'normal',
-      department: ticketDepartmentId ?? String(row['department']),
-      channel: row['channel'] === 'chat' ? 'chatSurvey' : 'callSurvey',
+      priority: row.score === 1 ? 'high' : 'normal',
+      department: ticketDepartmentId ?? row.department,
+      channel: row.channel === 'chat' ? 'chatSurvey' : 'callSurvey',
       contactId,
-      patientRef: textOrNull(row['patient_ref']) ?? undefined,
+      patientRef: row.patientRef ?? undefined,
       phone,
-      subject: `满意度低分 Low survey score: ${String(row['score'])}/5`,
-      description: [...describeAnswers(questions, String(row['answers'])), comment].join('\n').trim(),
+      subject: `满意度低分 Low survey score: ${String(row.score)}/5`,
+      description: [...describeAnswers(questions, row.answers), comment].join('\n').trim(),
       createdBy: '',
       createdWallMs: clock.wallMs(),
     };

@@ -2,6 +2,7 @@
  * Applies the risk rules to new records, opens cases and deletes old data (docs/developer/risk.md). Every serving node
  * does all of it. Each write is conditional, so it takes effect once.
  */
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
@@ -84,7 +85,7 @@ export class RiskFeature implements Feature {
   /** Takes expired entries off their list. Their rows stay for a time, so that a restore does not revive them. */
   async deleteExpired(): Promise<void> {
     const { store, clock } = this.#context;
-    const nowWallMs = Math.floor(clock.wallMs());
+    const nowWallMs = nowOf(clock);
     const expired = 'SELECT number_key FROM risk_numbers WHERE expires_wall_ms <= ? LIMIT ?';
     const remove = `UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL WHERE number_key IN (${expired})`;
     if ((await store.readReplica([expired, nowWallMs, 1])).length > 0)
@@ -94,7 +95,7 @@ export class RiskFeature implements Feature {
   async #detect(): Promise<number> {
     const { store, dataKey, clock } = this.#context;
     if (!dataKey.isLoaded) return AGAIN;
-    const nowWallMs = Math.floor(clock.wallMs());
+    const nowWallMs = nowOf(clock);
     const [marks = {}] = await store.readReplica([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
     const changed = Object.keys(marks).filter(
       (name) => name !== 'cases' && marks[name] !== this.#marks[name],

@@ -6,7 +6,7 @@ import {
   type HisContract,
   type InterfaceList,
 } from '#cluster/contracts/business.js';
-import type { Handlers } from '#cluster/base/contract.js';
+import { DONE, type Handlers } from '#cluster/base/contract.js';
 import type { ConsentRecord } from '#cluster/contracts/patient.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
@@ -43,7 +43,6 @@ interface Parts {
 }
 
 const RECONCILE_PAUSE_MS = 60_000;
-const DONE = { done: true } as const;
 
 export class HisFeature implements Feature {
   readonly selfService: SelfService;

@@ -1,6 +1,6 @@
 /** API contract for the web chat's settings. Patients use the public listener, never this API. */
 import Type from 'typebox';
-import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
+import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
 import { ChatSettingsSchema } from '#firmware-config/schema/chat.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
@@ -26,16 +26,7 @@ export const CHAT_API = {
     summary: 'Replace the web chat settings',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: Type.Object(
-      {
-        ...ChatSettingsSchema.properties,
-        version: Type.Integer({
-          minimum: 0,
-          description: 'Give the version of the settings that you have edited.',
-        }),
-      },
-      strict,
-    ),
+    body: editedSettings(ChatSettingsSchema),
     response: Done,
   },
   'GET /api/chat/status': {

@@ -3,29 +3,23 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { askEveryNode } from '../../patients/his/business-nodes.js';
 
 export function addChatRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
+  const { business, audit } = parts.context;
 
-  routes.add('GET /api/chat/settings', () => commands.ask('business', 'chatSettings'));
+  routes.add('GET /api/chat/settings', () => business('chatSettings'));
 
   routes.add('POST /api/chat/settings', async ({ body: { version, ...settings }, session: { account } }) => {
-    await commands.ask('business', 'putChatSettings', { settings, version, by: account.name });
-    identity.audit(
-      account.accountId,
-      'chatSettingsSaved',
-      settings.isEnabled ? 'enabled' : 'disabled',
-      'done',
-      {
-        chatOrigins: settings.allowedOrigins.join(' '),
-        chatRetentionDays: String(settings.retentionDays),
-      },
-    );
+    await business('putChatSettings', { settings, version, by: account.name });
+    audit(account.accountId, 'chatSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', 'done', {
+      chatOrigins: settings.allowedOrigins.join(' '),
+      chatRetentionDays: String(settings.retentionDays),
+    });
     return { done: true };
   });
 
   routes.add('GET /api/chat/status', async () => {
     const [nodes, counts] = await Promise.all([
       askEveryNode(parts, async (ask) => (await ask('status')).chat ?? null),
-      commands.ask('business', 'chatCounts'),
+      business('chatCounts'),
     ]);
     return { ...counts, nodes };
   });

@@ -1,5 +1,5 @@
 /** Routes of the agent's inbox and the supervisor's list, and the task that dispatches conversations. */
-import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { getOwnAgent } from '#appliance/business/base/model/directory-lookups.js';
 import {
   Dispatcher,
   InboxMonitor,
@@ -11,7 +11,6 @@ import {
   type InboxContext,
 } from '#appliance/business/channels/inbox/index.js';
 import type { InboxAgent } from '#appliance/business/channels/inbox/schemas.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -95,9 +94,7 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
   live.addAlarms(() => dispatcher.alarms);
 
   routes.add('GET /api/inbox', async ({ query, session: { account } }) => {
-    const agentId = findAgent(live.directory, account.name)?.id;
-    if (agentId === undefined)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account.name });
+    const agentId = getOwnAgent(live.directory, account.name).id;
     live.workspaces.notePoll(agentId);
     await monitor.ensureLoaded();
     follow();

@@ -1,6 +1,6 @@
 /** API contract for SMS. The business process does the work. */
 import Type from 'typebox';
-import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { SMS_PURPOSES, SMS_STATES } from '#firmware-config/schema/sms-states.js';
 import { SmsSettingsSchema } from '#firmware-config/schema/sms.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
@@ -59,16 +59,7 @@ export const SMS_API = {
     summary: "Replace the SMS settings; an omitted secret is kept unless the gateway's address changes",
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: Type.Object(
-      {
-        ...SmsSettingsSchema.properties,
-        version: Type.Integer({
-          minimum: 0,
-          description: 'Give the version of the settings that you have edited.',
-        }),
-      },
-      strict,
-    ),
+    body: editedSettings(SmsSettingsSchema),
     response: Done,
   },
   'GET /api/sms/status': {

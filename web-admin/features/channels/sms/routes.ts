@@ -1,5 +1,6 @@
 /** Routes for the SMS settings, messages and opt-outs. */
-import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
+import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
@@ -10,23 +11,15 @@ import { askEveryNode } from '../../patients/his/business-nodes.js';
 
 const DAY_MINUTES = 1440;
 
-const listOf = (values: Readonly<Record<string, string>>) =>
-  Object.entries(values).map(([name, value]) => ({ name, value }));
-
-function masked<Entry extends { readonly number: string }>(
-  entries: readonly Entry[],
-  roles: readonly string[],
-): readonly Entry[] {
-  return seesFullNumbers(roles)
-    ? entries
-    : entries.map((one) => ({ ...one, number: maskNumber(one.number) }));
+function masked<Entry extends { readonly number: string }>(entries: readonly Entry[], actor: Actor) {
+  return entries.map((one) => ({ ...one, number: numberFor(actor, one.number) }));
 }
 
 function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, clock } = parts;
+  const { business, audit, clock } = parts.context;
 
   routes.add('GET /api/sms/settings', async ({ session: { account } }) => {
-    const view = await commands.ask('business', 'smsSettings');
+    const view = await business('smsSettings');
     if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
     // A gateway's URL may contain a key.
     return {
@@ -40,25 +33,19 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { kind, host, url = '' } = settings.gateway;
     if (settings.isEnabled)
       await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
-    const { newDestination: subject } = await commands.ask('business', 'checkSmsSettings', {
+    const { newDestination: subject } = await business('checkSmsSettings', {
       settings,
       version,
     });
-    const save = () => commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
+    const save = () => business('putSmsSettings', { settings, version, by: account.name });
     await (subject === null
       ? save()
-      : withApproval(identity, account, { kind: 'smsDestination', subject }, save));
+      : withApproval(parts.identity, account, { kind: 'smsDestination', subject }, save));
     const portal = settings.reportPortal?.url;
-    identity.audit(
-      account.accountId,
-      'smsSettingsSaved',
-      settings.isEnabled ? 'enabled' : 'disabled',
-      'done',
-      {
-        destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
-        ...(portal !== undefined && { reportPortal: portal }),
-      },
-    );
+    audit(account.accountId, 'smsSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', 'done', {
+      destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
+      ...(portal !== undefined && { reportPortal: portal }),
+    });
     return { done: true };
   });
 
@@ -66,18 +53,17 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const sinceWallMs = Math.floor(clock.wallMs()) - DAY_MINUTES * MINUTE_MS;
     const [nodes, counts] = await Promise.all([
       askEveryNode(parts, async (ask) => (await ask('status')).sms ?? null),
-      commands.ask('business', 'smsCounts', { sinceWallMs }),
+      business('smsCounts', { sinceWallMs }),
     ]);
     return { nodes, counts };
   });
 
   routes.add('POST /api/sms/test', async ({ body, session: { account } }) => {
-    const result = await commands.ask('business', 'sendSmsNow', {
-      ...body,
-      values: listOf(body.values),
+    const result = await business('sendSmsNow', {
+      ...draftSms(body.number, body.values, body.templateId),
       purpose: 'test',
     });
-    identity.audit(
+    audit(
       account.accountId,
       'smsTested',
       maskNumber(body.number),
@@ -88,43 +74,43 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-function addMessageRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
+function addMessageRoutes(routes: RouteRegistry, { context: { business, audit } }: RouteParts): void {
   routes.add('POST /api/sms/messages', async ({ body, session: { account } }) => {
-    const { key, validMinutes = DAY_MINUTES, values, ...draft } = body;
+    const { key, validMinutes = DAY_MINUTES, number, values, templateId } = body;
     const {
       ids: [id = ''],
-    } = await commands.ask('business', 'queueSms', {
+    } = await business('queueSms', {
       purpose: 'notice',
       validMs: validMinutes * MINUTE_MS,
-      messages: [{ ...draft, key: `${account.accountId} ${key}`, values: listOf(values) }],
+      messages: [{ key: `${account.accountId} ${key}`, ...draftSms(number, values, templateId) }],
     });
-    identity.audit(account.accountId, 'smsQueued', id, 'done', { destination: maskNumber(draft.number) });
+    audit(account.accountId, 'smsQueued', id, 'done', { destination: maskNumber(number) });
     return { id };
   });
 
   routes.add('POST /api/sms/messages/search', async ({ body, session: { account } }) =>
-    masked((await commands.ask('business', 'smsMessages', body)).entries, account.roles),
+    masked((await business('smsMessages', body)).entries, account),
   );
 
   routes.add('GET /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    const content = await commands.ask('business', 'smsText', params);
-    identity.audit(account.accountId, 'smsRead', params.id, 'done', {});
+    const content = await business('smsText', params);
+    audit(account.accountId, 'smsRead', params.id, 'done', {});
     return content;
   });
 
   routes.add('DELETE /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    await commands.ask('business', 'cancelSms', { ids: [params.id] });
-    identity.audit(account.accountId, 'smsCancelled', params.id, 'done', {});
+    await business('cancelSms', { ids: [params.id] });
+    audit(account.accountId, 'smsCancelled', params.id, 'done', {});
     return { done: true };
   });
 
   routes.add('POST /api/sms/opt-outs/search', async ({ body, session: { account } }) =>
-    masked((await commands.ask('business', 'smsOptOuts', body)).entries, account.roles),
+    masked((await business('smsOptOuts', body)).entries, account),
   );
 
   routes.add('POST /api/sms/opt-outs', async ({ body, session: { account } }) => {
-    await commands.ask('business', 'setSmsOptOut', { ...body, by: account.name });
-    identity.audit(
+    await business('setSmsOptOut', { ...body, by: account.name });
+    audit(
       account.accountId,
       body.isOptedOut ? 'smsOptedOut' : 'smsOptedIn',
       maskNumber(body.number),
@@ -134,7 +120,7 @@ function addMessageRoutes(routes: RouteRegistry, { commands, identity }: RoutePa
     return { done: true };
   });
 
-  routes.add('GET /api/sms/callback', ({ query }) => commands.ask('business', 'smsCallback', query));
+  routes.add('GET /api/sms/callback', ({ query }) => business('smsCallback', query));
 }
 
 export function addSmsRoutes(routes: RouteRegistry, parts: RouteParts): void {

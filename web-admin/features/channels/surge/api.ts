@@ -1,6 +1,6 @@
 /** API contract for surge handling. The business process does the work. */
 import Type from 'typebox';
-import { nullable, strict } from '#appliance/business/base/schemas.js';
+import { editedSettings, nullable, strict } from '#appliance/business/base/schemas.js';
 import type { SurgeStatus } from '#cluster/contracts/surge.js';
 import { count } from '#firmware-config/schema/fields.js';
 import { SurgePlanSchema } from '#firmware-config/schema/surge.js';
@@ -55,16 +55,7 @@ export const SURGE_API = {
     summary: 'Replace the surge plan',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: Type.Object(
-      {
-        ...SurgePlanSchema.properties,
-        version: Type.Integer({
-          minimum: 0,
-          description: 'Give the version of the settings that you have edited.',
-        }),
-      },
-      strict,
-    ),
+    body: editedSettings(SurgePlanSchema),
     response: Done,
   },
   'POST /api/surge/start': {

@@ -1,6 +1,6 @@
 /** API contract for satisfaction surveys. The business process keeps the settings. */
 import Type from 'typebox';
-import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
+import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
 import { SurveyFilter, SurveyResponse, SurveyResults } from '#appliance/business/channels/surveys/schemas.js';
 import { SurveySettingsSchema } from '#firmware-config/schema/surveys.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
@@ -23,16 +23,7 @@ export const SURVEYS_API = {
     summary: 'Replace the survey settings; an omitted access key is kept unless the address changes',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: Type.Object(
-      {
-        ...SurveySettingsSchema.properties,
-        version: Type.Integer({
-          minimum: 0,
-          description: 'Give the version of the settings that you have edited.',
-        }),
-      },
-      strict,
-    ),
+    body: editedSettings(SurveySettingsSchema),
     response: SettingsView,
   },
   'GET /api/surveys/status': {

@@ -5,29 +5,29 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { ensureDemoSurveys } from './demo-surveys.js';
 
 export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
+  const { business, audit } = parts.context;
 
-  routes.add('GET /api/surveys/settings', () => commands.ask('business', 'surveySettings'));
+  routes.add('GET /api/surveys/settings', () => business('surveySettings'));
 
   routes.add(
     'POST /api/surveys/settings',
     async ({ body: { version, ...settings }, session: { account } }) => {
       const { isOutside, url = '' } = settings.links;
       if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
-      const view = await commands.ask('business', 'putSurveySettings', {
+      const view = await business('putSurveySettings', {
         settings,
         version,
         by: account.name,
       });
       const details = isOutside ? { destination: url } : {};
-      identity.audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
+      audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
       return view;
     },
   );
 
-  routes.add('GET /api/surveys/status', () => commands.ask('business', 'surveyLinkStatus'));
+  routes.add('GET /api/surveys/status', () => business('surveyLinkStatus'));
 
-  routes.add('POST /api/surveys/test', () => commands.ask('business', 'testSurveyService'));
+  routes.add('POST /api/surveys/test', () => business('testSurveyService'));
 
   routes.add('GET /api/surveys/results', async ({ query, session: { account } }) => {
     await ensureDemoSurveys(parts);
@@ -37,7 +37,7 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
     await ensureDemoSurveys(parts);
     const responses = await listResponses(parts.context, account, query);
-    identity.audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
+    audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
     return responses;
   });
 }

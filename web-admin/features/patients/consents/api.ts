@@ -1,6 +1,7 @@
 /** API contract for consent forms. The business process keeps the forms and the settings. */
 import Type, { type Static } from 'typebox';
 import {
+  editedSettings,
   frozen,
   nullable,
   opaqueObject,
@@ -126,16 +127,7 @@ export const CONSENTS_API = {
     summary: 'Replace the signing settings; an omitted secret is kept unless its destination changes',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: Type.Object(
-      {
-        ...ConsentSettingsSchema.properties,
-        version: Type.Integer({
-          minimum: 0,
-          description: 'Give the version of the settings that you have edited.',
-        }),
-      },
-      strict,
-    ),
+    body: editedSettings(ConsentSettingsSchema),
     response: frozen(SettingsView),
   },
   'POST /api/consents/test': {
