@@ -188,7 +188,7 @@ spec('the clients of the outbound connector', { deadlineMs: 30_000 }, (it) => {
   it('are all tested here', () => {
     assert.equal(
       filesWith(/\b(sendHttp|streamHttp|sendMail|sendToHis|connector\s*\.connect)\b/),
-      Object.keys(CLIENTS),
+      Object.keys(CLIENTS).toSorted(),
     );
   });
 
