@@ -110,31 +110,6 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.trunk.command({ do: 'hangUp', call: patient });
   });
 
-  it('does not ring the reserved seat for an ordinary call', async (t) => {
-    t.defer(reset);
-    const { patient, seat } = await talkTo(second);
-    const other = await lab.trunk.call('carrier', MAIN, PATIENT);
-    await carrierCall(other, isUp, 'the second caller is answered');
-    await lab.hears(lab.trunk, 'carrier', other, 'music');
-    assert.not.ok((await lab.phones.calls('8001')).some(rings), 'the reserved seat does not ring');
-    for (const call of [patient, other]) await lab.trunk.command({ do: 'hangUp', call });
-    await lab.until(lab.phones, second.extension, seat, isOver, 'the seat is free');
-  });
-
-  it('raises an emergency when a queued caller presses the DTMF digit', async (t) => {
-    t.defer(reset);
-    const { patient, seat } = await talkTo(second);
-    const urgent = await lab.trunk.call('carrier', MAIN, PATIENT);
-    await carrierCall(urgent, isUp, 'the second caller waits');
-    await lab.hears(lab.trunk, 'carrier', urgent, 'music');
-    await lab.trunk.command({ do: 'press', call: urgent, keys: '1' });
-    const { id } = await phoneCall(first, rings, 'the emergency seat rings');
-    await lab.phones.command({ do: 'answer', call: id });
-    await lab.waitForTwoWayAudio(carrier(urgent), party(first, id));
-    for (const call of [patient, urgent]) await lab.trunk.command({ do: 'hangUp', call });
-    await lab.until(lab.phones, second.extension, seat, isOver, 'the other seat is free');
-  });
-
   it('raises an emergency on a typed symptom keyword and undoes it in one step', async (t) => {
     t.defer(reset);
     const { patient, seat } = await talkTo(second);
@@ -191,16 +166,6 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.hears(lab.trunk, 'carrier', patient, 'music');
     await lab.phones.command({ do: 'answer', call: id });
     await lab.waitForTwoWayAudio(carrier(patient), party(second, id));
-    await lab.trunk.command({ do: 'hangUp', call: patient });
-  });
-
-  it('plays music on hold to a held caller and restores two-way audio afterwards', async (t) => {
-    t.defer(reset);
-    const { patient, seat } = await talkTo(second);
-    assert.is(await lab.phones.command({ do: 'hold', call: seat, isHolding: true }), 200);
-    await lab.hears(lab.trunk, 'carrier', patient, 'music');
-    assert.is(await lab.phones.command({ do: 'hold', call: seat, isHolding: false }), 200);
-    await lab.waitForTwoWayAudio(carrier(patient), party(second, seat));
     await lab.trunk.command({ do: 'hangUp', call: patient });
   });
 

@@ -139,10 +139,6 @@ export class RecordingClient {
     await this.approve(await this.#sign('complianceOfficer', request));
   }
 
-  async playVoicemail(role: DemoRole, callId: string): Promise<ReturnType<typeof channelsOf>> {
-    return channelsOf((await this.#send(role, `voicemails/${callId}/audio`, ['-X', 'POST'])).body);
-  }
-
   /** Opens a recording that has been granted. */
   openPlayback(callId: string): Promise<PlaybackView> {
     return this.call('complianceOfficer', `recordings/${callId}/playbacks`, { action: 'play' });
