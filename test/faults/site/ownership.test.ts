@@ -1,5 +1,5 @@
 /**
- * Fails the components of address ownership one by one, with real daemons. Each address must always be answered by
+ * Stalls and fails the components of address ownership one by one, with real daemons. Each address must always be answered by
  * exactly one node (continuity rules 1, 2, 4, 9).
  */
 import type { Box } from '#ops/lab/box.js';
@@ -17,6 +17,8 @@ import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box, warnings } = makeTestBox();
+const FREEZES_MS = [50, 150, 400, 2000];
+const AFTER_THAW_MS = 200;
 
 /** Returns, for each address, its state on a, its state on b and its generation. */
 async function ownershipOf(target: Box): Promise<Record<string, string>> {
@@ -54,10 +56,50 @@ async function waitForFailback(): Promise<void> {
   await waitUntilSettled();
 }
 
+/** Returns the generation and holder of each address as seen by both partners. */
+async function ownersOf(): Promise<string[]> {
+  const known = await Promise.all(['a', 'b'].map((id) => box.ownership(id)));
+  return known
+    .flat()
+    .map(({ homeNodeId, generation, holder }) => `${homeNodeId} ${String(generation)} ${holder}`)
+    .toSorted();
+}
+
+async function assertOneOwnerEach(what: string): Promise<void> {
+  await clock.sleep(AFTER_THAW_MS);
+  const holders = await findHolders(box);
+  for (const [index, address] of Object.values(SERVICE_ADDRESSES).entries()) {
+    assert.is(holders[index]?.length, 1, `${what}: ${address} is held by "${holders[index] ?? ''}"`);
+  }
+  await assertOneAnswererEach(what);
+}
+
+const STALLS: readonly (readonly [string, (target: Box, forMs: number) => Promise<void>])[] = [
+  ['keepalived alone', (target, forMs) => target.freezeService('a', 'keepalived', forMs)],
+  ['the whole node', (target, forMs) => target.freeze('a', forMs)],
+];
+
 spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
+  });
+
+  for (const [what, freeze] of STALLS) {
+    for (const forMs of FREEZES_MS) {
+      it(`has one owner per address 200 ms after stalling ${what} for ${String(forMs)} ms`, async () => {
+        await box.failBackAll();
+        const before = await ownersOf();
+        await freeze(box, forMs);
+        await assertOneOwnerEach(`${what} for ${String(forMs)} ms`);
+        // A stall shorter than two missed VRRP advertisements must change nothing.
+        if (forMs === 50) assert.equal(await ownersOf(), before);
+      });
+    }
+  }
+
+  it('crashes no service during the stalls', () => {
+    assert.equal(warnings, []);
   });
 
   it('moves no address and reports the lost heartbeat path when only VRRP advertisements are lost', async () => {

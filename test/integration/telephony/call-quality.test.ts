@@ -1,4 +1,7 @@
-/** Tests the call quality recorded in the CDR. Phones and carrier send RTCP reports, which rtpengine evaluates. */
+/**
+ * Tests the audio after a greeting for every combination of RTP and SRTP, and the call quality recorded in the CDR. Phones and
+ * carrier send RTCP reports, which rtpengine evaluates.
+ */
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox } from '#test/support/box/test-box.js';
@@ -16,11 +19,13 @@ const REPORTS: Partial<OpenUaCommand> = { rtcpIntervalMs: 1100 };
  */
 const PACKETS = 300;
 
-spec('call quality in the CDR', { deadlineMs: 60_000 }, (it, before) => {
+spec('call quality', { deadlineMs: 60_000 }, (it, before) => {
   let lab: CallLab;
   let seat: Phone;
   /** This phone encrypts RTCP as well as RTP. */
   let secure: Phone;
+  let plain: Phone;
+  let asking: Phone;
 
   before(async (t) => {
     lab = await CallLab.start(t, box);
@@ -28,8 +33,8 @@ spec('call quality in the CDR', { deadlineMs: 60_000 }, (it, before) => {
     await lab.openCarrier({ ...REPORTS, agent: 'bad line', port: 5070, loseEvery: 10 });
     seat = await lab.plugIn('8005', REPORTS);
     secure = await lab.plugIn('8012', { ...REPORTS, isSecure: true });
-    await lab.logIn(seat, '1005');
-    await lab.logIn(secure, '1012');
+    plain = await lab.plugIn('8011');
+    asking = await lab.plugIn('8006', { isSecure: true });
   });
 
   /** Makes a call and returns the mean opinion score (1 to 5) from its CDR. */
@@ -59,7 +64,32 @@ spec('call quality in the CDR', { deadlineMs: 60_000 }, (it, before) => {
     });
   }
 
+  for (const [who, kind] of [
+    ['a patient', 'secure'],
+    ['a patient', 'plain'],
+    ['an SRTP colleague', 'secure'],
+    ['an SRTP colleague', 'plain'],
+  ] as const)
+    it(`has two-way audio between ${who} and a ${kind} seat that answers after the greeting`, async (t) => {
+      const phone = kind === 'secure' ? secure : plain;
+      t.defer(() => lab.dialCode(phone, '*12'));
+      t.defer(() => lab.reset([phone]));
+      await lab.logIn(phone, `1${phone.extension.slice(1)}`);
+      const [farm, agent, hz] =
+        who === 'a patient'
+          ? ([lab.trunk, 'carrier', CARRIER_HZ] as const)
+          : ([lab.phones, asking.extension, asking.hz] as const);
+      const id = await farm.call(agent, COMPLAINTS, who === 'a patient' ? '13800137400' : undefined);
+      const { id: there } = await lab.until(lab.phones, phone.extension, undefined, rings, 'the seat rings');
+      await lab.hears(farm, agent, id, 'music');
+      await lab.phones.command({ do: 'answer', call: there });
+      await lab.waitForTwoWayAudio([farm, agent, id, hz], [lab.phones, phone.extension, there, phone.hz]);
+      await farm.command({ do: 'hangUp', call: id });
+      await lab.until(lab.phones, phone.extension, there, isOver, 'the call ends at the seat');
+    });
+
   it('records a MOS above 4 for a clean line and below 4 with 10 % packet loss', async () => {
+    await lab.logIn(seat, '1005');
     const good = await rate('carrier', MAIN, seat, '13800138001');
     assert.ok(good > 4 && good <= 5, `good: ${String(good)}`);
     await lab.dialCode(seat, '*13');
@@ -68,6 +98,7 @@ spec('call quality in the CDR', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('records a MOS for a phone that uses SRTP', async () => {
+    await lab.logIn(secure, '1012');
     const mos = await rate('carrier', COMPLAINTS, secure, '13800138003');
     assert.ok(mos > 4, String(mos));
   });

@@ -1,5 +1,6 @@
-/** Tests changes to the routing rules on a running site. */
+/** Tests changes to the routing rules and the call-handling settings on a running site. */
 import type { DryRunStatus } from '#appliance/call-control/config/routing-dry-run.js';
+import type { Settings } from '#firmware-config/schema/settings.js';
 import { CallLab, isOver, type Phone } from '#test/support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -8,6 +9,14 @@ import { notYet, waitFor } from '#test/support/wait.js';
 const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';
 const PATIENT = '13800138000';
+const HURRIED_CALLER = '13800138001';
+const BREAK = { code: '77', names: { zh: '培训', en: 'Training' } };
+const HURRIED = { departmentId: 'reception', strategy: 'longestIdle', ringMs: 3000, maxWaitMs: 10_000 };
+
+interface SettingsStatus {
+  readonly version: number;
+  readonly config: Settings;
+}
 
 interface Status {
   readonly version: number;
@@ -24,7 +33,7 @@ interface Entry {
   readonly arrivedWallMs: number;
 }
 
-spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
+spec('routing rules and settings', { deadlineMs: 90_000 }, (it, before) => {
   let lab: CallLab;
   let seat: Phone;
 
@@ -65,6 +74,23 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
     await lab.waitUntilIdle(node);
     return calls[0]?.queuePosition?.departmentId;
   }
+
+  const isServedBy = async (version: number): Promise<void> => {
+    for (const node of SITE_NODES)
+      await waitFor(`${node} uses version ${String(version)}`, async () => {
+        const status = await lab.request<SettingsStatus>(node, 'settings');
+        return status.version === version || notYet(status.version);
+      });
+  };
+
+  /** Sends the not-ready command to both nodes and returns the outcome from the one that dispatches the seat. */
+  const takeBreak = async (): Promise<string> => {
+    const request = { seat: `seat-${seat.extension}`, command: 'notReady', numbers: [BREAK.code] };
+    const heard = await Promise.all(
+      SITE_NODES.map((node) => lab.request<{ outcome: string }>(node, 'commandSeat', request)),
+    );
+    return heard.find(({ outcome }) => outcome !== 'notNow')?.outcome ?? 'notNow';
+  };
 
   it('start as version 1 with the initial configuration', async () => {
     await isRoutedBy(1);
@@ -155,6 +181,31 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
       return row?.[0] === 'closed' || notYet(row);
     });
     await lab.request('a', 'rollBackRouting', { by: 'li' });
+  });
+
+  it('apply new settings and their rollback on both nodes without a restart', async () => {
+    await lab.dialCode(seat, '*13');
+    await isServedBy(1);
+    const { config } = await lab.request<SettingsStatus>('a', 'settings');
+    assert.is(await takeBreak(), 'unknownCode');
+    const queues = [...config.queues.filter(({ departmentId }) => departmentId !== 'reception'), HURRIED];
+    const wanted = { ...config, queues, notReadyReasons: [...config.notReadyReasons, BREAK] };
+    const { version } = await lab.request<SettingsStatus>('b', 'proposeSettings', {
+      config: wanted,
+      by: 'li',
+    });
+    await lab.request('b', 'activateSettings', { version, by: 'li' });
+    await isServedBy(version);
+    assert.is(await takeBreak(), 'notReadyOk');
+    const id = await lab.trunk.call('carrier', MAIN, HURRIED_CALLER);
+    await lab.until(lab.trunk, 'carrier', id, isOver, 'the call ends after the maximum wait', 30_000);
+    await waitFor('the CDR has the end reason', async () => {
+      const [row] = await lab.query(`SELECT end_reason FROM calls WHERE caller LIKE '%${HURRIED_CALLER}'`);
+      return row?.[0] === 'maxWait' || notYet(row);
+    });
+    await lab.request('a', 'rollBackSettings', { by: 'wang' });
+    await isServedBy(1);
+    assert.is(await takeBreak(), 'unknownCode');
   });
 
   it('are restored from the last accepted version when call control starts without a store', async () => {

@@ -1,18 +1,23 @@
-/** Tests the life cycle of a lab site: start-up, a node failure and recovery, and a clean shutdown. */
+/** Tests the life cycle of a lab site: start-up, simulated traffic, a node failure and recovery, and a clean shutdown. */
+import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
 import {
-  sendSipRequest,
-  runRedisCommand,
+  clock,
+  DR_ADDRESSES,
   findHolders,
+  isEverythingInSync,
   isStoreReady,
   makeTestBox,
   NODE_ADDRESSES,
+  runRedisCommand,
+  sendSipRequest,
   SERVICE_ADDRESSES,
+  SITE_NODES,
 } from '#test/support/box/test-box.js';
 import { BoxTraces } from '#test/support/box/box-traces.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
-const { box, warnings } = makeTestBox();
+const { box, warnings } = makeTestBox({ isAllDay: true });
 const { boxId } = box.plan;
 const traces = new BoxTraces(boxId);
 /** Traces of node a only, whose namespace contains its ID. */
@@ -90,6 +95,32 @@ spec('lab site', { deadlineMs: 90_000 }, (it, before) => {
       const value = await runRedisCommand(box, 'b', 6380, 'get', 'fact');
       return value.trim() === 'told' || notYet(value);
     });
+  });
+
+  it('connects the simulated callers of npm start to agents without any failed call', async (t) => {
+    await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
+    const traffic = new HospitalTraffic({
+      box,
+      clock,
+      rng: t.rng,
+      addresses: SERVICE_ADDRESSES,
+      drAddresses: DR_ADDRESSES,
+      hasGuests: false,
+      report: () => undefined,
+      settings: { callsPerMinute: 60, talkMsMean: 2000, nodes: SITE_NODES },
+    });
+    t.defer(() => traffic.stop());
+    await traffic.start();
+    const { failed } = await waitFor(
+      'calls have been answered and have ended',
+      () => {
+        const report = traffic.report();
+        const isEnough = report.waitsMs.length >= 3 && report.ended >= 3;
+        return isEnough ? report : notYet(report);
+      },
+      { deadlineMs: 60_000, intervalMs: 500 },
+    );
+    assert.is(failed, 0);
   });
 
   it('restarts a crashed service in place and reports it in one line', async () => {
