@@ -1,7 +1,7 @@
 /** The audit page on a whole site: co-signatures between the panels, tampering with the store, and the loss of a node. */
 import { join } from 'node:path';
 import { verifyExport } from '#cluster/audit/verify-export.js';
-import { isEverythingInSync, makeTestBox } from '#test/support/box/test-box.js';
+import { isEverythingInSync, makeTestBox, requestStore } from '#test/support/box/test-box.js';
 import { PanelBrowser } from '#test/support/browser/panel-browser.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -9,9 +9,10 @@ import { notYet, waitFor } from '#test/support/wait.js';
 const { box } = makeTestBox({ hasDemoLogin: true });
 const ENGLISH = { language: 'en', theme: 'light', width: 1440, height: 900 };
 
-function execute(sql: string): Promise<string> {
-  const request = ['-H', 'Content-Type: application/json', '-d', JSON.stringify([sql])];
-  return box.runIn('a', ['curl', '-sS', ...request, 'http://10.77.0.1:4001/db/execute']);
+/** Changes one row with the store login of call control, as an intruder in that process could. */
+async function execute(sql: string): Promise<void> {
+  const response = await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body: [sql] });
+  assert.match(response, '"rows_affected":1');
 }
 
 spec('the audit page', { deadlineMs: 90_000 }, (it, before) => {
