@@ -50,6 +50,8 @@ const EXPECTED: readonly RegExp[] = [
   /^raft-guard\.log: refused a Raft connection: .*:http request:/,
   // Call control loses and regains the link to its partner.
   /^calls\.log: .*"msg":"(node link is down|seat dispatch moved to the holder of the service address)"/,
+  // This site has no carrier, so the first probe of each trunk times out after 32 s.
+  /^calls\.log: .*"lastStatus":408,"isUp":false,.*"msg":"trunk"/,
   // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
   /"LIVE_STATE_UNAVAILABLE".* within 500 ms/,
   /"message":"Connection timeout".*"msg":"redis is unavailable; further failures are not logged"/,
