@@ -32,6 +32,7 @@ export class Operations {
   readonly #options: OperationsOptions;
   readonly #plans: Record<string, Plan> = {};
   readonly #commands: RpcMethods = {};
+  readonly #listeners: (() => void)[] = [];
   readonly #log: StoredOperationLog;
   readonly #runner: Runner;
   readonly #auditor: JobRunner;
@@ -52,6 +53,7 @@ export class Operations {
       onFinished: ({ operationId, kind, state }) => {
         log.info({ operationId, kind, state }, 'operation finished');
         void this.#auditor.run();
+        for (const listener of this.#listeners) listener();
       },
       operations: this.#log,
       clock,
@@ -61,6 +63,11 @@ export class Operations {
 
   register(kind: string, plan: Plan): void {
     this.#plans[kind] = plan;
+  }
+
+  /** Calls `listener` whenever this node finishes an operation. Unlike the change feed, this works without a quorum. */
+  onFinished(listener: () => void): void {
+    this.#listeners.push(listener);
   }
 
   /** Serves a contract on the panel's local socket, for `wardline` commands (ops/cli/panel.ts). */

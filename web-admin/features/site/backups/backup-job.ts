@@ -45,6 +45,9 @@ export class BackupJob implements Job {
     this.#copies = copies;
     const sinceWallMs = parts.clock.wallMs();
     this.#state = { schedule: DEFAULT_SCHEDULE, sinceWallMs, isStored: true, key: undefined, runs: [] };
+    parts.operations.onFinished(() => {
+      this.#updateAlarms();
+    });
   }
 
   alarms(): readonly FeatureAlarm[] {
@@ -80,15 +83,9 @@ export class BackupJob implements Job {
   readonly run = async (): Promise<number> => {
     const { operations, isTaskRunner } = this.#parts;
     await this.find();
-    const { key, isStored } = this.#state;
-    const { isDue, missedWallMs, failedWallMs, changesWallMs } = this.#decide();
-    const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
-      sinceWallMs === undefined ? [] : [{ code, severity: 'warning', sinceWallMs }];
-    this.#alarms = [
-      ...alarm('backupFailed', failedWallMs),
-      ...alarm('backupOverdue', missedWallMs),
-      ...alarm('recoveryKitMissing', key?.kitWallMs === null ? key.createdWallMs : undefined),
-    ];
+    const { isStored } = this.#state;
+    const { isDue, missedWallMs, changesWallMs } = this.#decide();
+    this.#updateAlarms();
     const isOwed = isDue || missedWallMs !== undefined;
     if (isOwed && isTaskRunner()) {
       // Another node may have made the backup a moment ago.
@@ -106,6 +103,18 @@ export class BackupJob implements Job {
     if (!isStored && isTaskRunner()) await this.#write('IGNORE', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
     return isOwed ? AGAIN : changesWallMs;
   };
+
+  #updateAlarms(): void {
+    const { key } = this.#state;
+    const { missedWallMs, failedWallMs } = this.#decide();
+    const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
+      sinceWallMs === undefined ? [] : [{ code, severity: 'warning', sinceWallMs }];
+    this.#alarms = [
+      ...alarm('backupFailed', failedWallMs),
+      ...alarm('backupOverdue', missedWallMs),
+      ...alarm('recoveryKitMissing', key?.kitWallMs === null ? key.createdWallMs : undefined),
+    ];
+  }
 
   /** An unfinished operation does not count, because its node may have failed. */
   #decide(): DrillStanding {

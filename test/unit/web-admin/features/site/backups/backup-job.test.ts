@@ -15,13 +15,16 @@ function openScheduler() {
     if (!site.isStoreUp) throw clusterErrors.STORE_NO_LEADER({ host: 'a', port: 1 });
     return [{ value: JSON.stringify({ schedule: SCHEDULE, sinceWallMs: MIDNIGHT }) }];
   };
+  const listeners: (() => void)[] = [];
+  const onFinished = (listener: () => void) => listeners.push(listener);
   const start = async (): Promise<void> => {
     const [state, wallMs] = [site.outcome as Operation['state'], clock.wallMs()];
     site.own.unshift({ kind: 'backup', state, startedWallMs: wallMs, endedWallMs: wallMs });
+    for (const listener of listeners) listener();
   };
   const parts = {
-    store: { query },
-    operations: { own: site.own, list: async () => [], start },
+    store: { readReplica: query },
+    operations: { own: site.own, list: async () => [], start, onFinished },
     settings: { zone: 'UTC', node: 'a' },
     isTaskRunner: () => site.isRunner,
     clock,
@@ -36,13 +39,24 @@ function openScheduler() {
     await job.run();
     return [site.own.length, ...job.alarms().map(({ code }) => code)];
   };
-  return { site, after };
+  return { site, after, start, job };
 }
 
 spec('the backup schedule', (it) => {
   it('starts one backup a day', async () => {
     const { after } = openScheduler();
     assert.equal([await after(1), await after(0.6), await after(12), await after(12)], [[0], [1], [1], [2]]);
+  });
+
+  it('raises the alarm for a failed manual backup without waiting for its next run', async () => {
+    const { site, after, start, job } = openScheduler();
+    await after(1);
+    site.outcome = 'failed';
+    await start();
+    assert.equal(
+      job.alarms().map(({ code }) => code),
+      ['backupFailed'],
+    );
   });
 
   it('attempts the backup while the store is down, and raises an alarm until one passes', async () => {
