@@ -451,8 +451,14 @@ module.exports = {
     roomRule(
       'ops-imports',
       'ops controls a node through its admin socket, so that operations also work at the DR site.',
-      { path: '^ops/' },
+      { path: '^ops/', pathNot: '^ops/lab/demo/' },
       ['^(ops|cluster|firmware-config)/'],
+    ),
+    roomRule(
+      'demo-imports',
+      "The lab adds the demo's data through the business services.",
+      { path: '^ops/lab/demo/' },
+      ['^(ops|cluster|firmware-config)/', SERVICES],
     ),
     {
       name: 'setup-stands-alone',

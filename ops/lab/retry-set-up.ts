@@ -3,8 +3,8 @@ import { retry } from '#cluster/base/retry.js';
 import { systemRng } from '#cluster/base/rng.js';
 
 /** Repeats an idempotent step of the demo's set-up, because the store may time out while all processes are starting. */
-export function retrySetUp<T>(clock: Clock, step: () => Promise<T>): Promise<T> {
-  const limits = { deadlineMs: 60_000, attemptsMax: 8, delayMs: 1000, delayMsMax: 4000 };
+export function retrySetUp<T>(clock: Clock, step: () => Promise<T>, deadlineMs = 60_000): Promise<T> {
+  const limits = { deadlineMs, attemptsMax: 15, delayMs: 1000, delayMsMax: 4000 };
   return retry(step, {
     ...limits,
     what: 'setting up the demo',

@@ -12,7 +12,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
-import { DemoDay } from '#web-admin/features/workforce/reports/model/demo-day.js';
+import { DemoDay } from '#ops/lab/demo/demo-day.js';
 import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
 import { columnOf, SEGMENT_FIELDS } from '#appliance/business/workforce/reports/model/segment.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';

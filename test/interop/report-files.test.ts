@@ -12,6 +12,7 @@ import { parse } from 'csv-parse/sync';
 import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { PYTHON_PACKAGES } from '#test/support/interop/tools.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import {
   addMailServer,
@@ -79,7 +80,8 @@ spec('report files in other programs', { deadlineMs: 180_000 }, (it, before) => 
   before(async (t) => {
     await mkdir(FOLDER, { recursive: true });
     const store = await startStore(t);
-    panel = await openReportPanel(t, store, { hasDemoLogin: true });
+    panel = await openReportPanel(t, store);
+    await seedPanel(panel, 'surveys', 'history');
     user = await panel.user(['dutyManager']);
     const callers = ['=1+1', '<&"\u0001𠮷', '01065129000'];
     const call = { at: '2027-01-15T00:30:05+08:00', waitSeconds: 4.5, agent: '1001', talkSeconds: 61 };

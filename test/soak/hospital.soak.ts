@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { seedDemo, startDemoAgents } from '#ops/lab/demo/lab-demo.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';
@@ -82,11 +83,15 @@ async function runDay(day: Day, upgrade: LabUpgrade, cleanUps: (() => Promise<vo
   const his = new LabHis(box, clock);
   const chat = new LabChat(box, clock);
   const calls = new Calls(day);
+  const stopAgents = new AbortController();
   cleanUps.push(
+    async () => stopAgents.abort(),
     () => calls.close(),
     () => chat.stop(),
     () => his.stop(),
   );
+  await seedDemo(box, ['articles']);
+  startDemoAgents(box, clock, stopAgents.signal);
   const campaigns = await Campaigns.prepare(day, his, calls, DAY_SECONDS_MAX[day.length]);
   const traffic = [
     calls,

@@ -1,4 +1,4 @@
-/** Sets up electronic signatures with the demo CA. The panel adds the templates on first use. */
+/** Sets up electronic signatures with the demo CA. ops/lab/demo adds the templates. */
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import type { Box } from '../box.js';
 

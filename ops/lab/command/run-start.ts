@@ -15,6 +15,7 @@ import { opsErrors } from '../../errors.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
+import { seedDemo, startDemoAgents } from '../demo/lab-demo.js';
 import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { demoPatient } from '../his/demo-patients.js';
@@ -107,6 +108,7 @@ class BoxStart {
   readonly #panel: PanelForwarder;
   readonly #his: LabHis;
   readonly #chat: LabChat;
+  readonly #stopDemo = new AbortController();
   #sampleUrl: string | undefined;
   #panelUrls: readonly string[] = [];
   #firstCode: string | undefined;
@@ -180,6 +182,7 @@ class BoxStart {
     this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
     if (this.#traffic !== undefined) void this.#keepShowing(this.#traffic);
+    if (decideDemoLogin(args)) void this.#startDemo();
   }
 
   /** Aborts a start in progress by powering the machines off repeatedly until `bringUp` settles. */
@@ -199,6 +202,7 @@ class BoxStart {
     if (!this.#box.exists) return;
     const startMs = clock.monotonicMs();
     this.#options.showLive([]);
+    this.#stopDemo.abort();
     this.#texts?.stop();
     await this.#traffic?.stop();
     await this.#commands?.close();
@@ -295,6 +299,21 @@ class BoxStart {
       return `sample hospital page: ${this.#sampleUrl}`;
     } catch (error) {
       return `sample hospital page: not started: ${describeErrorChain(error)}`;
+    }
+  }
+
+  /** Never rejects: calls do not depend on the demo data. */
+  async #startDemo(): Promise<void> {
+    const { signal } = this.#stopDemo;
+    startDemoAgents(this.#box, this.#options.clock, signal);
+    this.#printEvent('demo data: adding samples and 90 days of history in the background');
+    try {
+      await seedDemo(this.#box, 'all', signal);
+      this.#printEvent('demo data: complete');
+    } catch (error) {
+      this.#printEvent(
+        `demo data: incomplete, so some pages stay empty until the next start: ${describeErrorChain(error)}`,
+      );
     }
   }
 

@@ -26,7 +26,7 @@ const FIRST_MS = 10_000;
 const CHAT_INTERVAL_MS = 60_000;
 const SMS_INTERVAL_MS = 300_000;
 const TYPING_MS = 5000;
-/** A patient leaves after this long without the next reply. */
+/** A patient leaves after this long without a reply. */
 const PATIENCE_MS = 120_000;
 /** These are simulated callers too, so their history has calls. */
 const SMS_SENDERS = ['13900000002', '13900000003', '13900000004'];
@@ -77,21 +77,22 @@ export class TextTraffic {
     await this.#pause(TYPING_MS);
     if (toAgent !== undefined) {
       await client.send('转人工', 'agent');
-      for (const [replies, text] of [toAgent, '好的，谢谢'].entries()) {
-        if (!(await this.#waitForAgent(client, replies))) break;
+      await this.#pause(TYPING_MS);
+      await client.send(toAgent);
+      if (await this.#waitForAgent(client)) {
         await this.#pause(TYPING_MS);
-        await client.send(text);
+        await client.send('好的，谢谢');
       }
     }
     await client.end();
   }
 
-  /** Returns true once the agent has written more than `replies` messages. */
-  async #waitForAgent(client: ChatClient, replies: number): Promise<boolean> {
+  /** Returns true once the agent has replied, unless the agent has also ended the chat. */
+  async #waitForAgent(client: ChatClient): Promise<boolean> {
     const { clock } = this.#options;
     const untilMs = clock.monotonicMs() + PATIENCE_MS;
     while (clock.monotonicMs() < untilMs && (await client.wait(this.#stop.signal)).state !== 'ended')
-      if (client.messages.filter(({ sender }) => sender === 'agent').length > replies) return true;
+      if (client.messages.some(({ sender }) => sender === 'agent')) return true;
     return false;
   }
 }

@@ -11,6 +11,7 @@ import type { Box } from '#ops/lab/box.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
 import { LabChat } from '#ops/lab/chat/lab-chat.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
 import { PanelForwarder } from '#ops/lab/panel/panel-forwarder.js';
 import { panelSocketOf } from '#ops/lab/state-folder.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
@@ -162,6 +163,7 @@ export async function measureChatDelivery(context: BenchContext, box: Box, phone
       () => page.ask('session/demo', { role: 'agent' }).catch(() => undefined),
       SLOW,
     );
+    await seedDemo(box, ['articles']);
     await waitFor(
       'the bot has articles',
       async () => (await box.requestBusiness('a', 'chatCounts')).publicArticles > 0,

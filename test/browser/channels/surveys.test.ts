@@ -21,6 +21,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -64,7 +65,6 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
       width: 1366,
       height: 768,
       database: store,
-      hasDemoLogin: true,
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
@@ -78,6 +78,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     const agents = telephony.agents.map((one) => ({ ...EXAMPLE_DIRECTORY.agents[0], ...one }));
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments, agents });
     await live.refreshDirectory();
+    await seedPanel(pages.panel, 'surveys');
     await pages.goTo('surveys');
     await pages.setLanguage('en');
     await pages.show({});

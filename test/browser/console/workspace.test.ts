@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -93,6 +94,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     pages.panel.answers.set('controlPhone', { outcome: 'done' });
     pages.panel.answers.set('commandSeat', { outcome: 'loginOk' });
     await site.show([]);
+    await seedPanel(pages.panel, 'articles');
   });
 
   /** Shows these calls, with these fields in the agent's seat. */

@@ -9,6 +9,7 @@ import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -40,13 +41,13 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
       width: 1366,
       height: 768,
       database,
-      hasDemoLogin: true,
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(20_000);
     pages.panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, numberPlan: exampleRouting.numberPlan });
     await pages.panel.live.refreshDirectory();
+    await seedPanel(pages.panel, 'risk');
     await pages.goTo('risk');
     await pages.setLanguage('en');
     await pages.show({});

@@ -2,16 +2,21 @@
  * Browser tests of the Data sharing page and the patient access report, against an in-memory panel with a real rqlited.
  * The user guide's screenshots are left in artefacts/panel-shots.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
+import { findFreePort } from '#test/support/free-port.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { answerPatients, refOf } from '#test/support/sharing/sharing-site.js';
 import { TestPartner } from '#test/support/sharing/test-partner.js';
 import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
@@ -32,6 +37,7 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
     const database = (await startRqlited(t)).client;
     await resetStore(database);
     const clock = new FakeClock({ wallMs: Date.now() });
+    const files = makeLoopbackCertificate(makeFolder(t));
     const user = { roles: ['complianceOfficer'], displayName: '合规专员 Compliance' };
     pages = await PagesBrowser.open({
       ...user,
@@ -40,6 +46,8 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
       database,
       hasDemoLogin: true,
       clock,
+      tls: { key: readFileSync(files.key, 'utf8'), cert: readFileSync(files.certificate, 'utf8') },
+      partnerPort: await findFreePort(),
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(30_000);
@@ -51,6 +59,7 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
       payload: { role: 'agent' },
     });
     pages.panel.identity.audit('demo-agent', 'patientViewed', 'call-1', 'done', { patient: refOf(1) });
+    await seedPanel(pages.panel, 'sharing');
     await pages.goTo('sharing');
   });
 

@@ -9,6 +9,7 @@ import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { findViolations, type Violation } from '#test/support/browser/find-violations.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -64,6 +65,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     page.setDefaultTimeout(20_000);
     page.on('dialog', (dialog) => void dialog.accept());
     await panel.identity.logInToDemo('supervisor');
+    await seedPanel(panel, 'articles');
     site = await prepareScreenPop(panel);
     const { agents } = panel.answers.get('directory') as { agents: object[] };
     const dispositions = [{ code: '1', names: { zh: '已解答', en: 'Answered' } }];

@@ -8,6 +8,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
@@ -107,6 +108,7 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
       agents,
     });
     await report([]);
+    await seedPanel(pages.panel, 'tickets', 'articles');
   });
 
   it('shows the list and the board', async () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -48,6 +49,7 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
     await ensureDemoAccount(pages.panel.identity, 'agent');
     pages.panel.answers.set('directory', demoDirectory(accounts));
     await pages.panel.live.refreshDirectory();
+    await seedPanel(pages.panel, 'qualifications');
     await pages.goTo('qualifications');
   }
 

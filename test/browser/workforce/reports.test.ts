@@ -8,6 +8,7 @@ import type { Locator } from 'playwright-core';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { WALL_MS } from '#test/support/panel/open-panel.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import {
   addMailServer,
@@ -56,7 +57,6 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
       roles: ['supervisor'],
       departments: REPORT_DIRECTORY.departments.map(({ id }) => id),
       displayName: '周敏',
-      hasDemoLogin: true,
       database: await startStore(t),
       width: 1366,
       height: 768,
@@ -64,9 +64,7 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(20_000);
     await setDirectory(pages.panel);
-    // The first report generates the history, which may take longer than the page waits.
-    const headers = pages.panel.headers(await pages.panel.logIn(['dutyManager']));
-    await pages.panel.server.inject({ url: '/api/reports?first=2027-01-01&last=2027-01-01', headers });
+    await seedPanel(pages.panel, 'surveys', 'history');
     await pages.page.clock.setSystemTime(WALL_MS);
   });
 

@@ -9,6 +9,7 @@ import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { answerRouting, prepareStaffing } from '#test/support/staffing/staffing-site.js';
@@ -54,15 +55,12 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
       width: 1366,
       height: 768,
       database,
-      hasDemoLogin: true,
       clock,
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(60_000);
     await prepareStaffing(pages.panel);
-    // The first request adds the demo history, which a busy machine may not finish within a page's timeout.
-    const headers = pages.panel.headers(await pages.panel.logIn(['operations']));
-    await pages.panel.server.inject({ url: '/api/rosters/2026-12-21', headers });
+    await seedPanel(pages.panel, 'history', 'rosters');
   });
 
   it('shows the forecast in a flu peak, with a lost node, and for one day', async () => {

@@ -7,6 +7,7 @@ import type { Locator } from 'playwright-core';
 import { seededRng } from '#cluster/base/rng.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
 import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
 import type { SiteSnapshot, SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
@@ -141,6 +142,7 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     pages.page.setDefaultTimeout(DEADLINE_MS);
     await ensureDemoAccount(pages.panel.identity, 'supervisor');
     await addStaff(pages.panel, '1007');
+    await seedPanel(pages.panel, 'reviews');
     await pages.page.clock.setSystemTime(WALL_MS);
   });
 

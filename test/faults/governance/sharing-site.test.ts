@@ -1,5 +1,6 @@
 /** The partner API on a lab site: the packet filter, the real patient index, a node failure and the promoted DR site. */
 import type { AgreementView } from '#appliance/business/governance/sharing/schemas.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import {
   clock,
@@ -74,7 +75,8 @@ spec('data sharing on a lab site', { deadlineMs: 150_000 }, (it, before) => {
     assert.is(code, 0, output);
   });
 
-  it('adds the demo data on first use', async () => {
+  it("adds the demo data beside the site's own", async () => {
+    await seedDemo(box, ['sharing']);
     const { agreements } = await staff.call<{ agreements: AgreementView[] }>(OFFICER, 'sharing');
     assert.equal(agreements.map(({ state }) => state).sort(), ['active', 'active', 'unsigned']);
     const readReport = async () =>

@@ -1,6 +1,7 @@
 /** A signed consent form on a lab site, through the loss of both nodes and at the promoted DR site. */
 import { enableDemoConsents } from '#ops/lab/chat/demo-consents.js';
 import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
 import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
@@ -34,6 +35,7 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
     await his.connectSms();
     const url = await chat.start();
     await enableDemoConsents(box, url);
+    await seedDemo(box, ['consentTemplates', 'consents']);
 
     const panel = await PanelClient.logInDemo(box, 'a', 'clinician');
     const search = async (body: object) =>

@@ -6,7 +6,7 @@ import { Restorer } from '#ops/backup/restorer.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
 import type { ConsentRow, ConsentStatus } from '#web-admin/features/patients/consents/api.js';
-import { SAMPLE_TEMPLATES } from '#web-admin/features/patients/consents/model/sample-templates.js';
+import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { catchSms, ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';

@@ -15,6 +15,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { backupPlan, restorePlan } from '#ops/backup/backup-plans.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-panel.js';
@@ -79,8 +80,8 @@ async function logIn(panel: OpenedPanel, role: string) {
   };
 }
 
-async function openUsers(database: StorePort, wallMs = WALL_MS, hasDemoLogin = false) {
-  const panel = await openPanel({ database, hasDemoLogin, clock: new FakeClock({ wallMs }) });
+async function openUsers(database: StorePort, wallMs = WALL_MS) {
+  const panel = await openPanel({ database, clock: new FakeClock({ wallMs }) });
   const [agent, colleague] = [await logIn(panel, 'agent'), await logIn(panel, 'agent')];
   const [author, reviewer] = [await logIn(panel, 'supervisor'), await logIn(panel, 'dutyManager')];
   const publish = async (id: string, fields: object): Promise<ArticleView> =>
@@ -94,7 +95,8 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   before({ deadlineMs: DEADLINE_MS }, async (t) => {
     store = await openStore(t);
-    users = await openUsers(store, WALL_MS, true);
+    users = await openUsers(store);
+    await seedPanel(users.panel, 'articles');
   });
 
   it('finds words of one or two characters, pinyin, initials and English, with title matches first', async () => {

@@ -9,6 +9,7 @@ import { planSearch } from '#appliance/business/patients/tickets/search-tickets.
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -316,15 +317,11 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('gives the demo sample tickets once, none of which is overdue', async (t) => {
-    await start(t);
-    for (const panel of [
-      await openTicketPanel(t, store, { hasDemoLogin: true }),
-      await openTicketPanel(t, store, { hasDemoLogin: true }),
-    ]) {
-      const manager = await panel.user(['dutyManager']);
-      assert.is((await manager<Found>('POST', 'tickets/search', {})).total, 7);
-      assert.is((await manager<Found>('POST', 'tickets/search', { isOverdue: true })).total, 0);
-    }
+    const panel = await start(t);
+    await seedPanel(panel, 'tickets', 'tickets');
+    const manager = await panel.user(['dutyManager']);
+    assert.is((await manager<Found>('POST', 'tickets/search', {})).total, 7);
+    assert.is((await manager<Found>('POST', 'tickets/search', { isOverdue: true })).total, 0);
   });
 
   it('lists tickets without scanning the table', async (t) => {

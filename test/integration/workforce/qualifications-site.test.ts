@@ -3,7 +3,8 @@ import type { Notice } from '#appliance/business/workforce/qualifications/schema
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { sampleCertificate } from '#web-admin/features/workforce/qualifications/demo-qualifications.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
+import { sampleCertificate } from '#ops/lab/demo/qualifications.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';
 import {
@@ -78,7 +79,7 @@ spec('an expiring licence in a lab site', { deadlineMs: 120_000 }, (it, before) 
     atB = await openPanel(SERVICE_ADDRESSES.b);
     await atA.call('agent', 'session/demo', { role: 'agent' });
     for (const role of ['supervisor', 'agent'] as const) await atB.call(role, 'session/demo', { role });
-    await atB.call('supervisor', 'qualifications');
+    await seedDemo(box, ['qualifications']);
     const rule = { isClinical: true, scopes: [], courseIds: [], isConfirmed: true };
     await atB.call('dutyManager', 'qualifications/queues/reception', rule, 'PUT');
     const licence = {

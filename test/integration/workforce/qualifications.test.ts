@@ -17,11 +17,12 @@ import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
 import { SignedFile } from '#cluster/store/config/signed-file.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { sampleCertificate } from '#web-admin/features/workforce/qualifications/demo-qualifications.js';
+import { sampleCertificate } from '#ops/lab/demo/qualifications.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
 import { demoDirectory } from '#test/support/panel/qualification-site.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -68,9 +69,9 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
   let store: StorePort;
 
   /** Opens a panel some hours after the start. Agent 1010 works in the fever clinic, and `boss` supervises it. */
-  async function open(t: TestContext, hours = 0, hasDemoLogin = false, database = store) {
+  async function open(t: TestContext, hours = 0) {
     const clock = new FakeClock({ wallMs: START_WALL_MS + hours * HOUR_MS });
-    const panel = await openTicketPanel(t, database, { clock, hasDemoLogin });
+    const panel = await openTicketPanel(t, store, { clock });
     const agent = await panel.user(['agent']);
     const boss = await panel.user(['supervisor'], ['fever-clinic']);
     const manager = await panel.user(['dutyManager']);
@@ -88,12 +89,12 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     return { ...panel, agent, boss, manager, audited, upkeep };
   }
 
-  async function start(t: TestContext, hasDemoLogin = false) {
+  async function start(t: TestContext) {
     await store.execute(
       [...TABLES, 'ticket_attachments'].map((table) => [`DELETE FROM ${table}`]),
       DEADLINE_MS,
     );
-    return open(t, 0, hasDemoLogin);
+    return open(t);
   }
 
   async function upload(user: User, fields: object = {}): Promise<string> {
@@ -468,7 +469,8 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('has demo data that bars only agent 1010 and raises no alarm', async (t) => {
-    const { manager, upkeep } = await start(t, true);
+    const { manager, upkeep, ...panel } = await start(t);
+    await seedPanel(panel, 'qualifications');
     const { httpStatus, ...overview } = await manager<Overview>('GET', 'qualifications');
     const unqualified = overview.agents.filter(({ queues }) => queues.some(({ gaps }) => gaps.length > 0));
     assert.equal(

@@ -10,6 +10,7 @@ import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { COUNT_NAMES } from '#appliance/business/workforce/reports/model/measures.js';
 import { METRIC_NAMES, METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { planStep } from '#test/support/panel/supervision-site.js';
 import {
   addMailServer,
@@ -288,7 +289,8 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('labels the demo history, and lists exactly the contacts that each figure counts', async (t) => {
-    const demo = await openReportPanel(t, await startStore(t), { hasDemoLogin: true });
+    const demo = await openReportPanel(t, await startStore(t));
+    await seedPanel(demo, 'surveys', 'history');
     const user = await demo.user(['dutyManager']);
     const whole = await user<Report>('GET', 'reports?first=2026-10-01&last=2027-01-15');
     assert.is(whole.trend.filter(({ figures }) => figures.demoRows > 0).length, 90);

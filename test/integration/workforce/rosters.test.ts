@@ -10,6 +10,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { sum } from '#cluster/base/lists.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
+import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -29,9 +30,10 @@ async function change(user: User, week: string, action: string, body: object = {
   return user('POST', `rosters/${week}/${action}`, { revision: (await read(user, week)).revision, ...body });
 }
 
-async function open(t: TestContext, store: StorePort, hasDemoLogin: boolean) {
-  const panel = await openTicketPanel(t, store, { hasDemoLogin, clock: new FakeClock({ wallMs: NOW }) });
+async function open(t: TestContext, store: StorePort, hasHistory: boolean) {
+  const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: NOW }) });
   await prepareStaffing(panel);
+  if (hasHistory) await seedPanel(panel, 'history', 'rosters');
   return { panel, agent: await panel.user(['agent']), manager: await panel.user(['dutyManager']) };
 }
 
@@ -49,8 +51,8 @@ spec('rosters of a new site', { deadlineMs: 120_000 }, (it, before) => {
 
   it('explain that there is no history', async (t) => {
     const { manager } = await open(t, store, false);
-    const { historyDays, forecast } = await manager<ForecastView>('GET', `forecasts/${WEEK}`);
-    assert.equal([historyDays, forecast], [0, null]);
+    const { historyDays, forecast, isDemo } = await manager<ForecastView>('GET', `forecasts/${WEEK}`);
+    assert.equal([historyDays, forecast, isDemo], [0, null, false]);
     assert.equal((await manager<SuggestionsView>('GET', 'routing/suggestions')).suggestions, []);
     assert.is(
       (await change(manager, WEEK, 'fill', { source: 'proposal' })).error?.code,

@@ -95,8 +95,7 @@ export class Conversations implements Traffic {
     await send(`门诊几点上班？（${String(index)}）`);
     await send('转人工', 'agent');
     await waitFor('an agent answers', isAnswered, { ...SLOW, deadlineMs: 150_000 });
-    await send('好的，谢谢');
-    await waitFor('the chat has ended', () => client.end().then(() => true), SLOW);
+    await waitFor('the chat has ended', async () => (await client.wait()).state === 'ended', SLOW);
     this.#answeredChats += 1;
   }
 

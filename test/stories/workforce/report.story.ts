@@ -29,7 +29,7 @@ story('the report counts each call and chat that the agent has answered in the s
   const filter = `agent=${PANEL_AGENT.id}&first=${dayOf(startedWallMs, timeZone)}&last=${dayOf(clock.wallMs(), timeZone)}`;
   const manager = await site.panel('dutyManager');
 
-  // The period can hold more: calls of other stories and, after midnight, a day of the demo's invented history.
+  // The period can also hold calls of other stories.
   await waitFor(
     'the figures match the contacts behind them',
     async () => {

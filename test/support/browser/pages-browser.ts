@@ -45,7 +45,16 @@ const STREAM = `
 
 export interface PagesOptions extends Pick<
   PanelSetup,
-  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock' | 'peer' | 'vaults' | 'archives'
+  | 'prompts'
+  | 'database'
+  | 'hasDemoLogin'
+  | 'attachmentFolder'
+  | 'clock'
+  | 'peer'
+  | 'vaults'
+  | 'archives'
+  | 'tls'
+  | 'partnerPort'
 > {
   readonly roles: readonly string[];
   readonly departments?: readonly string[];

@@ -4,6 +4,7 @@ import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Box } from '#ops/lab/box.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
 import { CallLab, type Phone } from '../box/call-lab.js';
 import { isEverythingInSync, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../box/test-box.js';
 import { parseExampleCalls } from '../example-calls.js';
@@ -78,6 +79,7 @@ export async function openWorkspaceSite(
   defer(() => box.stop());
   await box.start();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
+  await seedDemo(box, ['articles']);
   const lab = await CallLab.open(box);
   defer(() => lab.close());
   await lab.openCarrier();

@@ -6,7 +6,6 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
-import { ArticleStore } from '#appliance/business/patients/knowledge/index.js';
 import { PublicListener } from '#appliance/public/public-listener.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -16,7 +15,7 @@ import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { createSampleSite } from '#ops/lab/chat/sample-site.js';
 import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
-import { addDemoArticles } from '#web-admin/features/patients/knowledge/demo-articles.js';
+import { addDemoArticles } from '#ops/lab/demo/articles.js';
 import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
@@ -62,9 +61,7 @@ export async function openChatScene(
   listenerClock: Clock = clock,
 ): Promise<ChatScene> {
   await resetStore(store);
-  await addDemoArticles(
-    new ArticleStore({ store: new Store(store, clock), clock, zone: 'Asia/Shanghai', nameOf: String }),
-  );
+  await addDemoArticles({ store: new Store(store, clock), clock, timeZone: 'Asia/Shanghai' });
   const folder = await mkdtemp(join(tmpdir(), 'wardline-chat-'));
   t.defer(() => rm(folder, { recursive: true }));
   const { key, certificate } = makeLoopbackCertificate(folder);

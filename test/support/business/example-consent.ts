@@ -1,6 +1,6 @@
 /** A countersigned form with a drawn signature. */
 import type { Consent } from '#cluster/contracts/consents.js';
-import { SAMPLE_TEMPLATES } from '#web-admin/features/patients/consents/model/sample-templates.js';
+import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';
 
 export function exampleConsent(wallMs: number): Consent {
   const clinician = { accountId: 'chen', name: '陈明' };

@@ -98,6 +98,9 @@ export interface RecordedCommand {
 
 export interface OpenedPanel {
   readonly server: ReturnType<typeof buildServer>;
+  /** What the server was built from. */
+  readonly parts: Parameters<typeof buildServer>[0];
+  readonly settings: PanelOptions['settings'];
   readonly operations: Operations;
   readonly seals: Seals;
   readonly alerts: AlertService;
@@ -407,50 +410,51 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     clock,
     log,
   });
-  const server = buildServer(
-    {
-      status,
-      identity,
-      audit,
-      operations,
-      live,
-      commands,
-      peers,
-      clock,
-      log,
-      dataKey: setup.dataKey ?? dataKey,
-      records: setup.cdrs ?? makeRecords(records, filters),
-      prompts,
-      promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
-      backupHost: backupHostOf({
-        site,
-        node: parseNode({
-          version: 1,
-          nodeId,
-          paths: { config: setup.configFolder ?? NO_FOLDER, data: setup.dataFolder ?? NO_FOLDER },
-        }),
-        own: getNode(site, nodeId),
+  const parts: OpenedPanel['parts'] = {
+    status,
+    identity,
+    audit,
+    operations,
+    live,
+    commands,
+    peers,
+    clock,
+    log,
+    dataKey: setup.dataKey ?? dataKey,
+    records: setup.cdrs ?? makeRecords(records, filters),
+    prompts,
+    promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
+    backupHost: backupHostOf({
+      site,
+      node: parseNode({
+        version: 1,
+        nodeId,
+        paths: { config: setup.configFolder ?? NO_FOLDER, data: setup.dataFolder ?? NO_FOLDER },
       }),
-      attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
-      store: new Store(database, clock),
-      seals,
-      alerts,
-      replicaOf: () => new Store(database, clock),
-      vaults,
-      archives,
-      credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
-      schedule: (task) => tasks.push(task),
-      isTaskRunner: () => true,
-      connector,
-    },
-    {
-      ...optionsOf(site, nodeId),
-      ...(setup.tls === undefined ? {} : { tls: setup.tls }),
-      ...(setup.pages === undefined ? {} : { pages: setup.pages }),
-    },
-  );
+      own: getNode(site, nodeId),
+    }),
+    attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
+    store: new Store(database, clock),
+    seals,
+    alerts,
+    replicaOf: () => new Store(database, clock),
+    vaults,
+    archives,
+    credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
+    schedule: (task) => tasks.push(task),
+    isTaskRunner: () => true,
+    connector,
+  };
+  const options = optionsOf(site, nodeId);
+  const server = buildServer(parts, {
+    ...options,
+    ...(setup.tls === undefined ? {} : { tls: setup.tls }),
+    ...(setup.pages === undefined ? {} : { pages: setup.pages }),
+  });
   return {
     server,
+    parts,
+    settings: options.settings,
     seals,
     operations,
     identity,

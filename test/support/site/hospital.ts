@@ -1,6 +1,7 @@
 import type { Box } from '#ops/lab/box.js';
 import { enableDemoConsents } from '#ops/lab/chat/demo-consents.js';
 import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { seedDemo } from '#ops/lab/demo/lab-demo.js';
 import { demoPatient, type DemoPatient } from '#ops/lab/his/demo-patients.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import { enableDemoSurveys } from '#ops/lab/surveys/demo-surveys.js';
@@ -15,7 +16,7 @@ function patientOf(index: number): DemoPatient & Readonly<Record<'name' | 'phone
 /** The HIS sends this many patients at the start, each with two appointments, reports and a prescription. */
 const FED_PATIENTS = 5;
 
-/** The HIS and the SMS centre are not reset, so each story has its own patient. The demo's samples use patient 0. */
+/** The HIS and the SMS centre are not reset, so each story has its own patient. */
 export const PATIENTS = {
   ivr: patientOf(1),
   /** The only patient with an appointment in orthopaedics this week. */
@@ -50,7 +51,10 @@ export class Hospital {
     this.url = await this.#website.start();
     await enableDemoSurveys(this.#box, this.url);
     await enableDemoConsents(this.#box, this.url);
-    await this.his.ask('feed', { patients: FED_PATIENTS });
+    await Promise.all([
+      this.his.ask('feed', { patients: FED_PATIENTS }),
+      seedDemo(this.#box, ['articles', 'consentTemplates']),
+    ]);
   }
 
   async stop(): Promise<void> {

@@ -26,12 +26,6 @@ interface Acd {
   readonly isDispatcher: () => boolean;
 }
 
-interface DemoAgents {
-  readonly agentIds: readonly string[];
-  isLeftToUser(conversation: Conversation): boolean;
-  respond(): Promise<void>;
-}
-
 /** Long enough for a reload, a node failure or a look at another page. */
 const ABSENT_MS = 90_000;
 /** The seats are briefly unknown during a takeover. */
@@ -60,18 +54,16 @@ export class Dispatcher {
   readonly #context: ServiceContext;
   readonly #monitor: InboxMonitor;
   readonly #acd: Acd;
-  readonly #demo: DemoAgents | undefined;
   /** Since when each agent with a conversation has been at no seat. */
   #loggedOutMs = new Map<string, number>();
   #ranMs = -Infinity;
   #isRunning = false;
   #isFailing = false;
 
-  constructor(context: ServiceContext, monitor: InboxMonitor, acd: Acd, demo: DemoAgents | undefined) {
+  constructor(context: ServiceContext, monitor: InboxMonitor, acd: Acd) {
     this.#acd = acd;
     this.#context = context;
     this.#monitor = monitor;
-    this.#demo = demo;
   }
 
   /** Every panel derives the same alarm. */
@@ -91,8 +83,7 @@ export class Dispatcher {
 
   /** The agents who can be given conversations, provided that the ACD finds them ready. */
   get presentAgentIds(): readonly string[] {
-    const present = this.#monitor.workspaces.all.filter((id) => this.#monitor.limitOf(id).value > 0);
-    return present.length > 0 ? present : (this.#demo?.agentIds ?? []);
+    return this.#monitor.workspaces.all.filter((id) => this.#monitor.limitOf(id).value > 0);
   }
 
   /** Never rejects. Does nothing if a run is in progress or has just started. */
@@ -106,7 +97,6 @@ export class Dispatcher {
       await this.#requestCallbacks();
       await this.#takeBack();
       await this.#assign();
-      await this.#demo?.respond();
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing) log.warn({ err: error }, 'cannot dispatch conversations; retrying');
@@ -139,8 +129,7 @@ export class Dispatcher {
     );
     const isGone = (agentId: string): boolean =>
       nowMs - (this.#loggedOutMs.get(agentId) ?? nowMs) >= LOGGED_OUT_MS ||
-      (this.#monitor.workspaces.absentMsOf(agentId) >= ABSENT_MS &&
-        this.#demo?.agentIds.includes(agentId) !== true);
+      this.#monitor.workspaces.absentMsOf(agentId) >= ABSENT_MS;
     const stranded = active.filter(({ agent }) => isGone(agent ?? ''));
     if (stranded.length > 0)
       await this.#monitor.write(stranded.flatMap((one) => planRequeue(this.#context, one)));
@@ -148,7 +137,6 @@ export class Dispatcher {
 
   #needsAgent(conversation: TrackedConversation): boolean {
     const { state, emergencyWallMs, unansweredWallMs } = conversation;
-    if (this.#demo?.isLeftToUser(conversation) === true) return false;
     if (unansweredWallMs === null) return state === 'queued';
     const waitedMs = this.#context.clock.wallMs() - Math.max(unansweredWallMs, emergencyWallMs ?? 0);
     return waitedMs > UNANSWERED_MS[emergencyWallMs === null ? 'ordinary' : 'emergency'];

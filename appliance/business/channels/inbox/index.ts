@@ -1,6 +1,6 @@
 /** The inbox service, as admin uses it. */
 export { listCannedReplies, saveCannedReplies } from './canned-replies.js';
-export { findConversation, findPatientNumber, isHandledBy, isUnmoved } from './conversation-store.js';
+export { findConversation, findPatientNumber, isHandledBy, planAssign } from './conversation-store.js';
 export { Dispatcher } from './dispatcher.js';
 export { inboxErrors } from './errors.js';
 export { InboxMonitor } from './inbox-monitor.js';

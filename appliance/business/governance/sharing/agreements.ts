@@ -8,7 +8,7 @@ import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { isSignedBy } from '#cluster/pki/partner-signature.js';
-import type { SharingContext } from './context.js';
+import type { SealedContext, SharingContext } from './context.js';
 import { sharingErrors } from './errors.js';
 import { FIXES } from './model/fixes.js';
 import {
@@ -64,7 +64,7 @@ export interface Agreement {
   readonly state: AgreementState;
 }
 
-type Signer = Pick<SharingContext, 'siteId' | 'timeZone' | 'clock' | 'credentials'>;
+type Signer = Pick<SealedContext, 'siteId' | 'timeZone' | 'clock' | 'credentials'>;
 
 const DOCUMENT_TYPE = 'wardline data-sharing agreement';
 const PURPOSE = 'data-sharing agreement';
@@ -114,7 +114,7 @@ export function agreementOf(row: Row, ca: string, nowWallMs: number): Agreement 
 
 /** Returns the newest first. */
 async function readAgreements(
-  context: SharingContext,
+  context: SealedContext,
   level: 'weak' | 'latest',
   isWanted: (row: Row) => boolean,
 ): Promise<readonly Agreement[]> {
@@ -136,7 +136,7 @@ async function readAgreements(
 }
 
 /** Works without a leader. */
-export async function listAgreements(context: SharingContext): Promise<readonly Agreement[]> {
+export async function listAgreements(context: SealedContext): Promise<readonly Agreement[]> {
   return readAgreements(context, 'latest', () => true);
 }
 
@@ -155,28 +155,28 @@ export async function readSharingFacts(context: SharingContext): Promise<readonl
 
 /** Reads from the leader, so that a revocation applies at once on every node. */
 export async function findAgreement(
-  context: SharingContext,
+  context: SealedContext,
   agreementId: string,
 ): Promise<Agreement | undefined> {
   return (await readAgreements(context, 'weak', (row) => row['agreement_id'] === agreementId))[0];
 }
 
 export async function findAgreementsOf(
-  context: SharingContext,
+  context: SealedContext,
   partnerId: string,
 ): Promise<readonly Agreement[]> {
   return readAgreements(context, 'weak', (row) => row['partner_id'] === partnerId);
 }
 
 /** @throws PANEL_NOT_FOUND */
-export async function getAgreement(context: SharingContext, id: string): Promise<Agreement> {
+export async function getAgreement(context: SealedContext, id: string): Promise<Agreement> {
   const agreement = await findAgreement(context, id);
   if (agreement === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'agreement', id });
   return agreement;
 }
 
 /** @throws PANEL_NOT_FOUND, SHARING_AGREEMENT_ENDED */
-export async function getOpenAgreement(context: SharingContext, id: string): Promise<Agreement> {
+export async function getOpenAgreement(context: SealedContext, id: string): Promise<Agreement> {
   const agreement = await getAgreement(context, id);
   if (hasEnded(agreement.state)) throw sharingErrors.SHARING_AGREEMENT_ENDED({ state: agreement.state });
   return agreement;
@@ -244,7 +244,7 @@ export async function signForHospital(
   return { statement, signature: signValue(await credentials(), PURPOSE, statement) };
 }
 
-export async function draftAgreement(context: SharingContext, input: AgreementInput) {
+export async function draftAgreement(context: SealedContext, input: AgreementInput) {
   const { seals, clock, nextId } = context;
   const { partnerId, title, ...terms } = input;
   const agreementId = nextId();
@@ -267,7 +267,7 @@ export async function draftAgreement(context: SharingContext, input: AgreementIn
 
 /** Each of these columns is written once. */
 function changeAgreement(
-  { seals, clock }: SharingContext,
+  { seals, clock }: SealedContext,
   agreementId: string,
   column: 'partner_signature' | 'hospital_signature' | 'revoked_wall_ms',
   value: string | number,
@@ -276,13 +276,13 @@ function changeAgreement(
   return seals.setOnce('sharing_agreements', { agreement_id: agreementId }, columns);
 }
 
-export async function isUnsigned(context: SharingContext, id: string): Promise<boolean> {
+export async function isUnsigned(context: SealedContext, id: string): Promise<boolean> {
   return (await findAgreement(context, id))?.hospitalSignature === null;
 }
 
 /** The hospital signs only as the result of a two-person approval. */
 export async function signApproved(
-  context: SharingContext,
+  context: SealedContext,
   id: string,
   requesterId: string,
   approverId: string,
@@ -298,11 +298,7 @@ export async function signApproved(
 }
 
 /** Adds the partner's signature, which is base64. */
-export async function countersign(
-  context: SharingContext,
-  id: string,
-  signature: string,
-): Promise<Agreement> {
+export async function countersign(context: SealedContext, id: string, signature: string): Promise<Agreement> {
   const agreement = await getOpenAgreement(context, id);
   if (!isSignedBy(agreement.partner.signingKey, agreement.text, signature))
     throw badField('signature', 'it does not match the agreement', FIXES.signature);
@@ -310,7 +306,7 @@ export async function countersign(
   return agreement;
 }
 
-export async function revokeAgreement(context: SharingContext, id: string): Promise<void> {
+export async function revokeAgreement(context: SealedContext, id: string): Promise<void> {
   await getAgreement(context, id);
   await changeAgreement(context, id, 'revoked_wall_ms', nowOf(context.clock));
 }
@@ -321,7 +317,7 @@ export async function revokeAgreement(context: SharingContext, id: string): Prom
  * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST, SHARING_PARTNER_IN_USE
  */
 export async function revisePartner(
-  context: SharingContext,
+  context: SealedContext,
   id: string,
   input?: PartnerInput,
 ): Promise<Partner> {

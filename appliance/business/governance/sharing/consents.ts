@@ -6,7 +6,7 @@ import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Row } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { getOpenAgreement } from './agreements.js';
-import type { SharingContext } from './context.js';
+import type { SealedContext } from './context.js';
 import { FIXES } from './model/fixes.js';
 import type { ConsentMethod } from './model/terms.js';
 import { getPatient, labelOf, refsOf } from './patients.js';
@@ -42,12 +42,12 @@ function consentOf(row: Row): Consent {
 
 const changeOf = ({ withdrawnWallMs, givenWallMs }: Consent): number => withdrawnWallMs ?? givenWallMs;
 
-async function readConsents({ seals, clock }: SharingContext): Promise<readonly Consent[]> {
+async function readConsents({ seals, clock }: SealedContext): Promise<readonly Consent[]> {
   return (await retryDuringElection(clock, () => seals.read('sharing_consents', 'weak'))).map(consentOf);
 }
 
 /** A consent also ends when its signed form does. */
-async function followForm(context: SharingContext, consent: Consent): Promise<Consent> {
+async function followForm(context: SealedContext, consent: Consent): Promise<Consent> {
   const { formId, withdrawnWallMs, givenWallMs } = consent;
   if (formId === null || withdrawnWallMs !== null) return consent;
   const [form] = await context.store.read([
@@ -59,7 +59,7 @@ async function followForm(context: SharingContext, consent: Consent): Promise<Co
 }
 
 /** @throws PANEL_NOT_FOUND */
-export async function getConsent(context: SharingContext, id: string): Promise<Consent> {
+export async function getConsent(context: SealedContext, id: string): Promise<Consent> {
   const consent = (await readConsents(context)).find((one) => one.consentId === id);
   if (consent === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'consent', id });
   return consent;
@@ -67,7 +67,7 @@ export async function getConsent(context: SharingContext, id: string): Promise<C
 
 /** Reads from the leader, so that a withdrawal applies at once on every node. Returns the latest change first. */
 async function findConsents(
-  context: SharingContext,
+  context: SealedContext,
   agreementId: string,
   card?: PatientCard,
 ): Promise<readonly Consent[]> {
@@ -83,7 +83,7 @@ async function findConsents(
 
 /** After a merge of two patient records, the patient's latest decision applies to both. */
 export async function findValidConsent(
-  context: SharingContext,
+  context: SealedContext,
   agreementId: string,
   card: PatientCard,
 ): Promise<Consent | undefined> {
@@ -91,11 +91,11 @@ export async function findValidConsent(
   return latest?.withdrawnWallMs === null ? latest : undefined;
 }
 
-function findSignedForms({ store }: SharingContext, card: PatientCard) {
+function findSignedForms({ store }: SealedContext, card: PatientCard) {
   return store.read<{ formId: string; wallMs: number }>([FORMS, refsOf(card)]);
 }
 
-export async function searchConsents(context: SharingContext, agreementId: string, card?: PatientCard) {
+export async function searchConsents(context: SealedContext, agreementId: string, card?: PatientCard) {
   return {
     patient: card === undefined ? null : labelOf(card),
     forms: card === undefined ? [] : await findSignedForms(context, card),
@@ -105,7 +105,7 @@ export async function searchConsents(context: SharingContext, agreementId: strin
 
 /** @throws PANEL_BAD_REQUEST with the field that is wrong, PANEL_NOT_FOUND, SHARING_AGREEMENT_ENDED */
 export async function addConsent(
-  context: SharingContext,
+  context: SealedContext,
   recordedBy: string,
   agreementId: string,
   { identifier, method, reference, formId }: ConsentInput,
@@ -136,7 +136,7 @@ export async function addConsent(
 }
 
 /** The time follows the patient's other consents even if this node's clock is behind, so that the withdrawal wins. */
-export async function withdrawConsent(context: SharingContext, consentId: string): Promise<Consent> {
+export async function withdrawConsent(context: SealedContext, consentId: string): Promise<Consent> {
   const own = await getConsent(context, consentId);
   const related = (await readConsents(context)).filter(
     (one) => one.patientRef === own.patientRef && one.agreementId === own.agreementId,
@@ -146,7 +146,7 @@ export async function withdrawConsent(context: SharingContext, consentId: string
   return own;
 }
 
-function viewConsent({ dataKey, accounts }: SharingContext, consent: Consent): ConsentView {
+function viewConsent({ dataKey, accounts }: SealedContext, consent: Consent): ConsentView {
   const { consentId, method, formId, givenWallMs, withdrawnWallMs } = consent;
   return {
     ...(JSON.parse(dataKey.decrypt('sharing_consents.sealed', consent.sealed)) as ConsentDetails),

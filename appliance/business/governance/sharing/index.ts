@@ -14,14 +14,13 @@ export {
   viewAgreement,
 } from './agreements.js';
 export { addConsent, getConsent, searchConsents, withdrawConsent } from './consents.js';
-export type { SharingContext } from './context.js';
+export type { SealedContext, SharingContext } from './context.js';
 export { decideAccess, type AllowedRequest, type DataRequest } from './decide-access.js';
 export { sharingErrors } from './errors.js';
 export {
   actorOf,
   keysOf,
   parsePartner,
-  partnerRowOf,
   readPartners,
   savePartner,
   viewPartner,

@@ -6,7 +6,7 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { fingerprintOf } from '#cluster/pki/credentials.js';
 import type { ReadLevel, Row } from '#cluster/store/store-port.js';
 import { PARTNER_ACTOR_PREFIX } from '../../base/model/audit-actors.js';
-import type { SharingContext } from './context.js';
+import type { SealedContext, SharingContext } from './context.js';
 import { FIXES } from './model/fixes.js';
 import type { PartnerInput, PartnerView } from './schemas.js';
 
@@ -105,7 +105,7 @@ export async function parsePartner(
 
 /** Lists the partners that have not been removed, by name. */
 export async function readPartners(
-  { seals }: Pick<SharingContext, 'seals'>,
+  { seals }: Pick<SealedContext, 'seals'>,
   level: ReadLevel | 'latest' = 'weak',
 ): Promise<readonly Partner[]> {
   return (await seals.read('sharing_partners', level))
@@ -114,7 +114,7 @@ export async function readPartners(
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-export function partnerRowOf({ clock }: SharingContext, partner: Partner): Row {
+function partnerRowOf({ clock }: SealedContext, partner: Partner): Row {
   const nowWallMs = nowOf(clock);
   return {
     partner_id: partner.partnerId,
@@ -157,7 +157,7 @@ export async function viewPartner(context: SharingContext, partner: Partner): Pr
 }
 
 /** @throws PANEL_NOT_FOUND */
-export async function getPartner(context: SharingContext, id: string): Promise<Partner> {
+export async function getPartner(context: SealedContext, id: string): Promise<Partner> {
   const partner = (await readPartners(context)).find(({ partnerId }) => partnerId === id);
   if (partner === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'partner', id });
   return partner;
@@ -167,7 +167,7 @@ export async function getPartner(context: SharingContext, id: string): Promise<P
  * @returns All partners, including this one even if it is removed.
  * @throws PANEL_BAD_REQUEST if another partner has the key of its certificate.
  */
-export async function savePartner(context: SharingContext, partner: Partner): Promise<readonly Partner[]> {
+export async function savePartner(context: SealedContext, partner: Partner): Promise<readonly Partner[]> {
   const others = (await readPartners(context)).filter(({ partnerId }) => partnerId !== partner.partnerId);
   const { client } = keysOf(partner);
   if (!partner.isRemoved && others.some((other) => keysOf(other).client === client))

@@ -9,7 +9,7 @@ import { getDepartment } from '../../base/model/directory-lookups.js';
 import { maySee } from '../../base/model/supervised.js';
 import { loadServiceTargets } from '../../telephony/queue-metrics/service-targets.js';
 import type { StaffingContext } from './context.js';
-import { readCallHistory, type DepartmentHistory } from './history.js';
+import { hasDemoHistory, readCallHistory, type DepartmentHistory } from './history.js';
 import { erlangsOf, planStaffing, type Demand } from './model/demand.js';
 import { backtest, countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
 import { FROM_LIST } from './model/hints.js';
@@ -99,7 +99,7 @@ export class Forecasts {
   }
 
   /** Returns the forecast of the department that the query names, or of the account's busiest one. */
-  async view(actor: Actor, week: string, query: ForecastQuery): Promise<Omit<ForecastView, 'isDemo'>> {
+  async view(actor: Actor, week: string, query: ForecastQuery): Promise<ForecastView> {
     const { directory, snapshot } = this.#context;
     const { department: wanted, lostNode } = query;
     if (wanted !== undefined) getDepartment(directory(), wanted, maySee(actor, [wanted]));
@@ -112,6 +112,7 @@ export class Forecasts {
     return {
       departmentId: department?.departmentId ?? wanted ?? '',
       historyDays: all.historyDays,
+      isDemo: await hasDemoHistory(this.#context, this.today()),
       forecast: department === undefined ? null : await this.#describe(week, all, department, query),
     };
   }

@@ -81,6 +81,12 @@ export async function readCallHistory(
   return toHistories(await context.store.scan<HalfHour>([HALF_HOURS, ...period]), ids, period);
 }
 
+/** Whether the recent history has generated contacts, which the pages must label. */
+export async function hasDemoHistory({ store }: StaffingContext, today: string): Promise<boolean> {
+  const sql = 'SELECT 1 FROM report_days WHERE day >= ? AND demo_rows > 0 LIMIT 1';
+  return (await store.scan([sql, addDays(today, -RECENT_DAYS)])).length > 0;
+}
+
 /** Joins consecutive pieces, because a week of a large site has hundreds of thousands. */
 const STATES = `SELECT agent, isWorking, MIN(from_wall_ms) AS fromWallMs, MAX(to_wall_ms) AS toWallMs FROM (
     SELECT *, SUM(isFirst) OVER (PARTITION BY agent, isWorking ORDER BY from_wall_ms) AS run FROM (
@@ -139,5 +145,5 @@ export async function readSuggestions(context: StaffingContext, actor: Actor) {
       return { ...suggestion, subject };
     });
   const calls = sum(groups.map((group) => (maySee(actor, [group.departmentId]) ? group.calls : 0)));
-  return { routingVersion: version, calls, suggestions };
+  return { routingVersion: version, calls, suggestions, isDemo: await hasDemoHistory(context, today) };
 }

@@ -16,7 +16,6 @@ import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findOwnSeat, findSeatOf } from '#web-admin/site-state/model/own-seat.js';
 import { addConversationRoutes } from './conversation-routes.js';
-import { DemoAgents } from './demo-agents.js';
 
 const POLL_MS = 4000;
 
@@ -61,19 +60,13 @@ function addSupervisorRoutes(routes: RouteRegistry, context: InboxContext): void
 }
 
 export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, identity, clock, schedule } = parts;
+  const { live, clock, schedule } = parts;
   const monitor = new InboxMonitor(parts.context, live.workspaces);
-  const demo = identity.options.hasDemoLogin ? new DemoAgents(parts, monitor) : undefined;
-  const dispatcher = new Dispatcher(
-    parts.context,
-    monitor,
-    {
-      ask: (method, ...args) => commandPrimarySite(parts, method, ...args),
-      seats: () => live.siteSnapshot().seats,
-      isDispatcher: parts.isTaskRunner,
-    },
-    demo,
-  );
+  const dispatcher = new Dispatcher(parts.context, monitor, {
+    ask: (method, ...args) => commandPrimarySite(parts, method, ...args),
+    seats: () => live.siteSnapshot().seats,
+    isDispatcher: parts.isTaskRunner,
+  });
   const context = {
     ...parts.context,
     monitor,

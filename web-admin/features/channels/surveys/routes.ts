@@ -2,7 +2,6 @@
 import { listResponses, readResults } from '#appliance/business/channels/surveys/index.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { ensureDemoSurveys } from './demo-surveys.js';
 
 export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { business, audit } = parts.context;
@@ -29,13 +28,11 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
 
   routes.add('POST /api/surveys/test', () => business('testSurveyService'));
 
-  routes.add('GET /api/surveys/results', async ({ query, session: { account } }) => {
-    await ensureDemoSurveys(parts);
-    return readResults(parts.context, account, query);
-  });
+  routes.add('GET /api/surveys/results', ({ query, session: { account } }) =>
+    readResults(parts.context, account, query),
+  );
 
   routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
-    await ensureDemoSurveys(parts);
     const responses = await listResponses(parts.context, account, query);
     audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
     return responses;

@@ -10,7 +10,6 @@ import { writeCsv } from '#cluster/tabular/write-csv.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { textsOf } from '../../platform/operations/texts.js';
-import { ensureDemoSharing } from '../sharing/demo-sharing.js';
 import { describeAccess, readersOf, warningsOf } from './model/describe-accesses.js';
 
 /** @throws REPORT_FONT_MISSING */
@@ -75,7 +74,6 @@ async function renderReport(
 export function addAccessReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { context, audit, identity } = parts;
   routes.add('POST /api/access-report', async ({ body, session: { account } }) => {
-    await ensureDemoSharing(parts);
     const card = await getPatient(context, body.identifier);
     const report = await findAccesses(context, audit, card, body);
     identity.audit(account.accountId, 'accessReportViewed', '', 'done', { patient: card.ref });

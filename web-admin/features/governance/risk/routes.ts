@@ -121,21 +121,12 @@ function addPackRoutes(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, log } = parts;
+  const { context } = parts;
   addTasks(parts);
   addNumberRoutes(routes, parts);
   addPackRoutes(routes, parts);
 
-  let samples = identity.options.hasDemoLogin === true ? undefined : Promise.resolve();
-  routes.add('GET /api/risk', async () => {
-    await (samples ??= import('./demo-risk.js')
-      .then(({ addDemoRisk }) => addDemoRisk(parts))
-      .catch((error: unknown) => {
-        log.warn({ err: error }, 'cannot add the demo risk data; the next request tries again');
-        samples = undefined;
-      }));
-    return readOverview(context);
-  });
+  routes.add('GET /api/risk', () => readOverview(context));
   routes.add('GET /api/risk/events', async ({ query, session }) => ({
     events: await listEvents(context, session.account, query),
   }));

@@ -26,7 +26,6 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { stateOf } from '../../recording/recordings/model/access-request.js';
 import { sharingContextOf } from './context.js';
-import { ensureDemoSharing } from './demo-sharing.js';
 import { PartnerListener } from './partner-listener.js';
 import { findConsentRecordings } from './recordings.js';
 
@@ -133,7 +132,6 @@ export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts): void
   });
   parts.live.addAlarms(() => listener.alarms);
   routes.add('GET /api/sharing', async () => {
-    await ensureDemoSharing(parts);
     const partners = await readPartners(context, 'latest');
     return {
       partners: await Promise.all(partners.map((partner) => viewPartner(context, partner))),

@@ -15,7 +15,6 @@ import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { getAnsweredCall } from '../screen-pop/call-access.js';
-import { ensureDemoConsents } from './demo-consents.js';
 import { addFormRoutes, changeConsent, rowOf } from './form-routes.js';
 
 const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerCase();
@@ -44,10 +43,10 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
     identity.audit(account.accountId, 'signingTested', '', result.problem === null ? 'done' : 'failed', {});
     return result;
   });
-  routes.add('GET /api/consent-templates', async () => {
-    await ensureDemoConsents(parts);
-    return { templates: await listTemplates(parts.context), clinicians: listClinicians(parts.context) };
-  });
+  routes.add('GET /api/consent-templates', async () => ({
+    templates: await listTemplates(parts.context),
+    clinicians: listClinicians(parts.context),
+  }));
   routes.add('GET /api/consent-templates/:id', ({ params }) => listVersions(parts.context, params.id));
   routes.add('POST /api/consent-templates', async ({ body, session: { account } }) => {
     const saved = await saveTemplate(parts.context, body, account.displayName);
@@ -106,7 +105,6 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
   routes.add(
     'POST /api/consents/search',
     async ({ body: { patientId, ...filter }, session: { account } }) => {
-      await ensureDemoConsents(parts);
       const card = patientId === undefined ? undefined : await findPatient(patientId);
       if (patientId !== undefined && card === undefined) return [];
       const { consents } = await commands.ask('business', 'consents', {

@@ -21,22 +21,12 @@ import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { getCallToNote, getServedCall } from '../screen-pop/call-access.js';
 import { handleVoicemail } from './handle-voicemail.js';
 import { addAttachmentRoutes } from './attachment-routes.js';
-import { addDemoTickets } from './demo-tickets.js';
 
 const AUDITED_RESULTS_MAX = 10;
 
 function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { context, identity, live, records } = parts;
-  let hasSamples = !identity.options.hasDemoLogin;
-  const addSamples = async (): Promise<void> => {
-    if (!hasSamples)
-      hasSamples = await addDemoTickets(context).then(
-        () => true,
-        () => false,
-      );
-  };
   routes.add('POST /api/tickets/search', async ({ body, session: { account } }) => {
-    await addSamples();
     const found = await searchTickets(context, account, body);
     // The searched text is patient data, so only the result is audited.
     const numbers = found.tickets.slice(0, AUDITED_RESULTS_MAX).map(({ number }) => number);
@@ -46,7 +36,6 @@ function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
   routes.add('GET /api/calls/:callId/tickets', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
-    await addSamples();
     const liveCall = live.siteSnapshot().calls.find((one) => one.callId === callId);
     return {
       ...(await listCallerTickets(context, account, call)),

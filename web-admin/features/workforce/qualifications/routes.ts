@@ -164,7 +164,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts, context: Qua
 }
 
 export function addQualificationRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, live, schedule, log } = parts;
+  const { live, schedule } = parts;
   const context: QualificationContext = {
     ...parts.context,
     seatDepartmentsOf: (agentId) => findSeatOf(live.siteSnapshot().seats, agentId)?.departmentIds ?? [],
@@ -175,22 +175,10 @@ export function addQualificationRoutes(routes: RouteRegistry, parts: RouteParts)
   schedule({ name: 'qualifications', cron: '40 * * * * *', run: () => upkeep.run(parts.isTaskRunner()) });
   live.addAlarms(() => upkeep.alarms);
 
-  let samples = identity.options.hasDemoLogin === true ? undefined : Promise.resolve();
-  const addSamples = (): Promise<void> =>
-    (samples ??= import('./demo-qualifications.js')
-      .then(({ addDemoQualifications }) => addDemoQualifications(context, context.files))
-      .catch((error: unknown) => {
-        log.warn({ err: error }, 'cannot add the demo qualifications; the next request tries again');
-        samples = undefined;
-      }));
-  routes.add('GET /api/qualifications', async ({ session }) => {
-    await addSamples();
-    return readOverview(context, session.account);
-  });
-  routes.add('GET /api/qualifications/notices', async ({ session }) => {
-    await addSamples();
-    return { agents: await readNotices(context, session.account) };
-  });
+  routes.add('GET /api/qualifications', ({ session }) => readOverview(context, session.account));
+  routes.add('GET /api/qualifications/notices', async ({ session }) => ({
+    agents: await readNotices(context, session.account),
+  }));
   addSettingRoutes(routes, parts, context);
   addLicenceRoutes(routes, parts, context);
   addCourseRoutes(routes, context);

@@ -14,10 +14,9 @@ import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { requestsFor, stateOf } from '../../recording/recordings/model/access-request.js';
-import { addDemoReviews } from './demo-reviews.js';
 
 export function addQualityRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, clock, log } = parts;
+  const { context, clock } = parts;
   const { audit } = context;
   /** Returns the account's requests for the recording of a reviewed call, the most useful first. */
   const requestsOf = (accountId: string, { callId, callWallMs, talkedMs }: ReviewSummary) => {
@@ -63,15 +62,7 @@ export function addQualityRoutes(routes: RouteRegistry, parts: RouteParts): void
     audit(account.accountId, 'reviewSkipped', callId, 'done', {});
     return { done: true };
   });
-  let needsDemoReviews = identity.options.hasDemoLogin === true;
-  routes.add('GET /api/quality/scores', async ({ query, session: { account } }) => {
-    if (needsDemoReviews)
-      try {
-        await addDemoReviews(parts);
-        needsDemoReviews = false;
-      } catch (error) {
-        log.warn({ err: error }, 'cannot add the demo reviews');
-      }
-    return readScores(context, account, query);
-  });
+  routes.add('GET /api/quality/scores', ({ query, session: { account } }) =>
+    readScores(context, account, query),
+  );
 }

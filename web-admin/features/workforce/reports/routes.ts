@@ -7,24 +7,14 @@ import type { Filter, Format, Report } from '#appliance/business/workforce/repor
 import type { Session } from '#web-admin/auth/identity.js';
 import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { ensureDemoHistory } from './demo-history.js';
 import { exportContacts, exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
 import { createReportMailer } from './report-mailer.js';
 
 const PAGE_CONTACTS = 100;
 const ROLL_UP_PAUSE_MS = 20_000;
-/** The first report of a demo site waits this long for its history. The page asks again for the rest. */
-const DEMO_WAIT_MS = 4000;
 
-async function getReport(parts: RouteParts, filter: Filter, { account }: Session): Promise<Report> {
-  const isComplete =
-    parts.identity.options.hasDemoLogin !== true ||
-    (await Promise.race([
-      ensureDemoHistory(parts).then(() => true),
-      parts.clock.sleep(DEMO_WAIT_MS).then(() => false),
-    ]));
-  const report = await readReport(parts.context, filter, callerScopeOf(account));
-  return isComplete ? report : { ...report, isCatchingUp: true };
+function getReport(parts: RouteParts, filter: Filter, { account }: Session): Promise<Report> {
+  return readReport(parts.context, filter, callerScopeOf(account));
 }
 
 function asFile(reply: FastifyReply, name: string, format: Format): FastifyReply {

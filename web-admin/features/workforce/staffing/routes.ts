@@ -14,12 +14,9 @@ import {
   type StaffingContext,
 } from '#appliance/business/workforce/staffing/index.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { ensureDemoHistory } from '../reports/demo-history.js';
-import { addDemoRosters } from './demo-rosters.js';
 
 export function addStaffingRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, live, log } = parts;
-  const isDemo = identity.options.hasDemoLogin === true;
+  const { commands, live } = parts;
   const { audit } = parts.context;
   const context: StaffingContext = {
     ...parts.context,
@@ -27,35 +24,19 @@ export function addStaffingRoutes(routes: RouteRegistry, parts: RouteParts): voi
     snapshot: () => live.siteSnapshot(),
   };
   const forecasts = new Forecasts(context);
-  let samples = isDemo ? undefined : Promise.resolve(true);
-  const addSamples = async (): Promise<void> => {
-    await ensureDemoHistory(parts);
-    samples ??= addDemoRosters(context, forecasts).catch((error: unknown) => {
-      log.warn({ err: error }, 'could not add the demo rosters; retrying at the next request');
-      return false;
-    });
-    if (!(await samples)) samples = undefined;
-  };
-  routes.add('GET /api/forecasts/:week', async ({ params, query, session }) => {
-    await ensureDemoHistory(parts);
-    return { ...(await forecasts.view(session.account, parseWeek(params), query)), isDemo };
-  });
-  routes.add('GET /api/routing/suggestions', async ({ session }) => {
-    await ensureDemoHistory(parts);
-    return { ...(await readSuggestions(context, session.account)), isDemo };
-  });
-  routes.add('GET /api/rosters/:week', async ({ params, session }) => {
-    await addSamples();
-    return viewRoster(context, forecasts, session.account, parseWeek(params));
-  });
-  routes.add('GET /api/rosters/:week/adherence', async ({ params, session }) => {
-    await addSamples();
-    return { agents: await viewAdherence(context, session.account, parseWeek(params)) };
-  });
-  routes.add('GET /api/rosters/:week/own', async ({ params, session }) => {
-    await addSamples();
-    return viewOwnShifts(context, session.account, parseWeek(params));
-  });
+  routes.add('GET /api/forecasts/:week', ({ params, query, session }) =>
+    forecasts.view(session.account, parseWeek(params), query),
+  );
+  routes.add('GET /api/routing/suggestions', ({ session }) => readSuggestions(context, session.account));
+  routes.add('GET /api/rosters/:week', ({ params, session }) =>
+    viewRoster(context, forecasts, session.account, parseWeek(params)),
+  );
+  routes.add('GET /api/rosters/:week/adherence', async ({ params, session }) => ({
+    agents: await viewAdherence(context, session.account, parseWeek(params)),
+  }));
+  routes.add('GET /api/rosters/:week/own', ({ params, session }) =>
+    viewOwnShifts(context, session.account, parseWeek(params)),
+  );
   routes.add('POST /api/rosters/:week/fill', async ({ params, body, session: { account } }) => {
     await fillRoster(context, forecasts, account, parseWeek(params), body);
     audit(account.accountId, 'rosterFilled', params.week, 'done', { rosterSource: body.source });

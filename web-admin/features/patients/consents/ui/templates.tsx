@@ -16,7 +16,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { SAMPLE_TEMPLATES } from '../model/sample-templates.ts';
+import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.ts';
 import { TEMPLATES_KEY, useTemplates } from './common.tsx';
 
 function Editor({

@@ -14,7 +14,7 @@ import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { maySee } from '#appliance/business/base/model/supervised.ts';
 import { HISTORY_DAYS_MIN } from '#appliance/business/workforce/staffing/model/forecast.ts';
 import { datesOf, DAY_SLOTS, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
-import { dayText, retryTimeout, useWeek, WeekPicker } from './parts.tsx';
+import { dayText, useWeek, WeekPicker } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';
 
@@ -143,7 +143,6 @@ export default function ForecastPage(): ReactNode {
   const [scenario, setScenario] = useState<Scenario>({});
   const query = useQuery({
     queryKey: ['forecast', week, department, scenario],
-    retry: retryTimeout,
     queryFn: async () => {
       const asked = { ...scenario, ...(department === undefined ? {} : { department }) };
       return { ...(await callApi('GET /api/forecasts/:week', { params: { week }, query: asked })), week };

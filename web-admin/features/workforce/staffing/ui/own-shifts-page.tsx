@@ -10,16 +10,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { hoursOf, isOnLeave } from '#appliance/business/workforce/staffing/model/shifts.ts';
 import { datesOf } from '#appliance/business/workforce/staffing/model/week.ts';
-import {
-  dayText,
-  hoursText,
-  retryTimeout,
-  shareText,
-  shiftClass,
-  useToday,
-  useWeek,
-  WeekPicker,
-} from './parts.tsx';
+import { dayText, hoursText, shareText, shiftClass, useToday, useWeek, WeekPicker } from './parts.tsx';
 
 function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsView }): ReactNode {
   const { isAgent, publishedWallMs, shifts, adherence } = own;
@@ -59,7 +50,7 @@ function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsVie
 }
 
 function OwnWeek({ week }: { readonly week: string }): ReactNode {
-  const query = useApi('GET /api/rosters/:week/own', { params: { week }, retry: retryTimeout });
+  const query = useApi('GET /api/rosters/:week/own', { params: { week } });
   return (
     <Card size="small" title={`${week} – ${addDays(week, 6).slice(5)}`} className="gap-below">
       <QueryResult query={query}>{(own) => <Days week={week} own={own} />}</QueryResult>

@@ -6,17 +6,9 @@ import { useState, type ReactNode } from 'react';
 import type { Hours } from '#appliance/business/workforce/staffing/model/shifts.ts';
 import { mondayOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import { addDays, dayOf, weekdayOf } from '#cluster/base/calendar.ts';
-import { toApiError } from '#web-admin/ui/api.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-
-const RETRIES_MAX = 3;
-
-/** Retries a request that timed out. The demo's first request creates its history, which is slow on a busy machine. */
-export function retryTimeout(failures: number, error: Error): boolean {
-  return failures < RETRIES_MAX && toApiError(error).status === 0;
-}
 
 export function useToday(): string {
   return dayOf(nodeNowMs(), useSite().settings.zone);

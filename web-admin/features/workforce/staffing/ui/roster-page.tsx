@@ -13,7 +13,7 @@ import { addDays } from '#cluster/base/calendar.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RULE_EDITORS } from '#appliance/business/workforce/staffing/model/roles.ts';
 import { AdherenceTab, CoverageTab, coverageText, unstaffedHoursOf } from './coverage.tsx';
-import { retryTimeout, useToday, useWeek, WeekPicker } from './parts.tsx';
+import { useToday, useWeek, WeekPicker } from './parts.tsx';
 import { RulesDialog } from './roster-dialogs.tsx';
 import { RosterGrid } from './roster-grid.tsx';
 
@@ -138,7 +138,7 @@ export default function RosterPage(): ReactNode {
   const [week, setWeek] = useWeek(0);
   const [tab, setTab] = useState('shifts');
   const [isEditingRules, setEditingRules] = useState(false);
-  const query = useApi('GET /api/rosters/:week', { params: { week }, retry: retryTimeout });
+  const query = useApi('GET /api/rosters/:week', { params: { week } });
   const again = (): void => void query.refetch();
   return (
     <>

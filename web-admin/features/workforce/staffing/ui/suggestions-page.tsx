@@ -19,7 +19,7 @@ import {
   EVIDENCE_CALLS_MIN,
   EVIDENCE_DAYS,
 } from '#appliance/business/workforce/staffing/model/suggestions.ts';
-import { retryTimeout, shareText } from './parts.tsx';
+import { shareText } from './parts.tsx';
 
 type Shown = SuggestionsView['suggestions'][number];
 
@@ -118,7 +118,7 @@ function SuggestionCard({
 export default function SuggestionsPage(): ReactNode {
   const t = useTexts();
   const mayApply = useHasRole(...OPERATOR_ROLES);
-  const query = useApi('GET /api/routing/suggestions', { retry: retryTimeout });
+  const query = useApi('GET /api/routing/suggestions');
   const { isBusy, notice, send } = useSubmission();
   const [trial, setTrial] = useState<Trial>();
   const [applied, setApplied] = useState<number>();

@@ -4,7 +4,7 @@ import {
   readAgentStates,
   readRosterWeek,
   saveRosters,
-  type Forecasts,
+  Forecasts,
   type Member,
   type StaffingContext,
 } from '#appliance/business/workforce/staffing/index.js';
@@ -42,18 +42,16 @@ function deriveShifts(
   return shifts;
 }
 
-/**
- * Fills the weeks that have no roster. Every node computes the same shifts.
- * @returns False if the demo history is not there yet.
- */
-export async function addDemoRosters(context: StaffingContext, forecasts: Forecasts): Promise<boolean> {
+/** Fills the weeks that have no roster. */
+export async function addDemoRosters(context: StaffingContext): Promise<void> {
+  const forecasts = new Forecasts(context);
   const { clock, timeZone } = context;
   const today = forecasts.today();
   for (const week of [-7, 0, 7].map((days) => addDays(mondayOf(today), days))) {
     const roster = await readRosterWeek(context, week);
     if (roster.members.some(({ row }) => row.revision > 0)) continue;
     const { departments } = await forecasts.getWeek(week);
-    if (departments.length === 0) return false;
+    if (departments.length === 0) throw new Error('the demo history is missing');
     const { from, to } = periodOf([week, addDays(week, 6)], timeZone);
     const agentIds = roster.members.map(({ agentId }) => agentId);
     const states = await readAgentStates(context, { fromWallMs: from, toWallMs: to }, agentIds);
@@ -68,5 +66,4 @@ export async function addDemoRosters(context: StaffingContext, forecasts: Foreca
     });
     await saveRosters(context, week, changes, 0);
   }
-  return true;
 }

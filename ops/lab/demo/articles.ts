@@ -1,9 +1,9 @@
 /** Sample articles of the demo hospital. They are invented, and are not medical advice. */
-import type { ArticleStore, NewVersion } from '#appliance/business/patients/knowledge/index.js';
+import type { DataContext } from '#appliance/business/base/context.js';
+import { ArticleStore, type NewVersion } from '#appliance/business/patients/knowledge/index.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 
 type Sample = Pick<NewVersion, 'title' | 'category' | 'keywords' | 'html'> & Partial<NewVersion>;
-
-const DAY_MS = 86_400_000;
 
 const list = (tag: 'ol' | 'ul', ...items: readonly string[]): string =>
   `<${tag}>${items.map((item) => `<li><p>${item}</p></li>`).join('')}</${tag}>`;
@@ -130,8 +130,13 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
   };
 }
 
-/** Adds the samples that do not exist yet. The authors are the demo accounts (auth/demo-accounts.ts). */
-export async function addDemoArticles(articles: ArticleStore): Promise<void> {
+/** Adds the samples that do not exist yet. The authors are the demo accounts (web-admin/auth/demo-accounts.ts). */
+export async function addDemoArticles({
+  store,
+  clock,
+  timeZone,
+}: Pick<DataContext, 'store' | 'clock' | 'timeZone'>): Promise<void> {
+  const articles = new ArticleStore({ store, clock, zone: timeZone, nameOf: String });
   const versions = Object.entries(samplesOf(articles)).map(([id, sample]): NewVersion => ({
     articleId: `demo-${id}`,
     state: 'published',

@@ -2,14 +2,13 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { receivePack, saveEntries, saveSource } from '#appliance/business/governance/risk/index.js';
 import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { BUILT_IN_PACK, BUILT_IN_PACK_ID, DETECTORS, type RiskRule } from '#firmware-config/schema/risk.js';
 import { publicKeyOf, signPack } from '#firmware-config/risk/pack-file.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { DemoContext } from './context.js';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** Indexes into the built-in rules, newest first. The pattern repeats. */
 const PATTERN = [1, 0, 2, 4, 1, 0, 5, 1, 3, 0, 2, 6, 1];
 const EVENTS = 45;
@@ -28,13 +27,13 @@ const PERSISTENT_SCALPING: RiskRule = {
   opensCase: true,
 };
 
-function planEvent(parts: RouteParts, index: number): readonly Statement[] {
-  const { dataKey } = parts;
+function planEvent(context: DemoContext, index: number): readonly Statement[] {
+  const { dataKey } = context;
   const rule = BUILT_IN_PACK.rules[PATTERN[index % PATTERN.length] ?? 0];
   if (rule === undefined) return [];
   const kind = DETECTORS[rule.detector];
   const number = `+86170999901${String(index).padStart(2, '0')}`;
-  const wallMs = nowOf(parts.clock) - 2 * HOUR_MS - Math.round(index ** 1.5 * 2.2 * HOUR_MS);
+  const wallMs = nowOf(context.clock) - 2 * HOUR_MS - Math.round(index ** 1.5 * 2.2 * HOUR_MS);
   const subject =
     kind === 'caller'
       ? [
@@ -58,11 +57,11 @@ function planEvent(parts: RouteParts, index: number): readonly Statement[] {
   ];
 }
 
-export async function addDemoRisk(parts: RouteParts): Promise<void> {
-  if ((await parts.store.readLatest(['SELECT 1 FROM risk_settings'])).length > 0) return;
-  const nowWallMs = nowOf(parts.clock);
+export async function addDemoRisk(context: DemoContext): Promise<void> {
+  if ((await context.store.readLatest(['SELECT 1 FROM risk_packs'])).length > 0) return;
+  const nowWallMs = nowOf(context.clock);
   const dateIn = (days: number): string => new Date(nowWallMs + days * DAY_MS).toISOString().slice(0, 10);
-  await saveEntries(parts.context, '', [
+  await saveEntries(context, '', [
     {
       number: '+8617099990001',
       list: 'block',
@@ -86,8 +85,8 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   // The private key is discarded.
   const { privateKey } = generateKeyPairSync('ed25519');
   const publishers = [{ name: '演示发布方 Demo publisher', publicKey: publicKeyOf(privateKey) }];
-  await parts.store.write([...Array.from({ length: EVENTS }, (_, index) => planEvent(parts, index)).flat()]);
-  await saveSource(parts.context, { feedUrl: '', publishers });
+  await context.store.write(Array.from({ length: EVENTS }, (_, index) => planEvent(context, index)).flat());
+  await saveSource(context, { feedUrl: '', publishers });
   const notice = {
     id: 'demo-real-name',
     title: '演示通知：预约挂号实名制 Demo notice: real-name booking',
@@ -96,5 +95,5 @@ export async function addDemoRisk(parts: RouteParts): Promise<void> {
   };
   const rules = [...BUILT_IN_PACK.rules, PERSISTENT_SCALPING];
   const pack = { name: '演示规则包 Demo pack', version: 1, expiresOn: dateIn(365), rules, notices: [notice] };
-  await receivePack(parts.context, signPack(pack, privateKey, nowWallMs), '');
+  await receivePack(context, signPack(pack, privateKey, nowWallMs), '');
 }

@@ -6,6 +6,7 @@ import {
   planOpenTicket,
   type NewTicket,
 } from '#appliance/business/patients/tickets/index.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { TicketStatus } from '#firmware-config/schema/tickets.js';
 
@@ -15,7 +16,6 @@ interface Sample extends Pick<NewTicket, 'type' | 'priority' | 'department' | 's
   readonly comment?: string;
 }
 
-const MINUTE_MS = 60_000;
 const AGENT = 'demo-agent';
 const SUPERVISOR = 'demo-supervisor';
 
@@ -97,7 +97,6 @@ const PROGRESS = `UPDATE tickets SET status = ?1, responded_wall_ms = created_wa
 const BACKDATE = `UPDATE ticket_events SET wall_ms = responded_wall_ms FROM tickets
   WHERE event_id = 'demo' AND tickets.ticket_id = ticket_events.ticket_id`;
 
-/** Adds the samples once. Safe to run on several nodes at once. */
 export async function addDemoTickets(context: DataContext): Promise<void> {
   const { dataKey, clock } = context;
   if (

@@ -2,13 +2,11 @@
  * The invented licences and courses of the demo hospital. Every agent qualifies for their queues, except that the licence
  * of agent 1010 has expired. None of the samples raises an alarm on the first day.
  */
-import type { DataContext } from '#appliance/business/base/context.js';
 import {
   planAttempt,
   planCourse,
   planSetting,
   prepareLicence,
-  type QualificationContext,
 } from '#appliance/business/workforce/qualifications/index.js';
 import type { CourseInput } from '#appliance/business/workforce/qualifications/schemas.js';
 import { dayOf, endOfDay } from '#cluster/base/calendar.js';
@@ -17,6 +15,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { NO_QUALIFICATIONS, type QueueRule } from '#cluster/qualifications/eligibility.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { NOTICE_DAYS, type LicenceScope } from '#firmware-config/schema/qualifications.js';
+import type { DemoContext } from './context.js';
 
 /** A licence without `verifiedDaysAgo` awaits verification. */
 type Sample = readonly [agentId: string, scope: LicenceScope, daysLeft: number, verifiedDaysAgo?: number];
@@ -112,16 +111,12 @@ export function sampleCertificate(lines: readonly string[]): Buffer {
   );
 }
 
-async function prepareSample(
-  context: DataContext,
-  files: QualificationContext['files'],
-  sample: Sample,
-): Promise<readonly Statement[]> {
+async function prepareSample(context: DemoContext, sample: Sample): Promise<readonly Statement[]> {
   const [agentId, scope, daysLeft, verifiedDaysAgo] = sample;
   const zone = context.timeZone;
   const expiresOn = dayOf(nowOf(context.clock) + daysLeft * DAY_MS, zone);
   const [licenceId, number] = [`demo-${agentId}`, `DEMO2021${agentId}`];
-  const add = await prepareLicence(context, files, {
+  const add = await prepareLicence(context, context.files, {
     licenceId,
     agentId,
     scope,
@@ -143,17 +138,14 @@ async function prepareSample(
 }
 
 /** Adds the samples once, in one transaction, which also ends the transition period. */
-export async function addDemoQualifications(
-  context: DataContext,
-  files: QualificationContext['files'],
-): Promise<void> {
+export async function addDemoQualifications(context: DemoContext): Promise<void> {
   if (
     (await context.store.readLatest(['SELECT 1 AS found FROM courses UNION SELECT 1 FROM licences'])).length >
     0
   )
     return;
   const nowWallMs = nowOf(context.clock);
-  const licences = await Promise.all(LICENCES.map((sample) => prepareSample(context, files, sample)));
+  const licences = await Promise.all(LICENCES.map((sample) => prepareSample(context, sample)));
   const courses = Object.entries(COURSES).map(([courseId, course]) =>
     planCourse(courseId, { ...course, isArchived: false, revision: 0 }, nowWallMs),
   );

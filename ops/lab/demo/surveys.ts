@@ -1,13 +1,11 @@
 /** Gives the demo hospital 90 days of survey responses. Their contact IDs start with `demo-`. */
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { seededRng } from '#cluster/base/rng.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { DemoContext } from './context.js';
 
 const DAYS = 90;
-const DAY_MS = 86_400_000;
-const HOUR_MS = 3_600_000;
 const SURVEYS_PER_DAY = 48;
-const TIMEOUT_MS = 30_000;
 /** Each channel with its response rate. */
 const CHANNELS = [
   ['call', 0.7],
@@ -29,20 +27,25 @@ const INSERT = `INSERT OR IGNORE INTO survey_responses
   SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, 'standard', value ->> 4,
     iif(value ->> 5 IS NULL, NULL, value ->> 4), value ->> 5, value ->> 6, value ->> 7 FROM json_each(?)`;
 
-async function addResponses({ store, dataKey, live, settings, clock }: RouteParts): Promise<void> {
+export async function addDemoSurveys({
+  store,
+  dataKey,
+  directory,
+  timeZone,
+  clock,
+}: DemoContext): Promise<void> {
   const exists = "SELECT 1 FROM survey_responses WHERE contact_id = 'demo-1-0'";
-  if ((await store.within(TIMEOUT_MS).readOnce([exists])).length > 0) return;
-  if (live.directory.agents.length === 0) await live.refreshDirectory();
-  const staff = live.directory.agents.flatMap(({ id, departments }, rank) =>
+  if ((await store.readOnce([exists])).length > 0) return;
+  const staff = directory().agents.flatMap(({ id, departments }, rank) =>
     departments.filter((one) => one !== 'emergency').map((department) => ({ id, department, rank })),
   );
-  const midnightMs = periodOf(lastDays(1, clock.wallMs(), settings.zone), settings.zone).from;
+  const midnightMs = periodOf(lastDays(1, clock.wallMs(), timeZone), timeZone).from;
   const rng = seededRng('surveys');
   const draw = (): number => Buffer.from(rng.bytes(2)).readUInt16BE() / 65_536;
   const rows = Array.from({ length: DAYS * SURVEYS_PER_DAY }, (_, at) => {
     const [daysAgo, index] = [1 + Math.floor(at / SURVEYS_PER_DAY), at % SURVEYS_PER_DAY];
     const agent = staff[Math.floor(draw() * staff.length)];
-    if (agent === undefined) throw new Error('call control has not reported its agents yet');
+    if (agent === undefined) throw new Error('the site has no agents');
     const [channel, responseRate] = CHANNELS[index % CHANNELS.length] ?? CHANNELS[0];
     const wallMs = Math.floor(midnightMs - daysAgo * DAY_MS + (8 + 10 * draw()) * HOUR_MS);
     const survey = [`demo-${String(daysAgo)}-${String(index)}`, channel, agent.department, agent.id, wallMs];
@@ -57,20 +60,5 @@ async function addResponses({ store, dataKey, live, settings, clock }: RoutePart
       comment && dataKey.encrypt('survey_responses.sealed', JSON.stringify({ phone: '', comment }));
     return [...survey, score, JSON.stringify(answers), sealed];
   });
-  await store.within(TIMEOUT_MS).writeOnce([[INSERT, JSON.stringify(rows)]]);
-}
-
-const started = new WeakMap<RouteParts, Promise<void>>();
-
-/** Adds the responses on first use. Does nothing outside the demo. Never rejects; after a failure the next call retries. */
-export function ensureDemoSurveys(parts: RouteParts): Promise<void> {
-  if (parts.identity.options.hasDemoLogin !== true) return Promise.resolve();
-  const adding =
-    started.get(parts) ??
-    addResponses(parts).catch((error: unknown) => {
-      started.delete(parts);
-      parts.log.warn({ err: error }, 'cannot add the demo surveys');
-    });
-  started.set(parts, adding);
-  return adding;
+  await store.writeOnce([[INSERT, JSON.stringify(rows)]]);
 }

@@ -1,0 +1,44 @@
+/** Gives the demo hospital a history, so that its reports and forecasts have content. Its contacts have no CDRs. */
+import { planDay, planSegments, readQueueRules } from '#appliance/business/workforce/reports/index.js';
+import { seededRng } from '#cluster/base/rng.js';
+import type { DemoContext } from './context.js';
+import { DemoDay } from './demo-day.js';
+import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
+
+const DAYS = 90;
+
+const STATES = `INSERT OR IGNORE INTO agent_states (seat, agent, state, reason, from_wall_ms, to_wall_ms)
+  SELECT 'demo-' || (value ->> 0), value ->> 0, value ->> 1, iif(value ->> 1 = 'notReady', '1', NULL), value ->> 2, value ->> 3
+  FROM json_each(?)`;
+
+const RATINGS = `INSERT OR IGNORE INTO report_segments (wall_ms, contact_id, kind, part, channel, department, agent, outcome, score)
+  SELECT offered_wall_ms, contact_id, 'rating', 0, iif(channel = 'call', 'voice', channel), department, agent, 'rated', score
+  FROM survey_responses WHERE offered_wall_ms BETWEEN ? AND ? AND contact_id GLOB 'demo-*' AND score IS NOT NULL`;
+
+/** Adds the days before today that are missing, newest first. */
+export async function addDemoHistory({
+  store,
+  directory,
+  timeZone: zone,
+  clock,
+  pause,
+}: DemoContext): Promise<void> {
+  const { agents } = directory();
+  const today = dayOf(clock.wallMs(), zone);
+  const present = await store.scan(['SELECT DISTINCT day FROM report_days WHERE demo_rows > 0']);
+  const missing = listDays([addDays(today, -DAYS), addDays(today, -1)]).filter((day) =>
+    present.every((row) => row['day'] !== day),
+  );
+  const rules = await readQueueRules(store, directory());
+  for (const day of missing.toReversed()) {
+    const { from, to } = periodOf([day, day], zone);
+    const demo = new DemoDay(day, from, agents, rules, seededRng(day));
+    await store.write([
+      planSegments(null, demo.segments),
+      [STATES, JSON.stringify(demo.states)],
+      [RATINGS, from, to],
+      ...planDay(day, zone),
+    ]);
+    await pause();
+  }
+}

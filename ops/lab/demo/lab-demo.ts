@@ -1,0 +1,51 @@
+/** Runs the demo's programs next to a lab site. They are separate processes, because only a node's address may reach the store. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
+import { opsErrors } from '../../errors.js';
+import { getSpace } from '../box-plan.js';
+import type { Box } from '../box.js';
+import { diesWithParent, inNamespace, withNiceness } from '../shell.js';
+import type { DemoPart } from './parts.js';
+
+/** The nodes get the CPU first. */
+const NICENESS = 10;
+const RESTART_MS = 10_000;
+
+async function runOn(
+  box: Box,
+  nodeId: string,
+  program: string,
+  args: readonly string[],
+  signal?: AbortSignal,
+): Promise<void> {
+  const path = fileURLToPath(new URL(program, import.meta.url));
+  const command = [process.execPath, path, `${box.stateFolder}/${nodeId}`, await box.rootOf(nodeId), ...args];
+  const { namespace } = getSpace(box.plan, nodeId);
+  const [file, ...words] = diesWithParent(withNiceness(NICENESS, inNamespace(namespace, command)));
+  const child = spawn(file, words, { stdio: ['ignore', 'ignore', 'pipe'], detached: true, signal });
+  const [output] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+  if (child.exitCode === 0) return;
+  const problem = output.trim().replaceAll('\n', '; ') || `ended by ${String(child.signalCode)}`;
+  throw opsErrors.LAB_FAULT_FAILED({ what: `on node ${nodeId}`, problem });
+}
+
+/**
+ * Adds demo data through the first node. Idempotent.
+ * @throws LAB_FAULT_FAILED with each part that is missing, LAB_NODE_OFF
+ */
+export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all', signal?: AbortSignal): Promise<void> {
+  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', parts === 'all' ? [] : parts, signal);
+}
+
+/** Has the simulated agents answer chats and SMS until `signal` is aborted. After a fault they move to the next node. */
+export function startDemoAgents(box: Box, clock: Clock, signal: AbortSignal): void {
+  const nodes = box.site.nodes.filter(({ role }) => role === 'full');
+  every(RESTART_MS, { clock, signal, startsNow: true }, async () => {
+    for (const { id } of nodes)
+      if (!signal.aborted) await runOn(box, id, './agents-main.js', [], signal).catch(() => undefined);
+  });
+}

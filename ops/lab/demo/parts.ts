@@ -1,0 +1,31 @@
+/** The parts of the demo hospital's data. */
+import { addDemoArticles } from './articles.js';
+import { addDemoConsents, addDemoTemplates } from './consents.js';
+import { addDemoHistory } from './history.js';
+import { addDemoQualifications } from './qualifications.js';
+import { addDemoReviews } from './reviews.js';
+import { addDemoRisk } from './risk.js';
+import { addDemoRosters } from './rosters.js';
+import { addDemoSharing } from './sharing.js';
+import { addDemoSurveys } from './surveys.js';
+import { addDemoTickets } from './tickets.js';
+
+/**
+ * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
+ * `history`, and `consents` needs `consentTemplates`. The last two need the demo HIS.
+ */
+export const DEMO_PARTS = {
+  articles: addDemoArticles,
+  tickets: addDemoTickets,
+  consentTemplates: addDemoTemplates,
+  qualifications: addDemoQualifications,
+  reviews: addDemoReviews,
+  risk: addDemoRisk,
+  surveys: addDemoSurveys,
+  history: addDemoHistory,
+  rosters: addDemoRosters,
+  consents: addDemoConsents,
+  sharing: addDemoSharing,
+};
+
+export type DemoPart = keyof typeof DEMO_PARTS;
