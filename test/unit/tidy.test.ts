@@ -12,6 +12,7 @@ import {
   findUntrackedNotes,
 } from '#test/support/tidy/documents.js';
 import { findErrorCodeProblems } from '#test/support/tidy/error-codes.js';
+import { findRouteSql } from '#test/support/tidy/route-sql.js';
 import { findStateMachineProblems } from '#test/support/tidy/state-machines.js';
 import { findSystemDates } from '#test/support/tidy/system-dates.js';
 import type { TidyCheck } from '#test/support/tidy/tidy-check.js';
@@ -135,6 +136,15 @@ const CHECKS: readonly Check[] = [
       [/^README\.md:1: package\.json has no script "lba"/, { 'README.md': 'npm run lba -- kill' }],
       [/no script "test"/, { 'docs/a.md': 'npm test' }],
       [/^ops\/errors\.ts:1: .*"fix"/, { 'ops/errors.ts': "action: 'Call npm run fix.'" }],
+    ],
+  },
+  {
+    title: 'no route file contains SQL',
+    check: findRouteSql,
+    clean: { 'web-admin/routes.ts': "routes.add('DELETE /api/a')", 'web-admin/a-store.ts': "'SELECT 1'" },
+    broken: [
+      [/^web-admin\/a-routes\.ts:2: move/, { 'web-admin/a-routes.ts': "\n'SELECT 1'" }],
+      [/^web-admin\/a\.ts:1: move/, { 'web-admin/a.ts': "routes.add('PUT /a', 'UPDATE a SET b = 1')" }],
     ],
   },
   {
