@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { FakeClock } from '#cluster/base/clock.js';
+import { AuditSite } from '#test/support/audit/audit-site.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
@@ -46,6 +47,7 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
       database,
       hasDemoLogin: true,
       clock,
+      audit: await new AuditSite(t, database).start('a'),
       tls: { key: readFileSync(files.key, 'utf8'), cert: readFileSync(files.certificate, 'utf8') },
       partnerPort: await findFreePort(),
     });

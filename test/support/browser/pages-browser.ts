@@ -53,6 +53,7 @@ export interface PagesOptions extends Pick<
   | 'peer'
   | 'vaults'
   | 'archives'
+  | 'audit'
   | 'tls'
   | 'partnerPort'
 > {
