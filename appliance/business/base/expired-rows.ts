@@ -28,12 +28,16 @@ export async function deleteExpiredRows({
   isServing,
 }: Pick<FeatureContext, 'store' | 'clock' | 'isServing'>): Promise<void> {
   const nowWallMs = Math.floor(clock.wallMs());
-  for (const { select, remove } of RULES) {
-    if ((await store.readReplica([select, nowWallMs, 1])).length === 0) continue;
+  const apply = async ({ select, remove }: (typeof RULES)[number]): Promise<void> => {
+    if ((await store.readReplica([select, nowWallMs, 1])).length === 0) return;
     while (isServing()) {
       await store.write([[remove, nowWallMs, BATCH_ROWS]]);
       if ((await store.read([select, nowWallMs, 1])).length === 0) break;
       await clock.sleep(BATCH_PAUSE_MS);
     }
-  }
+  };
+  // A table that times out must not keep the personal data of the tables after it.
+  const errors: unknown[] = [];
+  for (const rule of RULES) await apply(rule).catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
 }
