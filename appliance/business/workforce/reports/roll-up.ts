@@ -7,6 +7,7 @@
  */
 import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
@@ -46,6 +47,8 @@ export async function readQueueRules(store: Store, { departments }: Directory): 
 export class RollUp {
   readonly #context: ReportContext;
   readonly #store: Store;
+  /** The roll-up job and the mail job both call `run`, and overlapping steps would skip an outdated day. */
+  readonly #inTurn = createSerialQueue();
   #outdatedDays: string[] | undefined;
 
   constructor(context: ReportContext) {
@@ -62,7 +65,7 @@ export class RollUp {
     // The default service level target depends on the department, which is unknown until call control has answered.
     if (directory().departments.length === 0) return AGAIN;
     const untilMs = clock.monotonicMs() + RUN_MS_MAX;
-    while (await this.step()) {
+    while (await this.#inTurn(() => this.step())) {
       if (clock.monotonicMs() >= untilMs) return AGAIN;
       await clock.sleep(PAUSE_MS);
     }

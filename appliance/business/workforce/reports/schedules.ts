@@ -82,7 +82,7 @@ export class Schedules {
    * @returns The time at which the next one is due.
    */
   async sendDue(rollUp: () => Promise<unknown>): Promise<number> {
-    const { store, clock, directory } = this.#context;
+    const { store, clock, directory, log } = this.#context;
     // A report names the departments, which are unknown until call control has answered.
     if (directory().departments.length === 0) return AGAIN;
     for (const row of await store.scan<ScheduleRow>([`${SELECT} WHERE due_wall_ms <= ?`, nowOf(clock)])) {
@@ -97,7 +97,12 @@ export class Schedules {
         selections: [{ where: ['schedule_id = ? AND due_wall_ms = ?', scheduleId, dueWallMs] }],
       });
       if (isRestored || rows.length === 0) continue;
-      await rollUp();
+      await rollUp().catch((error: unknown) => {
+        log.warn(
+          { err: error, scheduleId },
+          'cannot update the figures; sending the report with the last ones',
+        );
+      });
       const problem = await this.send(schedule, '');
       // Another attempt would only repeat the message for the recipients whom the server has accepted.
       if (problem === null || problem.kind === 'partial')
