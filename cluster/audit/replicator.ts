@@ -38,7 +38,9 @@ export class Replicator {
   readonly #options: ReplicatorOptions;
   #storedSize: number | undefined;
   #storedCosigned = '';
-  #isInboxDue = false;
+  #inboxRequests = 0;
+  /** The requests made before the last read that found the inbox empty. A later one needs another read. */
+  #servedInboxRequests = 0;
   /** The index from which a repair continues. */
   #repairFrom: number | undefined;
 
@@ -56,7 +58,7 @@ export class Replicator {
   }
 
   importInbox(): Promise<void> {
-    this.#isInboxDue = true;
+    this.#inboxRequests += 1;
     return this.loop.run();
   }
 
@@ -84,7 +86,8 @@ export class Replicator {
     if (this.#repairFrom !== undefined) await this.#continueRepair(file, this.#repairFrom);
     if (this.#storedSize < file.size || this.#repairFrom !== undefined) void this.loop.run();
     // An entry is recognised as imported by being in the store, so every earlier import must have arrived there.
-    else if (this.#isInboxDue && local.failure === undefined) await this.#import();
+    else if (this.#inboxRequests > this.#servedInboxRequests && local.failure === undefined)
+      await this.#import();
   }
 
   async #readStoredSize(file: LogFile): Promise<number> {
@@ -116,8 +119,9 @@ export class Replicator {
     const { local, store, node, peerIds } = this.#options;
     // Each node takes its own entries. The first one also takes those of nodes that have left the site.
     const owners = peerIds.every((id) => node < id) ? { except: peerIds } : { only: [node] };
+    const requests = this.#inboxRequests;
     const entries = await store.readInbox(owners, BATCH_MAX);
-    this.#isInboxDue = entries.length > 0;
+    if (entries.length === 0) this.#servedInboxRequests = requests;
     for (const entry of entries)
       local.append({ ...entry, detail: { ...entry.detail, importedFrom: 'store' } });
     await local.flush();
