@@ -36,6 +36,11 @@ export class DrillJob implements Job {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    // A drill that fails may leave no quorum, and then changes no topic. If this read fails, the next run repeats it.
+    parts.operations.onFinished(() => {
+      for (const [kind, drill] of Object.entries(DRILLS))
+        this.#updateAlarms(kind, drill).catch(() => undefined);
+    });
   }
 
   alarms(): readonly FeatureAlarm[] {
@@ -82,12 +87,9 @@ export class DrillJob implements Job {
     return dueWallMs;
   };
 
-  async #follow(kind: string, drill: Drill): Promise<number> {
-    const { operations, live, isTaskRunner } = this.#parts;
-    const { missedWallMs, failedWallMs, isStored, isDue, recent, changesWallMs } = await this.read(
-      kind,
-      drill,
-    );
+  async #updateAlarms(kind: string, drill: Drill): Promise<DrillState> {
+    const state = await this.read(kind, drill);
+    const { missedWallMs, failedWallMs, recent } = state;
     const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
       sinceWallMs === undefined ? [] : [{ code, severity: 'warning', params: { drill: kind }, sinceWallMs }];
     const running = recent.find(({ endedWallMs }) => endedWallMs === undefined);
@@ -96,6 +98,12 @@ export class DrillJob implements Job {
       ...alarm('drillFailed', failedWallMs),
       ...alarm('drillOverdue', missedWallMs),
     ]);
+    return state;
+  }
+
+  async #follow(kind: string, drill: Drill): Promise<number> {
+    const { operations, live, isTaskRunner } = this.#parts;
+    const { isStored, isDue, recent, changesWallMs } = await this.#updateAlarms(kind, drill);
     if (!isTaskRunner()) return changesWallMs;
     if (!isStored) await this.#write('add', kind, drill.defaultSchedule, FIRST_DELAY_MS);
     // Reading from the leader keeps a node without a quorum from starting a drill that another node has started.

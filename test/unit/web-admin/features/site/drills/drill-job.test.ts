@@ -11,10 +11,12 @@ function openPanels() {
   const clock = new FakeClock({ wallMs: Date.parse('2027-01-01T03:00:05+08:00') });
   const started: (OperationRequest & { startedWallMs: number; state: string })[] = [];
   const row = { schedule: '{"every":"day","day":1,"time":"03:00"}', since_wall_ms: clock.wallMs() - 60_000 };
+  const listeners: (() => void)[] = [];
   const open = (isTaskRunner: boolean): DrillJob =>
     new DrillJob({
       seals: { read: async () => [{ ...row, kind: 'nodeFailover' }], add: async () => undefined },
       operations: {
+        onFinished: (listener: () => void) => listeners.push(listener),
         list: async ({ kind }: { kind: string }) => started.filter((one) => one.kind === kind),
         start: async (request: OperationRequest) =>
           started.unshift({ ...request, startedWallMs: clock.wallMs(), state: 'passed' }),
@@ -24,7 +26,7 @@ function openPanels() {
       isTaskRunner: () => isTaskRunner,
       clock,
     } as unknown as ConstructorParameters<typeof DrillJob>[0]);
-  return { clock, started, runner: open(true), other: open(false) };
+  return { clock, started, listeners, runner: open(true), other: open(false) };
 }
 
 spec('the drill job', (it) => {
@@ -41,6 +43,18 @@ spec('the drill job', (it) => {
       [{ node: 'b' }, { node: 'a' }],
     );
     assert.equal(runner.alarms(), []);
+  });
+
+  it('raises the alarm for a failed drill without waiting for its next run', async () => {
+    const { clock, started, listeners, runner } = openPanels();
+    await runner.run();
+    for (const drill of started) Object.assign(drill, { state: 'failed', endedWallMs: clock.wallMs() });
+    for (const listener of listeners) listener();
+    await clock.advance(0);
+    assert.equal(
+      runner.alarms().map(({ code }) => code),
+      ['drillFailed'],
+    );
   });
 
   it('raises an alarm on any node for a missed drill, but not for a default that has just begun', async () => {
