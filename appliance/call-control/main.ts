@@ -71,7 +71,7 @@ import { checkInWorker } from './config/validate-in-worker.js';
 import { openConfig, type RuntimeConfig, type OpenConfigOptions } from './config/open-config.js';
 import { EnginePeers } from './config/engine-peers.js';
 import { QualificationFollower } from './config/qualification-follower.js';
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from './config/signed-file.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';

@@ -4,7 +4,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
-import { encodeText } from '#cluster/hl7/charset.js';
+import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';

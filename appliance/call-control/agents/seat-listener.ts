@@ -1,5 +1,5 @@
 import type { AgentStateRecord } from '#cluster/store/cdr/cdr-port.js';
-import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { LoginRecord } from '../ports/site-recovery-port.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { PinAttempts } from './model/pin-attempts.js';
 import type { SeatMessage } from './model/seat-messages.js';

@@ -5,7 +5,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { LoginRecord } from '../ports/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '#firmware-config/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';

@@ -5,7 +5,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
+import type { CallbackReadPort } from '../ports/callback-read-port.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 
 export interface StoredCallbacksOptions {

@@ -16,7 +16,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { SURVEY_APPLICATION } from '../calls/model/call-survey.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
-import { ANY_HOME_NODE, type CutOffCall } from '#cluster/store/cdr/site-recovery-port.js';
+import { ANY_HOME_NODE, type CutOffCall } from '../ports/site-recovery-port.js';
 import type { CallState, CallbackRequest, QueuePosition, Target } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { openCall } from '../calls/model/next-call-state.js';

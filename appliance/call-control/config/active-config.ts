@@ -10,7 +10,7 @@ import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import type { SignedFile } from '#cluster/store/config/signed-file.js';
+import type { SignedFile } from './signed-file.js';
 import type { ConfigKind } from '#firmware-config/schema/problems.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
 

@@ -11,7 +11,7 @@ import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { devicesOf, retireNetworks, withDevices } from '#firmware-config/derive/devices.js';
 import { withStaff } from '#firmware-config/derive/staff.js';
 import type { Devices } from '#firmware-config/schema/devices.js';
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from './signed-file.js';
 import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
 import type { ChangeToCheck } from '#firmware-config/changes/check-change.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';

@@ -8,7 +8,7 @@ import type { Log } from '#cluster/base/log.js';
 import { JobRunner, type Changes } from '#cluster/jobs/job.js';
 import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
-import type { SignedFile } from '#cluster/store/config/signed-file.js';
+import type { SignedFile } from './signed-file.js';
 import type { ReadLevel, StorePort } from '#cluster/store/store-port.js';
 
 export interface QualificationFollowerOptions {

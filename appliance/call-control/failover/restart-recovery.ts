@@ -2,7 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
-import type { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import type { OutboxCdrs } from '../cdr/outbox-cdrs.js';
 import type { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import { adoptCalls, readPastCalls, type AdoptCallsOptions, type PastCalls } from './adopt-calls.js';
 import type { Acd } from '../acd/acd.js';

@@ -13,13 +13,13 @@ import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
-import type { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import type { OutboxCdrs } from '../cdr/outbox-cdrs.js';
 import {
   ANY_HOME_NODE,
   type CutOffCall,
   type LoginRecord,
   type SiteRecoveryPort,
-} from '#cluster/store/cdr/site-recovery-port.js';
+} from '../ports/site-recovery-port.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';

@@ -9,7 +9,7 @@ import type { LoadContract } from '#cluster/contracts/surge.js';
 import type { CallSurveyContract } from '#cluster/contracts/surveys.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { AgentStateRecord } from '#cluster/store/cdr/cdr-port.js';
-import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { LoginRecord } from '../ports/site-recovery-port.js';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
 import type { Telephony } from '#firmware-config/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';

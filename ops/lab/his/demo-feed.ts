@@ -1,9 +1,9 @@
 /** One MLLP link from the demo HIS to the site. It sends a message at a time, and repeats it until it is answered. */
 import type { Clock } from '#cluster/base/clock.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import { readAcknowledgement, type Acknowledgement } from '#cluster/hl7/acknowledgement.js';
-import { decodeMessage, encodeText } from '#cluster/hl7/charset.js';
-import { MllpConnection } from '#cluster/hl7/mllp-client.js';
+import { readAcknowledgement, type Acknowledgement } from '#appliance/business/base/hl7/acknowledgement.js';
+import { decodeMessage, encodeText } from '#appliance/business/base/hl7/charset.js';
+import { MllpConnection } from '#appliance/business/base/hl7/mllp-client.js';
 import { Connector, type Target } from '#cluster/outbound/connector.js';
 
 export const DEMO_CHARSET = 'gb18030';

@@ -6,11 +6,17 @@ import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Handlers } from '#cluster/base/contract.js';
-import { buildReply, VERSION, type Refusal } from '#cluster/hl7/acknowledgement.js';
-import { CHARSET_LABELS, decodeMessage, decodeText, encodeText, readEnvelope } from '#cluster/hl7/charset.js';
-import { Hl7Error, segment, type Message } from '#cluster/hl7/message.js';
-import { listenMllp, type MllpServer } from '#cluster/hl7/mllp-server.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { buildReply, VERSION, type Refusal } from '#appliance/business/base/hl7/acknowledgement.js';
+import {
+  CHARSET_LABELS,
+  decodeMessage,
+  decodeText,
+  encodeText,
+  readEnvelope,
+} from '#appliance/business/base/hl7/charset.js';
+import { Hl7Error, segment, type Message } from '#appliance/business/base/hl7/message.js';
+import { listenMllp, type MllpServer } from '#appliance/business/base/hl7/mllp-server.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { Target } from '#cluster/outbound/connector.js';
 import { DEMO_CHARSET, DemoFeed } from './demo-feed.js';
 import {

@@ -1,7 +1,7 @@
 /** Builds the segments and feed messages of the demo HIS. Pure. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import { segment } from '#cluster/hl7/message.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import { segment } from '#appliance/business/base/hl7/message.js';
+import type { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { demoPatient, type DemoPatient } from './demo-patients.js';
 import type { DemoAppointment, DemoSlot } from './demo-schedule.js';
 

@@ -1,6 +1,6 @@
 /** The appointments and slots of the demo HIS. They are kept in memory, and start afresh with each lab site. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { DemoPatient } from './demo-patients.js';
 
 const CLINICS = [

@@ -3,7 +3,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import smpp, { type Pdu, type Session } from 'smpp';
 import { RealClock } from '#cluster/base/clock.js';
-import { encodeParts, findPart, textOf } from '#cluster/sms/smpp-text.js';
+import { encodeParts, findPart, textOf } from '#appliance/business/base/smpp/smpp-text.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import { splitSms } from '#firmware-config/sms/model/sms-text.js';
 import {

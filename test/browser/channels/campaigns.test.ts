@@ -3,7 +3,7 @@
  * WARDLINE_SCREENSHOTS=<folder>, it also takes the screenshots of the user guide.
  */
 import { CAMPAIGNS_CONTRACT } from '#cluster/contracts/campaigns.js';
-import { encodeText } from '#cluster/hl7/charset.js';
+import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

@@ -1,7 +1,7 @@
 /** The check at the moment of sending, for SMS, automated calls and call lists, on a real store. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';

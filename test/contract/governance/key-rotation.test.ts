@@ -6,7 +6,7 @@ import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { openLog } from '#cluster/base/log.js';
 import { RELOAD_INTERVAL_MS } from '#cluster/pki/credentials.js';
-import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { Store } from '#cluster/store/store.js';

@@ -1,7 +1,7 @@
 /** Loads files into a real store through two business processes, which take turns. */
 import { gzipSync } from 'node:zlib';
 import { SLICE_BYTES, type LoadedSlice } from '#cluster/contracts/his-bulk.js';
-import { encodeText } from '#cluster/hl7/charset.js';
+import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { HisScene } from '#test/support/business/his-scene.js';

@@ -1,16 +1,19 @@
 /** Contract tests for CDRs: the fake and the real path through the journal and rqlited behave alike. */
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
+import type { CallbackReadPort } from '#appliance/call-control/ports/callback-read-port.js';
 import type { CallbackRecord, CdrPort } from '#cluster/store/cdr/cdr-port.js';
 import type { CallFilter, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import { applyMigrations, MIGRATIONS, planMigration } from '#cluster/store/migrations.js';
-import { combineCallStatements, planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
-import { RqliteCallbacks } from '#cluster/store/cdr/rqlite-callbacks.js';
+import {
+  combineCallStatements,
+  planCallStatements,
+} from '#appliance/call-control/cdr/plan-call-statements.js';
+import { RqliteCallbacks } from '#appliance/call-control/cdr/rqlite-callbacks.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
-import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
 import type { OutboxEntry } from '#cluster/store/outbox-port.js';
 import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';

@@ -1,8 +1,8 @@
 /** Tests the housekeeping of abandoned and old CDRs against a real store. */
 import type { SqlValue } from '#cluster/store/store-port.js';
-import type { CallRow } from '#cluster/store/cdr/plan-call-statements.js';
+import type { CallRow } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
+import { planCallStatements } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -15,7 +15,7 @@ import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { sampleCertificate } from '#ops/lab/demo/qualifications.js';
 import { resetStore } from '#test/support/business/business-node.js';

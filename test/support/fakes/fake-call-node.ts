@@ -17,7 +17,7 @@ import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.
 import type { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
-import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
 import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';

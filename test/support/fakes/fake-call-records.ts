@@ -9,7 +9,7 @@ import type {
   OpenedCall,
   TriggerRecord,
 } from '#cluster/store/cdr/cdr-port.js';
-import type { CallbackReadPort } from '#cluster/store/cdr/callback-read-port.js';
+import type { CallbackReadPort } from '#appliance/call-control/ports/callback-read-port.js';
 import {
   QUEUEING_STEPS,
   type CallFilter,

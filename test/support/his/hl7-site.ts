@@ -2,10 +2,10 @@
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { receiveFrame, type ReceiverOptions } from '#appliance/business/patients/his/hl7/receiver.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { readAcknowledgement } from '#cluster/hl7/acknowledgement.js';
-import { decodeMessage } from '#cluster/hl7/charset.js';
-import { frame, FrameReader } from '#cluster/hl7/mllp-frames.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { readAcknowledgement } from '#appliance/business/base/hl7/acknowledgement.js';
+import { decodeMessage } from '#appliance/business/base/hl7/charset.js';
+import { frame, FrameReader } from '#appliance/business/base/hl7/mllp-frames.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode, resetStore } from '../business/business-node.js';
 import { assert, type TestContext } from '../spec.js';

@@ -1,4 +1,4 @@
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { Timestamps } from '../../base/hl7/timestamp.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';

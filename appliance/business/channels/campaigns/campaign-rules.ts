@@ -4,7 +4,7 @@ import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import { ageRangeOf, findPhones } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Patient } from '#cluster/contracts/patient.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { Timestamps } from '../../base/hl7/timestamp.js';
 import {
   CAMPAIGN_VARIABLES,
   CONTACT_BARS,

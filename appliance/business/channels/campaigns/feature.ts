@@ -11,7 +11,7 @@ import {
   type CampaignSettings,
 } from '#cluster/contracts/campaigns.js';
 import { DONE, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Timestamps } from '../../base/hl7/timestamp.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';

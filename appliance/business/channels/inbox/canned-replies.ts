@@ -1,6 +1,6 @@
 /** Canned replies. The hospital has one list, whose department ID is empty, and each department another. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { DepartmentSetting } from '#cluster/store/department-settings.js';
+import { DepartmentSetting } from '../../base/department-settings.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { supervises } from '../../base/model/supervised.js';

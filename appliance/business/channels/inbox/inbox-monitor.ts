@@ -4,7 +4,7 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
+import { DepartmentSetting, type Revised } from '../../base/department-settings.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
 import { listConversations, WRAP_UP_MS, type TrackedConversation } from './conversation-store.js';

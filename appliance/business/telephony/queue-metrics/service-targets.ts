@@ -1,5 +1,5 @@
 /** The service level target of each department. */
-import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
+import { DepartmentSetting, type Revised } from '../../base/department-settings.js';
 import type { Store } from '#cluster/store/store.js';
 import { DEFAULT_TARGETS, type ServiceTarget } from './model/queue-metrics.js';
 

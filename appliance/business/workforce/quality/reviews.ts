@@ -2,7 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { DepartmentSetting } from '#cluster/store/department-settings.js';
+import { DepartmentSetting } from '../../base/department-settings.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { findAgent, getDepartment } from '../../base/model/directory-lookups.js';

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { addDays, periodOf } from '#cluster/base/calendar.js';
 import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
-import { DepartmentSetting, type Revised } from '#cluster/store/department-settings.js';
+import { DepartmentSetting, type Revised } from '../../base/department-settings.js';
 import type { DataContext } from '../../base/context.js';
 import type { StaffingContext } from './context.js';
 import { Coverage } from './model/coverage.js';

@@ -3,7 +3,7 @@
  * change it. Of two versions, the one with the higher revision wins, whichever site wrote it. Pure.
  */
 import type { AgentStateRecord } from '#cluster/store/cdr/cdr-port.js';
-import type { LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { LoginRecord } from '../../ports/site-recovery-port.js';
 import { openSeat, type AgentState } from './agent-state.js';
 
 /** Returns the login that the seat has now or, during a call, will have after it. */

@@ -1,4 +1,4 @@
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -4,7 +4,7 @@ import smpp, { type Pdu, type Session } from 'smpp';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { encodeParts, findPart, receiptTextOf, textOf } from '#cluster/sms/smpp-text.js';
+import { encodeParts, findPart, receiptTextOf, textOf } from '../../../base/smpp/smpp-text.js';
 import type { SmsGatewaySettings } from '#firmware-config/schema/sms.js';
 import { splitSms } from '#firmware-config/sms/model/sms-text.js';
 import {

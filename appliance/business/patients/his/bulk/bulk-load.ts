@@ -10,10 +10,10 @@ import {
   type LoadedSlice,
   type LoadProblem,
 } from '#cluster/contracts/his-bulk.js';
-import { withoutAttachments } from '#cluster/hl7/attachments.js';
-import { decodeMessage, decodeText, readEnvelope } from '#cluster/hl7/charset.js';
-import { Hl7Error } from '#cluster/hl7/message.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { withoutAttachments } from '../../../base/hl7/attachments.js';
+import { decodeMessage, decodeText, readEnvelope } from '../../../base/hl7/charset.js';
+import { Hl7Error } from '../../../base/hl7/message.js';
+import { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';

@@ -2,9 +2,9 @@
 import { randomBytes } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
-import { Hl7Error, type Message, type Segment } from '#cluster/hl7/message.js';
-import { listenMllp, type MllpServer, type MllpServerOptions } from '#cluster/hl7/mllp-server.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
+import { listenMllp, type MllpServer, type MllpServerOptions } from '../../../base/hl7/mllp-server.js';
+import { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import {
   HisError,

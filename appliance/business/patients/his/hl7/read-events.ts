@@ -1,6 +1,6 @@
 /** Turns an inbound HL7 message into events for the patient index. Pure. */
-import { VERSION_PATTERN } from '#cluster/hl7/acknowledgement.js';
-import { Hl7Error, type Message, type Segment } from '#cluster/hl7/message.js';
+import { VERSION_PATTERN } from '../../../base/hl7/acknowledgement.js';
+import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../patients/decide-identity.js';
 import { isOpen, present, shorten } from '../records.js';

@@ -1,6 +1,6 @@
 /** Reads a patient from PID or MRG (docs/integrator/hl7.md). Pure. */
 import { findDate, findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
-import { Hl7Error, type Field, type Segment } from '#cluster/hl7/message.js';
+import { Hl7Error, type Field, type Segment } from '../../../base/hl7/message.js';
 import type { StatedPatient } from '../his-adapter.js';
 import { isAmong } from '../patients/decide-identity.js';
 import { present, readDeath, readDemographics, REGION_CODE } from '../records.js';

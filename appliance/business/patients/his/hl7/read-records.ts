@@ -1,8 +1,8 @@
 /** Reads appointments, prescriptions and common data types from HL7 segments (docs/integrator/hl7.md). Pure. */
 import { findDate } from '#cluster/base/written-text.js';
 import type { Appointment, Medication, Slot } from '#cluster/contracts/patient.js';
-import { Hl7Error, type Message, type Segment } from '#cluster/hl7/message.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
+import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Tally } from '../his-adapter.js';
 import { present, shorten } from '../records.js';
 

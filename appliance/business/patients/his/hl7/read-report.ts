@@ -1,5 +1,5 @@
 /** Reads one version of a report from OBR, OBX and NTE (docs/integrator/hl7.md). Pure. */
-import { Hl7Error, type Field, type Message, type Segment } from '#cluster/hl7/message.js';
+import { Hl7Error, type Field, type Message, type Segment } from '../../../base/hl7/message.js';
 import type { Observation, ResultVersion, StatedReport } from '../his-adapter.js';
 import { isNumberedFrom, isVoid } from '../patients/report-history.js';
 import { present, REPORT_LENGTH_MAX, shorten } from '../records.js';

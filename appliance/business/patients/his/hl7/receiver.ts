@@ -1,8 +1,8 @@
 /** Answers inbound frames. Each gets exactly one acknowledgement, which is positive only once the message is stored. */
 import { randomBytes } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
-import { buildReply, type Refusal } from '#cluster/hl7/acknowledgement.js';
-import { withoutAttachments } from '#cluster/hl7/attachments.js';
+import { buildReply, type Refusal } from '../../../base/hl7/acknowledgement.js';
+import { withoutAttachments } from '../../../base/hl7/attachments.js';
 import {
   decodeMessage,
   decodeText,
@@ -10,10 +10,10 @@ import {
   readEnvelope,
   type Charset,
   type Envelope,
-} from '#cluster/hl7/charset.js';
-import { Hl7Error, type Message } from '#cluster/hl7/message.js';
-import { FRAME_BYTES_MAX, type Frame } from '#cluster/hl7/mllp-frames.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+} from '../../../base/hl7/charset.js';
+import { Hl7Error, type Message } from '../../../base/hl7/message.js';
+import { FRAME_BYTES_MAX, type Frame } from '../../../base/hl7/mllp-frames.js';
+import { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import { IdentityError, type InboundSink } from '../his-adapter.js';
 import { describeType, readEvents } from './read-events.js';

@@ -1,6 +1,6 @@
 /** Relates the errors of an acknowledgement to the reasons of the review list. Pure. */
 import type { ReviewReason } from '#cluster/contracts/his-review.js';
-import { Hl7Error } from '#cluster/hl7/message.js';
+import { Hl7Error } from '../../../base/hl7/message.js';
 import { UnmatchedError, type IdentityError } from '../his-adapter.js';
 
 const LOCATIONS: Readonly<Partial<Record<ReviewReason, string>>> = {

@@ -1,6 +1,6 @@
 /** Builds the outbound HL7 v2.5 messages, without their MSH segment (docs/integrator/hl7.md). Pure. */
 import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
-import { segment } from '#cluster/hl7/message.js';
+import { segment } from '../../../base/hl7/message.js';
 import type { SlotQuery } from '../his-adapter.js';
 import type { Dialect } from './read-records.js';
 

@@ -4,11 +4,17 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { readAcknowledgement, VERSION } from '#cluster/hl7/acknowledgement.js';
-import { CHARSET_LABELS, decodeMessage, decodeText, encodeText, readEnvelope } from '#cluster/hl7/charset.js';
-import { Hl7Error, segment, type Message } from '#cluster/hl7/message.js';
-import { MllpConnection } from '#cluster/hl7/mllp-client.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import { readAcknowledgement, VERSION } from '../../../base/hl7/acknowledgement.js';
+import {
+  CHARSET_LABELS,
+  decodeMessage,
+  decodeText,
+  encodeText,
+  readEnvelope,
+} from '../../../base/hl7/charset.js';
+import { Hl7Error, segment, type Message } from '../../../base/hl7/message.js';
+import { MllpConnection } from '../../../base/hl7/mllp-client.js';
+import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import type { HisReviewContract } from '#cluster/contracts/his-review.js';
-import { Hl7Error } from '#cluster/hl7/message.js';
+import { Hl7Error } from '../../../base/hl7/message.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import { IdentityError, type HisEvent, type RefusedMessage } from '../his-adapter.js';

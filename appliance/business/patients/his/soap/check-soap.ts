@@ -1,5 +1,5 @@
 /** Checks the templates and XPath expressions of a SOAP interface before it is saved. */
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Timestamps } from '../../../base/hl7/timestamp.js';
 import { COMMON_PLACEHOLDERS, SOAP_OPERATIONS } from '#firmware-config/schema/soap-operations.js';
 import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import type { Problem } from '#firmware-config/schema/problems.js';

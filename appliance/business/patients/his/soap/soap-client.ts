@@ -1,8 +1,8 @@
 /** Sends one templated request as SOAP 1.1, SOAP 1.2 or plain XML, and decides from the response whether it succeeded. */
 import { randomUUID } from 'node:crypto';
 import type { Node } from '@xmldom/xmldom';
-import { encodeText } from '#cluster/hl7/charset.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import { encodeText } from '../../../base/hl7/charset.js';
+import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, failureOf, isSuccess } from '#cluster/outbound/http.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';

@@ -1,7 +1,7 @@
 /** Reads the mapped fields of one record in a response. */
 import type { Node } from '@xmldom/xmldom';
 import { findDate, plainText } from '#cluster/base/written-text.js';
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import { HisError, IdentityError } from '../his-adapter.js';
 import { quoteCode, splitCodes, type SoapOperation } from './soap-client.js';
 import { hasNode, selectText, selectTexts } from './xml.js';

@@ -1,5 +1,5 @@
 /** Fills in XML templates. Every value is escaped, so that it cannot change the structure of a message. */
-import type { Timestamps } from '#cluster/hl7/timestamp.js';
+import type { Timestamps } from '../../../base/hl7/timestamp.js';
 
 /** A number is a wall time in milliseconds. */
 export type Values = Readonly<Record<string, string | number | undefined>>;

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/open-config.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

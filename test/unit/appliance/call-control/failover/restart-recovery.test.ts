@@ -10,7 +10,7 @@ import {
 import { openEntry } from '#appliance/call-control/acd/model/queue-entry.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
+import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
 import { FakeLiveRecords } from '#test/support/fakes/fake-live-records.js';
 import { FakeOutbox } from '#test/support/fakes/fake-outbox.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -2,7 +2,7 @@ import { decideSiteOff, SiteRecovery } from '#appliance/call-control/failover/si
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
-import type { CutOffCall, LoginRecord } from '#cluster/store/cdr/site-recovery-port.js';
+import type { CutOffCall, LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
 import { examplePin } from '#firmware-config/defaults/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';

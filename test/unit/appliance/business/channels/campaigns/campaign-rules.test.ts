@@ -4,7 +4,7 @@ import {
   untilQuietMs,
 } from '#appliance/business/channels/campaigns/campaign-rules.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -7,8 +7,8 @@ import {
   type ReportHistory,
 } from '#appliance/business/patients/his/patients/report-history.js';
 import type { Report } from '#cluster/contracts/patient.js';
-import { parseMessage } from '#cluster/hl7/message.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { parseMessage } from '#appliance/business/base/hl7/message.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { hl7, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -1,7 +1,7 @@
 /** The decisions behind the reports. test/integration/workforce/reports.test.ts covers their SQL. */
 import { findEndedState } from '#appliance/call-control/agents/model/login.js';
 import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
-import { planCallStatements } from '#cluster/store/cdr/plan-call-statements.js';
+import { planCallStatements } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { segmentsOfCall, type EndedCall } from '#appliance/business/workforce/reports/model/call-segments.js';
 import { slotsOf } from '#cluster/base/calendar.js';
 import { coveredDays, nextDueWallMs } from '#appliance/business/workforce/reports/model/schedule-times.js';

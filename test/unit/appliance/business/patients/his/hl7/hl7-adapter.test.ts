@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { HisError } from '#appliance/business/patients/his/his-adapter.js';
 import { RealClock } from '#cluster/base/clock.js';
 import type { Slot } from '#cluster/contracts/patient.js';
-import { frame } from '#cluster/hl7/mllp-frames.js';
+import { frame } from '#appliance/business/base/hl7/mllp-frames.js';
 import { DemoHis } from '#ops/lab/his/demo-his.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import {

@@ -2,10 +2,10 @@ import { setImmediate } from 'node:timers/promises';
 import { receiveFrame } from '#appliance/business/patients/his/hl7/receiver.js';
 import { historyOf, reportOf } from '#appliance/business/patients/his/patients/report-history.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { readAcknowledgement } from '#cluster/hl7/acknowledgement.js';
-import { decodeMessage, encodeText } from '#cluster/hl7/charset.js';
-import type { Frame } from '#cluster/hl7/mllp-frames.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { readAcknowledgement } from '#appliance/business/base/hl7/acknowledgement.js';
+import { decodeMessage, encodeText } from '#appliance/business/base/hl7/charset.js';
+import type { Frame } from '#appliance/business/base/hl7/mllp-frames.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { MemorySink, TIME_ZONE } from '#test/support/his/hl7-peer.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -4,14 +4,14 @@
  * steps and triggers are inserted once, and an older disposition never replaces a newer one. Every node that handles a
  * call opens it and may close it, but its history has one `opened` step, and one `ended` step that matches the row.
  */
-import type { AuditEntry } from '../../contracts/audit.js';
-import { PERIOD_MS } from '../tables/reports.js';
-import type { AgentStateRecord, CallbackRecord, TriggerRecord } from './cdr-port.js';
-import type { LoginRecord } from './site-recovery-port.js';
-import type { OutboxEntry } from '../journal-line.js';
-import { auditStatement } from '../identity/plan-panel-statements.js';
-import type { SqlValue, Statement } from '../store-port.js';
-import type { NumberColumns } from './call-numbers.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
+import { PERIOD_MS } from '#cluster/store/tables/reports.js';
+import type { AgentStateRecord, CallbackRecord, TriggerRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { LoginRecord } from '../ports/site-recovery-port.js';
+import type { OutboxEntry } from '#cluster/store/journal-line.js';
+import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { NumberColumns } from '#cluster/store/cdr/call-numbers.js';
 
 /** A row of the `calls` table without the disposition, which is written separately. */
 export interface CallRow extends NumberColumns {

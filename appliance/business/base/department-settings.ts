@@ -1,6 +1,6 @@
 /** Versioned documents that belong to one department, such as its service level target and its review form. */
-import { requestErrors } from '../base/request-errors.js';
-import type { Store } from './store.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
+import type { Store } from '#cluster/store/store.js';
 
 export interface Revised<T> {
   /** 0 while the department uses the default. */

@@ -1,6 +1,6 @@
-import { decodeMessage, encodeText } from '#cluster/hl7/charset.js';
-import { Hl7Error, parseMessage, segment } from '#cluster/hl7/message.js';
-import { Timestamps } from '#cluster/hl7/timestamp.js';
+import { decodeMessage, encodeText } from '#appliance/business/base/hl7/charset.js';
+import { Hl7Error, parseMessage, segment } from '#appliance/business/base/hl7/message.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const header = (charset: string, facility = 'F'): string =>

@@ -1,5 +1,5 @@
 /** What a site reads from the store to continue the work of a site that was lost, or its own after a power cut. */
-import type { CallbackRecord } from './cdr-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 
 /** The agent at a seat. */
 export interface LoginRecord {

@@ -1,8 +1,8 @@
 /** Reads callback requests from the store. */
-import type { CallbackRecord } from './cdr-port.js';
-import type { CallbackReadPort } from './callback-read-port.js';
-import type { Row, StorePort } from '../store-port.js';
-import type { DataKeyPort } from '../data-key-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { CallbackReadPort } from '../ports/callback-read-port.js';
+import type { Row, StorePort } from '#cluster/store/store-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 export interface RqliteCallbacksOptions {
   readonly store: StorePort;

@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { FakeClock } from '#cluster/base/clock.js';
-import { MllpConnection } from '#cluster/hl7/mllp-client.js';
-import { frame, FRAME_BYTES_MAX, FrameReader } from '#cluster/hl7/mllp-frames.js';
+import { MllpConnection } from '#appliance/business/base/hl7/mllp-client.js';
+import { frame, FRAME_BYTES_MAX, FrameReader } from '#appliance/business/base/hl7/mllp-frames.js';
 import {
   CONNECTIONS_MAX,
   listenMllp,
   STALL_TIMEOUT_MS,
   type MllpServerOptions,
-} from '#cluster/hl7/mllp-server.js';
+} from '#appliance/business/base/hl7/mllp-server.js';
 import type { Target } from '#cluster/outbound/connector.js';
 import { connector } from '#test/support/loopback-connector.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';

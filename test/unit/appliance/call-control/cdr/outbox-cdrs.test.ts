@@ -1,8 +1,8 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { OpenedCall } from '#cluster/store/cdr/cdr-port.js';
-import { OutboxCdrs } from '#cluster/store/cdr/outbox-cdrs.js';
-import type { CallEntries, CallRow } from '#cluster/store/cdr/plan-call-statements.js';
+import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
+import type { CallEntries, CallRow } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { FakeOutbox } from '#test/support/fakes/fake-outbox.js';
 import { assert, spec } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';

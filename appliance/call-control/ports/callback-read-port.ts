@@ -1,5 +1,5 @@
 /** Reads callback requests from the store, to recover them at start-up when live state has been lost. */
-import type { CallbackRecord } from './cdr-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 
 export interface CallbackReadPort {
   /**

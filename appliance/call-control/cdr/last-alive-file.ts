@@ -4,9 +4,9 @@
  */
 import { open, readFile } from 'node:fs/promises';
 import { constants } from 'node:fs';
-import type { Clock } from '../../base/clock.js';
-import { every } from '../../base/every.js';
-import type { Log } from '../../base/log.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
+import type { Log } from '#cluster/base/log.js';
 
 const INTERVAL_MS = 1000;
 /** The time is overwritten in place, so it always has the same length. */

@@ -3,7 +3,7 @@ import {
   combineCallStatements,
   planCallStatements,
   type CallRow,
-} from '#cluster/store/cdr/plan-call-statements.js';
+} from '#appliance/call-control/cdr/plan-call-statements.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const ROW: CallRow = {

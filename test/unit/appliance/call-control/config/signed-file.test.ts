@@ -1,5 +1,5 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
-import { SignedFile } from '#cluster/store/config/signed-file.js';
+import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 

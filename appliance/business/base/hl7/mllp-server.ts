@@ -5,8 +5,8 @@
 import { once } from 'node:events';
 import { BlockList, createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
-import type { Clock, Timer } from '../base/clock.js';
-import { describeErrorChain } from '../base/errors.js';
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 import { frame, FrameReader, type Frame } from './mllp-frames.js';
 
 export const CONNECTIONS_MAX = 32;

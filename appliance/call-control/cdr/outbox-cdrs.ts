@@ -7,9 +7,9 @@
  * process may have sent rows that never reached its journal, and the next process's stamps are higher without any
  * coordination. Stamps also keep increasing if the clock restarts years in the past after a power cut.
  */
-import type { Clock } from '../../base/clock.js';
-import type { Log } from '../../base/log.js';
-import type { AuditEntry } from '../../contracts/audit.js';
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type {
   AgentStateRecord,
   CallbackRecord,
@@ -19,12 +19,12 @@ import type {
   CallStepRecord,
   OpenedCall,
   TriggerRecord,
-} from './cdr-port.js';
-import type { Keep, OutboxPort } from '../outbox-port.js';
-import type { LoginRecord } from './site-recovery-port.js';
+} from '#cluster/store/cdr/cdr-port.js';
+import type { Keep, OutboxPort } from '#cluster/store/outbox-port.js';
+import type { LoginRecord } from '../ports/site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
-import type { DataKeyPort } from '../data-key-port.js';
-import { encryptCallNumbers, encryptNumber, partyHashes } from './call-numbers.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { encryptCallNumbers, encryptNumber, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 
 export interface OutboxCdrsOptions {
   readonly outbox: OutboxPort;

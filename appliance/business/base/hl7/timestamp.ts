@@ -1,6 +1,6 @@
 /** HL7 timestamps (data type DTM). Pure. */
-import { dateTimeText, wallMsOf, zoneOffsetMs } from '../base/calendar.js';
-import { MINUTE_MS } from '../base/durations.js';
+import { dateTimeText, wallMsOf, zoneOffsetMs } from '#cluster/base/calendar.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 
 const PATTERN = /^(\d{4})(\d\d)(\d\d)(\d\d)?(\d\d)?(?:(\d\d)(?:\.\d{1,6})?)?([+-]\d{4})?$/;
 

@@ -1,9 +1,9 @@
 /** Reads logins and cut-off calls from the leader, because a lagging replica could cause a duplicate callback. */
-import type { Row, Statement } from '../store-port.js';
-import type { CallbackRecord } from './cdr-port.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { RqliteCallbacks, type RqliteCallbacksOptions } from './rqlite-callbacks.js';
-import type { CutOffCall, LoginRecord, SiteRecoveryPort } from './site-recovery-port.js';
-import type { DataKeyPort } from '../data-key-port.js';
+import type { CutOffCall, LoginRecord, SiteRecoveryPort } from '../ports/site-recovery-port.js';
+import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 const OF_NODES = 'node IN (SELECT value FROM json_each(?))';
 const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_emergency, opened_wall_ms,

@@ -3,9 +3,9 @@ import { openLog } from '#cluster/base/log.js';
 import type { CallControlContract, ScheduledTest } from '#cluster/contracts/call-control.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { Job } from '#cluster/jobs/job.js';
-import { callRecordsTask } from '#ops/schedule/cdr-task.js';
-import { testCallsTask } from '#ops/schedule/test-calls-task.js';
-import { findTaskRunner } from '#ops/schedule/choose-runner.js';
+import { callRecordsTask } from '#web-admin/jobs/cdr-upkeep.js';
+import { testCallsTask } from '#web-admin/jobs/test-calls.js';
+import { findTaskRunner } from '#web-admin/jobs/choose-runner.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const log = openLog({ name: 'test', level: 'silent' });

@@ -15,7 +15,7 @@ import {
 } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { replaceFile } from '../../base/durable-file.js';
+import { replaceFile } from '#cluster/base/durable-file.js';
 
 export class SignedFile {
   readonly #path: string;
