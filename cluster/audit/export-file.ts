@@ -14,8 +14,8 @@ import {
   optional,
   string,
   text,
+  type Schema,
 } from '../base/params.js';
-import type { Schema } from '../base/params.js';
 import { allCasOf } from '../base/ca-file.js';
 import type { Credentials } from '../pki/credentials.js';
 import { signValue, type Signature } from '../pki/signature.js';

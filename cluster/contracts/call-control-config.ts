@@ -91,10 +91,27 @@ interface DryRunRoute {
   readonly reason: RuleReason;
 }
 
-interface DryRunMove {
+/** The number of calls whose outcome changes from one value to another. */
+export interface DryRunMove {
   readonly from: string;
   readonly to: string;
   readonly calls: number;
+}
+
+/** `from` and `to` are actions such as `emergency`, `callback`, `none` or `to reception`. */
+export interface TriggerMove extends DryRunMove {
+  readonly input: string;
+  readonly word: string;
+}
+
+export interface TriggerReport {
+  /** Number of triggers that could be replayed. */
+  readonly triggers: number;
+  readonly same: number;
+  /** Triggers that would act differently, most frequent first. */
+  readonly moves: readonly TriggerMove[];
+  /** Calls that were escalated to emergencies and no longer would be. These need human review. */
+  readonly emergenciesLost: readonly string[];
 }
 
 /** The progress and partial results of replaying recent calls against a routing version. */
@@ -103,7 +120,7 @@ export interface ControlDryRun {
   readonly by: string;
   readonly startedWallMs: number;
   readonly state: 'running' | 'done' | 'failed';
-  /** Progress from 0 to 1. */
+  /** Progress from 0 to 1, newest records first: calls up to 0.5, then triggers. */
   readonly share: number;
   /** The reason, if the state is `failed`. */
   readonly problem: string | null;
@@ -120,11 +137,6 @@ export interface ControlDryRun {
     /** IDs of emergency calls that would no longer be emergencies. */
     readonly emergenciesLost: readonly string[];
   };
-  readonly triggers: {
-    readonly triggers: number;
-    readonly same: number;
-    readonly moves: readonly (DryRunMove & { readonly input: string; readonly word: string })[];
-    readonly emergenciesLost: readonly string[];
-  };
+  readonly triggers: TriggerReport;
 }
 //use

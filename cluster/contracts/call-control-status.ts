@@ -166,15 +166,20 @@ export interface ControlFinding {
 }
 
 /** Outcome for the calls of an address that this node took over. */
-export interface ControlTakeover {
+export interface TakeoverReport {
+  /** Home node ID of the address. */
   readonly homeNodeId: string;
+  /** The previous holder. */
   readonly from: string;
   readonly to: string;
   readonly generation: number;
   readonly atWallMs: number;
+  /** False if the holder crashed or stalled rather than being moved by command. */
   readonly isPlanned: boolean;
+  /** Number of calls that resumed. */
   readonly kept: number;
   readonly lost: number;
+  /** Time from when call control learned of the takeover until the calls resumed. */
   readonly tookMs: number;
 }
 
@@ -245,7 +250,7 @@ export interface ControlStatus {
   readonly rejectedMedia?: readonly ControlRejectedMedia[];
   readonly reconciled?: readonly ControlFinding[];
   /** This node's last takeover of each address. */
-  readonly takeovers?: readonly ControlTakeover[];
+  readonly takeovers?: readonly TakeoverReport[];
   /** Null if the node has no partner. */
   readonly partner?: { readonly isLinked: boolean; readonly sinceWallMs: number } | null;
   readonly tests?: readonly ControlTest[];

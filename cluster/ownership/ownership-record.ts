@@ -4,6 +4,7 @@
  * Invariant: a record describes only its publisher's own actions (holding, offering, preparing) and the highest
  * generation that it knows. A node never writes its partner's record.
  */
+import type { Fields } from '../base/json.js';
 export interface OwnershipClaim {
   /** The highest generation that the publisher knows, or 0 if it knows none. */
   readonly generation: number;
@@ -53,8 +54,6 @@ export interface OwnershipRecord extends OwnershipClaim {
 export function hasTaken(partner: OwnershipRecord | undefined, own: OwnershipRecord | undefined): boolean {
   return partner?.isHeld === true && partner.generation > (own?.generation ?? 0);
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 export function writeOwnershipRecord(record: OwnershipRecord): string {
   return JSON.stringify({ v: VERSION, ...record });

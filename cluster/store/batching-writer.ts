@@ -35,15 +35,11 @@ export interface BatchingWriterOptions {
   readonly statementsMax?: number;
   /** Default 512 KiB. */
   readonly bytesMax?: number;
-  /** Timeout for one request. Default 3000, because an election takes about a second. */
-  readonly deadlineMs?: number;
   /**
    * Pause between requests, so that many entries share one. It is shortened while a full batch is waiting. Default 0.
    */
   readonly gatherMs?: number;
-  /** Initial backoff after a failure, doubled up to the maximum, with full jitter. Default 100. */
-  readonly delayMs?: number;
-  /** Default 5000. */
+  /** The longest backoff. Default 5000. */
   readonly delayMsMax?: number;
 }
 
@@ -58,13 +54,16 @@ export interface Backlog extends Pick<OutboxStatus, 'entries' | 'bytes' | 'oldes
   readonly refusedUndurable: number;
 }
 
+/** An election takes about a second. */
+const REQUEST_TIMEOUT_MS = 3000;
+/** The backoff after a failure doubles from this, with full jitter. */
+const FIRST_BACKOFF_MS = 100;
+
 const DEFAULTS = {
   combine: (statements: readonly Statement[]) => statements,
   statementsMax: 500,
   bytesMax: 512 * 1024,
-  deadlineMs: 3000,
   gatherMs: 0,
-  delayMs: 100,
   delayMsMax: 5000,
 };
 
@@ -206,9 +205,8 @@ export class BatchingWriter {
   }
 
   async #findFailure(statements: readonly Statement[]): Promise<Error | undefined> {
-    const { store, deadlineMs } = this.#options;
     try {
-      await store.execute(statements, deadlineMs);
+      await this.#options.store.execute(statements, REQUEST_TIMEOUT_MS);
       this.#onAnswer();
       return undefined;
     } catch (error) {
@@ -231,7 +229,7 @@ export class BatchingWriter {
    * @throws Only when the writer is stopped.
    */
   #keepTrying<T>(what: string, act: () => Promise<T>, signal: AbortSignal): Promise<T> {
-    const { clock, rng, delayMs, delayMsMax } = this.#options;
+    const { clock, rng, delayMsMax } = this.#options;
     const attempt = (): Promise<T> =>
       act().catch((error: unknown) => {
         this.#onFailure(what, error);
@@ -241,7 +239,7 @@ export class BatchingWriter {
       what,
       clock,
       rng,
-      delayMs,
+      delayMs: FIRST_BACKOFF_MS,
       delayMsMax,
       signal,
       deadlineMs: Infinity,

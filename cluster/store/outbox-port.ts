@@ -1,8 +1,6 @@
 /** The entry point for deferred writes to the store. Writers never wait, and entries are not lost. */
 import type { OutboxEntry } from './journal-line.js';
 
-export type { Keep, OutboxEntry } from './journal-line.js';
-
 export interface OutboxPort {
   /** Accepts an entry immediately; never throws or blocks. Entries reach the store in the order of these calls. */
   put(entry: OutboxEntry): void;

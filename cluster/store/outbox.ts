@@ -1,14 +1,14 @@
 /**
  * Holds a process's pending store writes on its local disk until they are in the store.
  *
- * - `put` accepts an entry into memory. Within `flushMs` it is written to disk together with the other new entries,
+ * - `put` accepts an entry into memory. Within `FLUSH_MS` it is written to disk together with the other new entries,
  *   with one fdatasync. A killed process loses only the entries of that window.
  * - The writer takes and acknowledges entries in order, oldest first, and only those that are on disk. The next process
  *   therefore knows everything that the store knows, and does not close a CDR twice.
  * - Entries beyond `memoryBytesMax` are held on disk only and read back when needed, so the store can be unavailable
  *   for a day.
  * - If the disk is full or broken, entries stay in memory up to `undurableBytesMax` and still reach the store. The disk
- *   is retried every `retryMs`, and `isJournalFailing` reports the condition.
+ *   is retried every `RETRY_MS`, and `isJournalFailing` reports the condition.
  *
  * `put` must never throw or block, and an entry must never reach the store before an older one.
  */
@@ -25,15 +25,6 @@ export interface OutboxOptions {
   readonly files: JournalFiles;
   readonly clock: Clock;
   readonly log: Log;
-  /** Interval between disk writes. Default 50. */
-  readonly flushMs?: number;
-  /**
-   * Delay before the `done` checkpoint is written if there is nothing else to write. A lost checkpoint only causes
-   * repeated writes. Default 1000.
-   */
-  readonly checkpointMs?: number;
-  /** Retry interval while the disk is failing. Default 1000. */
-  readonly retryMs?: number;
   /** Default 4 MiB. */
   readonly segmentBytesMax?: number;
   /** Default 16 MiB. */
@@ -44,14 +35,17 @@ export interface OutboxOptions {
 
 const MIB = 2 ** 20;
 const DEFAULTS = {
-  flushMs: 50,
-  checkpointMs: 1000,
-  retryMs: 1000,
   segmentBytesMax: 4 * MIB,
   memoryBytesMax: 16 * MIB,
   undurableBytesMax: 64 * MIB,
 };
 
+/** Interval between disk writes. */
+const FLUSH_MS = 50;
+/** Delay of the `done` checkpoint if there is nothing else to write. A lost checkpoint only causes repeated writes. */
+const CHECKPOINT_MS = 1000;
+/** Retry interval while the disk is failing. */
+const RETRY_MS = 1000;
 /** A disk write that takes this long counts as a failure. */
 const STALLED_MS = 5000;
 
@@ -107,7 +101,7 @@ export class Outbox implements OutboxPort {
   }
 
   put(entry: OutboxEntry): void {
-    const { clock, log, flushMs, undurableBytesMax, memoryBytesMax } = this.#options;
+    const { clock, log, undurableBytesMax, memoryBytesMax } = this.#options;
     const encoded = this.#encode(entry, clock.wallMs());
     if (encoded === undefined) return;
     if (this.#isClosed || this.#undurableBytes + encoded.line.length > undurableBytesMax) {
@@ -123,7 +117,7 @@ export class Outbox implements OutboxPort {
     this.#entries += 1;
     this.#bytes += bytes;
     if (isAllQueued && this.#queueBytes + bytes <= memoryBytesMax) this.#enqueue(encoded.entry);
-    this.#flushWithin(this.#problem === undefined ? flushMs : this.#options.retryMs);
+    this.#flushWithin(this.#problem === undefined ? FLUSH_MS : RETRY_MS);
     if (this.#isFailing()) this.#onReady();
   }
 
@@ -159,7 +153,7 @@ export class Outbox implements OutboxPort {
     this.#bytes -= bytes;
     this.#entries -= done.length;
     this.#done = Math.max(this.#done, seq);
-    this.#flushWithin(this.#options.checkpointMs);
+    this.#flushWithin(CHECKPOINT_MS);
   }
 
   /** Resolves to true once all entries so far are on disk, or to false if the write fails. */
@@ -266,10 +260,9 @@ export class Outbox implements OutboxPort {
   }
 
   #flushAgain(): void {
-    const { retryMs, flushMs, checkpointMs } = this.#options;
     if (!this.#hasWork()) return;
-    if (this.#problem !== undefined) this.#flushWithin(retryMs);
-    else this.#flushWithin(this.#undurable.length > 0 ? flushMs : checkpointMs);
+    if (this.#problem !== undefined) this.#flushWithin(RETRY_MS);
+    else this.#flushWithin(this.#undurable.length > 0 ? FLUSH_MS : CHECKPOINT_MS);
   }
 
   #isFailing(): boolean {

@@ -174,22 +174,12 @@ function outgoing({ to, from, dialled, headers, rtpEvery, isDelayedOffer, hangUp
   };
 }
 
-function countBy(names: readonly string[]): Readonly<Record<string, number>> {
-  const counts: Record<string, number> = {};
-  for (const name of names) counts[name] = (counts[name] ?? 0) + 1;
-  return counts;
-}
-
 /** Aggregates call reports into totals. Pure. */
 export function sumUp(reports: readonly CallReport[]): Totals {
   const sum = (of: (report: CallReport) => number): number =>
     reports.reduce((total, one) => total + of(one), 0);
   return {
     calls: reports.length,
-    byProgress: countBy(reports.map(({ progress }) => progress)),
-    byStatus: countBy(
-      reports.filter(({ progress }) => progress === 'over').map(({ status }) => String(status)),
-    ),
     sent: sum(({ audio }) => audio.sent),
     received: sum(({ audio }) => audio.received),
     lost: sum(({ audio }) => audio.lost),

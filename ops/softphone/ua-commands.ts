@@ -142,9 +142,6 @@ export type UaCommand =
 
 export interface Totals {
   readonly calls: number;
-  readonly byProgress: Readonly<Record<string, number>>;
-  /** Counts only ended calls. */
-  readonly byStatus: Readonly<Record<string, number>>;
   readonly sent: number;
   readonly received: number;
   readonly lost: number;

@@ -5,7 +5,6 @@
 import { Acd } from '#appliance/call-control/acd/acd.js';
 import { eventOf } from '#appliance/call-control/replication/partner-sync.js';
 import {
-  DEFAULT_DISPATCH,
   type DepartmentSettings,
   type DispatchSettings,
 } from '#appliance/call-control/acd/model/dispatch-settings.js';
@@ -14,6 +13,7 @@ import type { SeatState } from '#appliance/call-control/acd/model/seat.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 
 export interface SurgeRules {
   /** With two nodes, each dispatches every second seat. */
@@ -53,7 +53,7 @@ function settingsOf(reserve: number): DispatchSettings {
     announceEveryMs: undefined,
   };
   const departments = { [DEPARTMENT]: department };
-  return { ...DEFAULT_DISPATCH, ...never, strandedTo: DEPARTMENT, reserve, departments };
+  return { ...TELEPHONY_DEFAULTS.dispatch, ...never, strandedTo: DEPARTMENT, reserve, departments };
 }
 
 export class SurgeModel {

@@ -5,11 +5,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 
-export interface FirstCodePort {
-  matches(code: string): boolean;
-}
-
-export class FirstCode implements FirstCodePort {
+export class FirstCode {
   /** The code in groups of four characters. */
   readonly text: string;
 

@@ -102,7 +102,6 @@ export class IdentityCache {
   readonly #options: IdentityCacheOptions;
   #data: IdentitySnapshot = EMPTY;
   #written = '';
-  #followedAtMs: number | undefined;
   readonly #stopping = new AbortController();
   readonly #errorLog: PersistentErrorLog;
 
@@ -128,21 +127,12 @@ export class IdentityCache {
     return this.#data.accounts;
   }
 
-  get nodes(): readonly PanelNodeRecord[] {
-    return this.#data.nodes;
-  }
-
   get approvals(): readonly ApprovalRecord[] {
     return this.#data.approvals;
   }
 
   get revocations(): readonly Revocation[] {
     return this.#data.revocations;
-  }
-
-  /** Wall time of the last successful read from the store; undefined if there has been none since start-up. */
-  get followedAtMs(): number | undefined {
-    return this.#followedAtMs;
   }
 
   findAccount(accountId: string): AccountRecord | undefined {
@@ -219,7 +209,6 @@ export class IdentityCache {
             one.requestedWallMs >= since.requestedWallMs || one.approvalId.startsWith(OVERRIDE_ID_PREFIX),
         ),
       });
-      this.#followedAtMs = clock.wallMs();
       this.#errorLog.end();
     } catch (error) {
       if (this.#errorLog.isDue()) log.warn({ err: error }, 'cannot read accounts; using the cached ones');

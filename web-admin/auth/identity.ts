@@ -17,7 +17,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { panelErrors } from '../errors.js';
 import { enrolmentIdOf, hasSecondFactor } from './account-changes.js';
 import { ensureDemoAccount } from './demo-accounts.js';
-import type { FirstCodePort } from './first-code.js';
+import type { FirstCode } from './first-code.js';
 import { ensureExternalAccount } from './enterprise-accounts.js';
 import type { IdentityProviders, SignInPending, SsoPort } from './enterprise-port.js';
 import type { IdentityCache } from './identity-cache.js';
@@ -54,7 +54,7 @@ export interface IdentityOptions {
   readonly tokens: SessionTokens;
   readonly passwords: PasswordsPort;
   readonly passkeys: PasskeysPort;
-  readonly firstCode: FirstCodePort;
+  readonly firstCode: Pick<FirstCode, 'matches'>;
   readonly providers: IdentityProviders;
   /** Enables one-click demo accounts. Only the lab sets it (cluster/contracts/demo-login.ts). */
   readonly hasDemoLogin?: boolean;

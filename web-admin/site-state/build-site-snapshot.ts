@@ -5,7 +5,7 @@ import type {
   ControlEntry,
   ControlParty,
   ControlSeat,
-  ControlTakeover,
+  TakeoverReport,
   ControlTest,
 } from '#cluster/contracts/call-control-status.js';
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
@@ -194,7 +194,7 @@ function addressesOf(nodes: readonly SnapshotNode[]): readonly SnapshotAddress[]
 
 function takeoversOf(
   addresses: readonly SnapshotAddress[],
-  lists: readonly (readonly ControlTakeover[])[],
+  lists: readonly (readonly TakeoverReport[])[],
 ): readonly SnapshotTakeover[] {
   return lists
     .flat()

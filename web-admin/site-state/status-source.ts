@@ -2,6 +2,8 @@
  * The status report of this node. The node service writes it every second and the panel only reads it, so the panel
  * cannot slow down or stop call handling.
  */
+import { fieldsOf, type Fields } from '#cluster/base/json.js';
+import type { ReplicaStatus, ReportedAddress, ReportedVoter } from '#cluster/contracts/node-service.js';
 
 /** A daemon's status as the supervisor reports it. `state` is shown verbatim. */
 export interface DaemonStatus {
@@ -12,40 +14,12 @@ export interface DaemonStatus {
   readonly sinceWallMs?: number;
 }
 
-export interface ServiceAddressStatus {
-  readonly address: string;
-  /** True if this node holds the address now. */
-  readonly isHeld: boolean;
-  /** The partner holds the address, but its heartbeat does not reach this node. */
-  readonly isPathLost?: boolean;
-  /** Increases with each change of owner; absent if unknown. */
-  readonly generation?: number;
-}
-
-/** A witness node, as the reporting node sees it. */
-export interface VoterStatus {
-  readonly nodeId: string;
-  readonly isUp: boolean;
-}
-
-/** A node's store, as the reporting node sees it. cluster/health/replica-monitor.ts describes the fields. */
-export interface ReplicaStatus {
-  readonly nodeId: string;
-  readonly isResponding: boolean;
-  readonly answeredWallMs: number;
-  readonly isLeader: boolean;
-  readonly term: number;
-  readonly appliedIndex: number;
-  readonly behindEntries: number;
-  readonly lagMs: number;
-}
-
 export interface NodeReport {
   /** A human-readable summary. */
   readonly summary?: string;
   readonly daemons: readonly DaemonStatus[];
-  readonly serviceAddresses: readonly ServiceAddressStatus[];
-  readonly voters?: readonly VoterStatus[];
+  readonly serviceAddresses: readonly ReportedAddress[];
+  readonly voters?: readonly ReportedVoter[];
   readonly replicas?: readonly ReplicaStatus[];
   /** Since when the node has been isolated; absent if it is not. */
   readonly isolatedSinceWallMs?: number;
@@ -70,19 +44,13 @@ export interface StatusSourcePort {
 const TEXT_LENGTH_MAX = 200;
 const ENTRIES_MAX = 64;
 
-type Fields = Readonly<Record<string, unknown>>;
-
-function asFields(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
-}
-
 function asText(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value.slice(0, TEXT_LENGTH_MAX) : undefined;
 }
 
 function asList<T>(value: unknown, read: (fields: Fields) => T | undefined): T[] {
   const entries: unknown[] = Array.isArray(value) ? value.slice(0, ENTRIES_MAX) : [];
-  return entries.map((entry) => read(asFields(entry))).filter((entry) => entry !== undefined);
+  return entries.map((entry) => read(fieldsOf(entry))).filter((entry) => entry !== undefined);
 }
 
 function parseDaemon(fields: Fields): DaemonStatus | undefined {
@@ -97,7 +65,7 @@ function parseDaemon(fields: Fields): DaemonStatus | undefined {
   };
 }
 
-function parseServiceAddress(fields: Fields): ServiceAddressStatus | undefined {
+function parseServiceAddress(fields: Fields): ReportedAddress | undefined {
   const address = asText(fields['address']);
   if (address === undefined) return undefined;
   const { isHeld, isPathLost, generation } = fields;
@@ -109,7 +77,7 @@ function parseServiceAddress(fields: Fields): ServiceAddressStatus | undefined {
   };
 }
 
-function parseVoter(fields: Fields): VoterStatus | undefined {
+function parseVoter(fields: Fields): ReportedVoter | undefined {
   const nodeId = asText(fields['nodeId']);
   return nodeId === undefined ? undefined : { nodeId, isUp: fields['isUp'] === true };
 }
@@ -136,7 +104,7 @@ function parseReplica(fields: Fields): ReplicaStatus | undefined {
  * @param input The report's parsed JSON.
  */
 export function parseNodeReport(input: unknown): NodeReport {
-  const fields = asFields(input);
+  const fields = fieldsOf(input);
   const summary = asText(fields['summary']);
   const { isolatedSinceWallMs, isFenced } = fields;
   const lists = {

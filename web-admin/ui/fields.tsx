@@ -1,13 +1,20 @@
 /** Form fields. Each takes the props of `FieldProps` and passes all others to its Ant Design control. */
-import { Checkbox, Col, Form, Input, InputNumber, Radio, Select, Switch } from 'antd';
-import type {
-  FormItemProps,
-  GetProps,
-  InputNumberProps,
-  InputProps,
-  RadioGroupProps,
-  SelectProps,
-  SwitchProps,
+import {
+  Checkbox,
+  Col,
+  Form,
+  Input,
+  InputNumber,
+  Radio,
+  Select,
+  Switch,
+  type FormItemProps,
+  type GetProps,
+  type InputNumberProps,
+  type InputProps,
+  type RadioGroupProps,
+  type SelectProps,
+  type SwitchProps,
 } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from './i18n.tsx';

@@ -20,7 +20,8 @@ import type {
   OpenedCall,
   TriggerRecord,
 } from '#cluster/store/cdr/cdr-port.js';
-import type { Keep, OutboxPort } from '#cluster/store/outbox-port.js';
+import type { Keep } from '#cluster/store/journal-line.js';
+import type { OutboxPort } from '#cluster/store/outbox-port.js';
 import type { LoginRecord } from '../ports/site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';

@@ -9,6 +9,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SignedFile } from './signed-file.js';
 import type { ConfigKind } from '#firmware-config/schema/problems.js';
@@ -41,18 +42,6 @@ export interface Accepted {
   readonly version: number;
   readonly json: string;
   readonly acceptedWallMs: number;
-}
-
-export interface ConfigStatus<T> {
-  /** 0 means that the initial setup is in use because no version from the store has been accepted yet. */
-  readonly version: number;
-  readonly sha256: string;
-  readonly acceptedWallMs: number;
-  readonly config: T;
-  /** A version that is active in the store but failed validation on this node. */
-  readonly refused: { readonly version: number; readonly problem: string } | null;
-  /** Whether the last poll of the store succeeded. */
-  readonly isFollowing: boolean;
 }
 
 const VERSION_WAIT_TIMEOUT_MS = 1500;
@@ -125,7 +114,7 @@ export class ActiveConfig<T extends object> {
     return this.#config;
   }
 
-  status(): ConfigStatus<T> {
+  status(): ControlConfig<T> {
     const { version, json, acceptedWallMs } = this.#accepted;
     const sha256 = sha256Of(json);
     return {

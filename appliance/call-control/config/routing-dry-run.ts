@@ -6,15 +6,11 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import type { ControlDryRun } from '#cluster/contracts/call-control-config.js';
 import type { Cdr, CdrReadPort, PastTrigger } from '#cluster/store/cdr/cdr-read-port.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { dryRun, joinReports, NO_CALLS, type DryRunReport } from '../routing/model/dry-run.js';
-import {
-  dryRunTriggers,
-  joinTriggerReports,
-  NO_TRIGGERS,
-  type TriggerReport,
-} from '../routing/model/dry-run-triggers.js';
+import { dryRunTriggers, joinTriggerReports, NO_TRIGGERS } from '../routing/model/dry-run-triggers.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 
 const DAYS = 30;
@@ -23,19 +19,8 @@ const PAGE_CALLS = 500;
 const PAGE_TRIGGERS = 100;
 const PAUSE_MS = 20;
 
-export interface DryRunStatus {
-  readonly version: number;
-  readonly by: string;
-  readonly startedWallMs: number;
-  readonly state: 'running' | 'done' | 'failed';
-  /** Progress from 0 to 1, newest records first: calls up to 0.5, then triggers. */
-  readonly share: number;
-  /** The reason, if the state is `failed`. */
-  readonly problem: string | null;
-  /** Results for calls so far. */
+export interface DryRunStatus extends Omit<ControlDryRun, 'report'> {
   readonly report: DryRunReport;
-  /** Results for triggers so far. */
-  readonly triggers: TriggerReport;
 }
 
 type Past = Pick<CdrReadPort, 'findCalls' | 'findTriggers'>;

@@ -3,11 +3,11 @@
  * version that is active on this node (active-config.ts).
  */
 import { deepFreeze } from '#cluster/base/json.js';
-import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
+import type { ConfigVersion, ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
-import { ActiveConfig, type ActiveConfigOptions, type ConfigStatus } from './active-config.js';
+import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface VersionedConfigOptions<T extends object> extends Omit<
   ActiveConfigOptions<T>,
@@ -40,7 +40,7 @@ export class VersionedConfig<T extends object> {
     return this.accepted.open();
   }
 
-  status(): ConfigStatus<T> {
+  status(): ControlConfig<T> {
     return this.accepted.status();
   }
 

@@ -11,6 +11,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import { socketClient } from '#cluster/base/contract.js';
+import type { TakeoverReport } from '#cluster/contracts/call-control-status.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { IdentityJournalPort } from '#cluster/store/identity/identity-port.js';
@@ -28,7 +29,7 @@ import type { SignallingPort } from '../ports/signalling-port.js';
 import type { Holding } from '../replication/address-ownership.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { readSeat } from '../replication/model/decode-live-records.js';
-import { auditTakeover, type TakeoverReport } from './model/takeover-report.js';
+import { auditTakeover } from './model/takeover-report.js';
 
 /** The SIP engine's takeover commands. Each rejects on failure. */
 export interface EnginePort {

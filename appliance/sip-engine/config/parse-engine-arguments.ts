@@ -3,12 +3,12 @@
  * File access and the environment are injected. WARDLINE_SIP_SECRET is the only environment variable read.
  */
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { deepFreeze } from '#cluster/base/json.js';
+import { deepFreeze, isObject } from '#cluster/base/json.js';
 import { ConfigProblems } from './config-problems.js';
 import type { EngineConfig } from './engine-config.js';
 import { parseCommandLine } from './parse-command-line.js';
 import { resolveConfig, type ValidConfig } from './resolve-config.js';
-import { isObject, showValue, validateConfig, type JsonObject } from './validate-config.js';
+import { showValue, validateConfig, type JsonObject } from './validate-config.js';
 
 export { engineHelp } from './parse-command-line.js';
 

@@ -6,16 +6,13 @@ import { createRequire } from 'node:module';
 import type { TLocalizedValidationError } from 'typebox/error';
 import type * as Validator from 'typebox/schema';
 import type * as System from 'typebox/system';
+import { isObject } from '#cluster/base/json.js';
 import { quoteForError } from '../message/sip-syntax-error.js';
 import type { ConfigProblems } from './config-problems.js';
 import { CONFIG_SCHEMA, type Schema } from './config-schema.js';
 import { matchesSchema } from './precompiled-check.js';
 
 export type JsonObject = Record<string, unknown>;
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 /** Formats a value for an error message. Lists and objects are shown only by their type. */
 export function showValue(value: unknown): string {

@@ -3,6 +3,7 @@
  * SIP messages, so anything that would corrupt a message is rejected.
  */
 import { isIP } from 'node:net';
+import { isObject, type Fields } from '#cluster/base/json.js';
 import { parseNameAddress } from '../message/name-address.js';
 import { findNumber } from '../message/sip-characters.js';
 import { SipSyntaxError } from '../message/sip-syntax-error.js';
@@ -33,19 +34,13 @@ export type RoutingDecision =
 /** drachtio-server's response when the handler's reply is missing or invalid. */
 export const ROUTING_FAILED: RoutingDecision = Object.freeze({ kind: 'reject', status: 500 });
 
-type Data = Readonly<Record<string, unknown>>;
-
 /** drachtio-server's default port for a listening application. */
 const APPLICATION_PORT = 9021;
 const DESTINATIONS_MAX = 32;
 const [PROVISIONAL_MS, FINAL_MS] = [5000, 60_000];
 const TIMEOUT_MS_MAX = 3_600_000;
 
-function isData(value: unknown): value is Data {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function flag(data: Data, name: string, fallback: boolean): boolean {
+function flag(data: Fields, name: string, fallback: boolean): boolean {
   const value = data[name];
   return typeof value === 'boolean' ? value : fallback;
 }
@@ -81,7 +76,7 @@ function isPhrase(text: string): boolean {
   return true;
 }
 
-function findReject({ status, reason }: Data): RoutingDecision | undefined {
+function findReject({ status, reason }: Fields): RoutingDecision | undefined {
   if (typeof status !== 'number' || !Number.isInteger(status) || status < 300 || status > 699)
     return undefined;
   if (reason === undefined || reason === null) return { kind: 'reject', status };
@@ -89,7 +84,7 @@ function findReject({ status, reason }: Data): RoutingDecision | undefined {
   return { kind: 'reject', status, reason: toWireText(reason) };
 }
 
-function findRedirect({ contact }: Data): RoutingDecision | undefined {
+function findRedirect({ contact }: Fields): RoutingDecision | undefined {
   const contacts = findTexts(contact)?.map(toWireText);
   const isGood = contacts?.every((text) => isReadable(() => parseNameAddress(text, 'Contact')));
   return contacts !== undefined && isGood === true ? { kind: 'redirect', contacts } : undefined;
@@ -100,7 +95,7 @@ function asUri(text: string): string {
   return /^sips?:/i.test(text) ? text : `sip:${text}`;
 }
 
-function findProxy(data: Data): RoutingDecision | undefined {
+function findProxy(data: Fields): RoutingDecision | undefined {
   const destinations = findTexts(data['destination'])?.map((text) => toWireText(asUri(text)));
   const isGood = destinations?.every((text) => isReadable(() => parseSipUri(text)));
   if (destinations === undefined || isGood !== true) return undefined;
@@ -128,13 +123,13 @@ function findConnect(text: string): RoutingDecision | undefined {
 }
 
 /** drachtio-server reads `uri`; its sample configuration has `url`. */
-function findRoute({ uri, url, tag }: Data): RoutingDecision | undefined {
+function findRoute({ uri, url, tag }: Fields): RoutingDecision | undefined {
   const where = typeof uri === 'string' ? uri : url;
   if (typeof where === 'string') return findConnect(where);
   return typeof tag === 'string' && tag !== '' ? { kind: 'tag', tag } : undefined;
 }
 
-const ACTIONS: Readonly<Record<string, (data: Data) => RoutingDecision | undefined>> = {
+const ACTIONS: Readonly<Record<string, (data: Fields) => RoutingDecision | undefined>> = {
   reject: findReject,
   redirect: findRedirect,
   proxy: findProxy,
@@ -152,7 +147,8 @@ export function findRoutingDecision(text: string): RoutingDecision | undefined {
   } catch {
     return undefined;
   }
-  if (!isData(answer) || typeof answer['action'] !== 'string' || !isData(answer['data'])) return undefined;
+  if (!isObject(answer) || typeof answer['action'] !== 'string' || !isObject(answer['data']))
+    return undefined;
   const { action, data } = answer;
   return Object.hasOwn(ACTIONS, action) ? ACTIONS[action]?.(data) : undefined;
 }

@@ -5,6 +5,7 @@
  * Snapshots contain phone numbers and SDP with SRTP keys. They must only cross the encrypted link and must never be
  * logged.
  */
+import type { Fields } from '#cluster/base/json.js';
 import type { SipFlow } from '../transport/sip-flow.js';
 import { Dialog, type DialogFields, type SessionDescription } from './dialog.js';
 import type { SessionTimer } from './session-timer.js';
@@ -40,8 +41,6 @@ export function writeDialogSnapshot(
 ): string {
   return JSON.stringify({ v: SNAPSHOT_VERSION, gen, dialog: dialog.toFields(), ...(success && { success }) });
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 function bad(field: string): never {
   throw new TypeError(`invalid dialog snapshot: field "${field}" is missing or malformed`);

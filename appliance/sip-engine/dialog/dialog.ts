@@ -268,8 +268,6 @@ class TransientDialogState {
   lastAck: { readonly seq: number; readonly bytes: Buffer; readonly flow: SipFlow } | undefined;
   /** The 2xx to our INVITE that the application has not acknowledged yet. */
   unacknowledged: UnacknowledgedAnswer | undefined;
-  /** The INVITE transaction ID under which the ACK is delivered to the application. */
-  ackTransactionId: string | undefined;
   /** After a takeover, a request with an unchanged CSeq counts as a retransmission until this time, in monotonic ms. */
   equalSeqUntilMs = 0;
   /** If set, the dialog is ended with this Reason as soon as its 2xx is acknowledged. */

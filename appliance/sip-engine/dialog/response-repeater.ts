@@ -32,10 +32,6 @@ export class ResponseRepeater implements TimerTarget {
     this.#resend = wheel.schedule(t1Ms, this, 'resend');
   }
 
-  get bytes(): Buffer {
-    return this.#response.bytes;
-  }
-
   /** Idempotent. */
   stop(): void {
     this.#giveUp.cancel();

@@ -6,7 +6,7 @@
  * and many phones stop registering after a 403 until they are rebooted, which after a password change would affect a
  * whole ward. A phone gives up on its own after a second non-stale challenge (RFC 3261 22.2).
  *
- * Nonce counts are not replicated, so an eavesdropper can replay a request once within `nonceLifeMs`, at the partner or
+ * Nonce counts are not replicated, so an eavesdropper can replay a request once within `NONCE_LIFE_MS`, at the partner or
  * after a restart. Use TLS to prevent that.
  */
 import { createHmac } from 'node:crypto';
@@ -48,8 +48,6 @@ export interface DigestOptions {
    * SIPp 3.6.1 gives up if the first challenge uses another algorithm, and baresip 1.0.0 if any does (ADR 18).
    */
   readonly algorithms?: readonly DigestAlgorithm[];
-  /** Default 60 s. */
-  readonly nonceLifeMs?: number;
   /** Number of nonces whose counts are tracked, at about 250 bytes each. Default 16384. */
   readonly nonceCountsMax?: number;
 }
@@ -138,7 +136,6 @@ export class DigestAuthenticator {
   readonly #options: DigestOptions;
   readonly #algorithms: readonly DigestAlgorithm[];
   readonly #nonces: DigestNonces;
-  readonly #nonceLifeMs: number;
   readonly #counts: NonceCounts;
   readonly #wallOffsetMs: number;
   /** Dummy HA1 values used for unknown users. */
@@ -151,7 +148,6 @@ export class DigestAuthenticator {
     this.#options = options;
     this.#algorithms = options.algorithms ?? DIGEST_ALGORITHMS;
     this.#nonces = new DigestNonces(options);
-    this.#nonceLifeMs = options.nonceLifeMs ?? NONCE_LIFE_MS;
     this.#counts = new NonceCounts(options.nonceCountsMax ?? NONCE_COUNTS_MAX);
     this.#wallOffsetMs = clock.wallMs() - clock.monotonicMs();
     const decoy = createHmac('sha256', key).update('decoy').digest('hex');
@@ -246,8 +242,8 @@ export class DigestAuthenticator {
 
   #verdictOnNonce({ credentials, count }: WellFormed, madeAtMs: number): DigestVerdict {
     const nowMs = this.#nowMs();
-    this.#counts.forgetBefore(nowMs - this.#nonceLifeMs);
-    if (madeAtMs < nowMs - this.#nonceLifeMs || madeAtMs > nowMs + AHEAD_MS_MAX) return challenge('expired');
+    this.#counts.forgetBefore(nowMs - NONCE_LIFE_MS);
+    if (madeAtMs < nowMs - NONCE_LIFE_MS || madeAtMs > nowMs + AHEAD_MS_MAX) return challenge('expired');
     if (!this.#counts.use(credentials.nonce, madeAtMs, count)) return challenge('replayed');
     return { kind: 'accepted', username: detachedUnicode(credentials.username) };
   }

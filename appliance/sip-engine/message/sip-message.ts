@@ -254,13 +254,6 @@ export class SipMessage {
   }
 
   /** Advisory, so an invalid value is treated as absent (RFC 3261 8.2: ignore what is not necessary for processing). */
-  get minExpires(): number | undefined {
-    return ignoringSyntax(() =>
-      this.#parsed(HEADER.minExpires, (value) => parseSeconds(value, 'Min-Expires')),
-    );
-  }
-
-  /** Advisory, so an invalid value is treated as absent. */
   get retryAfter(): number | undefined {
     return ignoringSyntax(() =>
       this.#parsed(HEADER.retryAfter, (value) => parseLeadingSeconds(value, 'Retry-After')),

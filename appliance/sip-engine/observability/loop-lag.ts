@@ -53,8 +53,6 @@ export interface LoopLagOptions {
   readonly limits?: OverloadLimits;
   /** Called with each sample, for a histogram. */
   readonly onSample?: (lagMs: number) => void;
-  /** Called when the overload state changes. */
-  readonly onOverload?: (isOverloaded: boolean) => void;
 }
 
 /** Returns the smallest value that `share` of the sorted values do not exceed. */
@@ -88,7 +86,7 @@ export class LoopLag {
     if (this.#timer === undefined) this.#arm();
   }
 
-  /** Stops sampling and clears the overload state without calling `onOverload`. */
+  /** Stops sampling and clears the overload state. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
@@ -117,9 +115,7 @@ export class LoopLag {
     this.#samples[this.#next] = lagMs;
     this.#next = (this.#next + 1) % SAMPLES_MAX;
     this.#maxMs = Math.max(this.#maxMs, lagMs);
-    const before = this.#overload.isOverloaded;
     this.#overload = nextOverload(this.#overload, lagMs, this.#limits);
     this.#options.onSample?.(lagMs);
-    if (this.#overload.isOverloaded !== before) this.#options.onOverload?.(!before);
   }
 }

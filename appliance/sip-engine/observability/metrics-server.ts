@@ -25,11 +25,10 @@ export interface MetricsServerOptions {
   readonly log: Log;
   /** Default 8. At the limit the oldest connection is closed, so idle connections cannot lock out other clients. */
   readonly connectionsMax?: number;
-  /** Maximum lifetime of a connection, regardless of activity. Default 5 s. */
-  readonly connectionMs?: number;
 }
 
 const CONNECTIONS_MAX = 8;
+/** Maximum lifetime of a connection, regardless of activity. */
 const CONNECTION_MS = 5_000;
 const TEXT_FRESH_MS = 1_000;
 const HEADER_BYTES_MAX = 4096;
@@ -104,14 +103,14 @@ export class MetricsServer {
   }
 
   #admit(socket: Socket): void {
-    const { clock, connectionsMax = CONNECTIONS_MAX, connectionMs = CONNECTION_MS } = this.#options;
+    const { clock, connectionsMax = CONNECTIONS_MAX } = this.#options;
     for (const oldest of this.#sockets) {
       if (this.#sockets.size < connectionsMax) break;
       this.#sockets.delete(oldest);
       oldest.destroy();
     }
     this.#sockets.add(socket);
-    const end = clock.schedule(connectionMs, () => {
+    const end = clock.schedule(CONNECTION_MS, () => {
       socket.destroy();
     });
     socket.on('close', () => {

@@ -6,6 +6,7 @@
  * Messages are stored with one character per byte (stored-message.ts). They contain patients' numbers and names, so
  * records must only cross the encrypted link between the nodes and must never be logged.
  */
+import type { Fields } from '#cluster/base/json.js';
 import type { CancelProgress } from './invite-client-state.js';
 import type { StoredMessage } from './stored-message.js';
 
@@ -49,8 +50,6 @@ export type TransactionRecord =
   | PendingInviteServerRecord
   | PendingInviteClientRecord
   | RecentInviteFinalRecord;
-
-type Fields = Readonly<Record<string, unknown>>;
 
 function badRecord(field: string, expected: string): never {
   throw new TypeError(`invalid transaction record: field "${field}" is not ${expected}`);

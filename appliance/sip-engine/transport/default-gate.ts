@@ -1,5 +1,5 @@
 /**
- * Two implementations of `AddressGate`, which decides whether this node may use an address. The kernel cannot be relied
+ * The default `AddressGate`, which decides whether this node may use an address. The kernel cannot be relied
  * on: with non-local binding it sends from IPv6 addresses that the node does not have.
  */
 import { networkInterfaces } from 'node:os';
@@ -54,27 +54,6 @@ export class InterfaceGate implements AddressGate {
       this.#addresses = this.#readAddresses();
       this.#readAtMs = nowMs;
     }
-    return this.#addresses.has(address);
-  }
-}
-
-/** Treats an address as owned if it has been set explicitly. */
-export class FixedGate implements AddressGate {
-  readonly #addresses: Set<string>;
-
-  constructor(addresses: readonly string[] = []) {
-    this.#addresses = new Set(addresses);
-  }
-
-  own(address: string): void {
-    this.#addresses.add(address);
-  }
-
-  release(address: string): void {
-    this.#addresses.delete(address);
-  }
-
-  isOwned(address: string): boolean {
     return this.#addresses.has(address);
   }
 }

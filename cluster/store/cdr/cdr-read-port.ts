@@ -2,7 +2,6 @@
  * Reads CDRs for the panel and the routing dry run. All reads use the local replica, so they may be stale but work
  * without a leader. Times are wall-clock milliseconds.
  */
-import type { Backlog } from '../batching-writer.js';
 import type { CallAttributes, CallStepRecord, OpenedCall, TriggerRecord } from './cdr-port.js';
 
 /** Matches calls handled by any of these agents or seats. */
@@ -80,13 +79,6 @@ export interface CallHistory {
   readonly triggers: readonly RecordedTrigger[];
 }
 
-export interface CdrCounts {
-  readonly openCalls: number;
-  readonly callbacksWaiting: number;
-  /** This node's entries that are not in the store yet. Undefined if this process does not write. */
-  readonly backlog: Backlog | undefined;
-}
-
 /** Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
 export interface CdrReadPort {
   /**
@@ -100,5 +92,4 @@ export interface CdrReadPort {
    * @throws RangeError if the limit is out of range.
    */
   findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]>;
-  counts(): Promise<CdrCounts>;
 }

@@ -1,17 +1,15 @@
 /** Reads CDRs from the store. */
-import type { Backlog } from '../batching-writer.js';
-import { QUEUEING_STEPS } from './cdr-read-port.js';
-import type {
-  CallFilter,
-  CallHandlers,
-  CallHistory,
-  Cdr,
-  CdrCounts,
-  CdrReadPort,
-  RecordedStep,
-  PastTrigger,
-  RecordedTrigger,
-  TriggerFilter,
+import {
+  QUEUEING_STEPS,
+  type CallFilter,
+  type CallHandlers,
+  type CallHistory,
+  type Cdr,
+  type CdrReadPort,
+  type RecordedStep,
+  type PastTrigger,
+  type RecordedTrigger,
+  type TriggerFilter,
 } from './cdr-read-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
 import type { DataKeyPort } from '../data-key-port.js';
@@ -22,8 +20,6 @@ export interface RqliteCdrsOptions {
   readonly dataKey: DataKeyPort;
   /** Timeout for each query. */
   readonly deadlineMs: number;
-  /** Returns the backlog of this process's writer. */
-  readonly backlog?: () => Backlog;
 }
 
 export const CALLS_LIMIT_MAX = 1000;
@@ -178,9 +174,6 @@ function triggerOf(row: Row): RecordedTrigger {
 const STEPS = `SELECT * FROM call_steps WHERE call_id = ?
   ORDER BY kind <> 'opened', kind = 'ended', wall_ms, node, step_no`;
 const TRIGGERS_OF_CALL = 'SELECT * FROM trigger_log WHERE call_id = ? ORDER BY wall_ms, trigger_id';
-const COUNTS =
-  'SELECT (SELECT COUNT(*) FROM calls WHERE ended_wall_ms IS NULL AND revision > 0) AS open_calls, ' +
-  "(SELECT COUNT(*) FROM queue_entries WHERE state = 'waiting') AS callbacks_waiting";
 
 export class RqliteCdrs implements CdrReadPort {
   readonly #options: RqliteCdrsOptions;
@@ -215,15 +208,6 @@ export class RqliteCdrs implements CdrReadPort {
       ...numbersOf(row, this.#options.dataKey),
       openedWallMs: Number(row['opened_wall_ms']),
     }));
-  }
-
-  async counts(): Promise<CdrCounts> {
-    const [row] = await this.#query([COUNTS]);
-    return {
-      openCalls: Number(row?.['open_calls'] ?? 0),
-      callbacksWaiting: Number(row?.['callbacks_waiting'] ?? 0),
-      backlog: this.#options.backlog?.(),
-    };
   }
 
   #query(statement: Statement): Promise<readonly Row[]> {

@@ -4,6 +4,7 @@ import { openLog } from '#cluster/base/log.js';
 import type { CallbackReadPort } from '#appliance/call-control/ports/callback-read-port.js';
 import type { CallbackRecord, CdrPort } from '#cluster/store/cdr/cdr-port.js';
 import type { CallFilter, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
+import type { OutboxEntry } from '#cluster/store/journal-line.js';
 import { applyMigrations, MIGRATIONS, planMigration } from '#cluster/store/migrations.js';
 import {
   combineCallStatements,
@@ -14,7 +15,6 @@ import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
-import type { OutboxEntry } from '#cluster/store/outbox-port.js';
 import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import {
@@ -120,8 +120,6 @@ function describeHistory(name: string, open: OpenSubject): void {
       const { wallMs = 0, undoneWallMs = 0, ...rest } = reported ?? {};
       assert.equal(rest, { ...trigger, node: 'a', reason: 'rule 1', outcome: 'done' });
       assert.ok((undoneWallMs ?? 0) >= wallMs);
-      const { openCalls, callbacksWaiting } = await reader.counts();
-      assert.equal([openCalls, callbacksWaiting], [1, 0]);
       assert.is(await reader.findCall('nobody'), undefined);
     });
   });
@@ -164,7 +162,7 @@ function describeTriggers(name: string, open: OpenSubject): void {
 function describeCallbacks(name: string, open: OpenSubject): void {
   spec(`callback requests, ${name}`, { deadlineMs: 60_000 }, (it) => {
     it('returns only pending requests of the given service address', async (t) => {
-      const { records, reader, callbacks, whenWritten } = await open(t);
+      const { records, callbacks, whenWritten } = await open(t);
       const openedWallMs = Math.floor(clock.wallMs()) - 5000;
       const base: Omit<CallbackRecord, 'arrivedWallMs' | 'state' | 'attempts'> = {
         entryId: 'e1',
@@ -191,7 +189,6 @@ function describeCallbacks(name: string, open: OpenSubject): void {
       records.callback({ ...request, entryId: 'e3', state: 'done', attempts: 1 });
       records.callback({ ...request, generation: request.generation - 1, state: 'done' });
       await whenWritten();
-      assert.is((await reader.counts()).callbacksWaiting, 2);
       const later = clock.wallMs() + 1;
       assert.equal(await callbacks.findCallbacks('a', later), [request]);
       assert.equal(await callbacks.findCallbacks('b', later), [cut]);

@@ -474,6 +474,7 @@ const VIOLATIONS: readonly Violation[] = [
   },
   { rule: 'ops-imports', from: 'ops/drill/plan-drill.ts', to: 'web-admin/recordings.ts' },
   { rule: 'demo-imports', from: 'ops/lab/demo/tickets.ts', to: 'web-admin/recordings.ts' },
+  { rule: 'simulator-imports', from: 'ops/lab/his/demo-his.ts', to: 'web-admin/recordings.ts' },
   { rule: 'setup-stands-alone', from: 'ops/setup/runner.mjs', to: 'typebox' },
   { rule: 'setup-stands-alone', from: 'ops/setup/bootstrap.mjs', to: 'cluster/base/errors.ts' },
   { rule: 'web-admin-imports', from: 'web-admin/server.ts', to: 'cluster/store/rqlite-state-store.ts' },

@@ -15,7 +15,6 @@ import {
   type CallFilter,
   type CallHistory,
   type Cdr,
-  type CdrCounts,
   type CdrReadPort,
   type PastTrigger,
   type RecordedStep,
@@ -190,12 +189,6 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
         return [{ ...trigger, dialled, caller, openedWallMs }];
       });
     return Promise.resolve(found.slice(0, limit));
-  }
-
-  counts(): Promise<CdrCounts> {
-    const openCalls = [...this.#calls.values()].filter((call) => call.endedWallMs === null).length;
-    const waiting = [...this.#callbacks.values()].filter(({ entry }) => entry.state === 'waiting');
-    return Promise.resolve({ openCalls, callbacksWaiting: waiting.length, backlog: undefined });
   }
 }
 

@@ -1,5 +1,6 @@
 /** An outbox that only records its entries. Pass `kept` to a new instance to simulate a restart. */
-import type { OutboxEntry, OutboxPort } from '#cluster/store/outbox-port.js';
+import type { OutboxEntry } from '#cluster/store/journal-line.js';
+import type { OutboxPort } from '#cluster/store/outbox-port.js';
 
 export class FakeOutbox implements OutboxPort {
   readonly inherited: ReadonlyMap<string, object>;

@@ -297,7 +297,6 @@ function makeRecords(records: readonly KnownCall[], filters: CallFilter[]): CdrR
       return call === undefined ? undefined : { call, steps: call.steps ?? [], triggers: [] };
     },
     findTriggers: async () => [],
-    counts: async () => ({ openCalls: 0, callbacksWaiting: 0, backlog: undefined }),
   };
 }
 

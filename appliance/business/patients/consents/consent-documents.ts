@@ -95,17 +95,11 @@ export class ConsentDocuments {
     return this.#worker.stop();
   }
 
-  async list(id: string): Promise<readonly ConsentDocument[]> {
-    const sql = `SELECT kind, signed_wall_ms, sha256, problem, iif(write_id IS NULL, 'notQueued',
+  list(id: string): Promise<readonly ConsentDocument[]> {
+    const sql = `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, iif(write_id IS NULL, 'notQueued',
       COALESCE((SELECT state FROM his_outbox WHERE id = write_id), 'finished')) AS emr
       FROM consent_documents WHERE consent_id = ? ORDER BY kind`;
-    return (await this.#context.store.readLatest([sql, id])).map((row) => ({
-      kind: row['kind'] as DocumentKind,
-      signedWallMs: row['signed_wall_ms'] as number | null,
-      sha256: row['sha256'] as string | null,
-      problem: row['problem'] as string | null,
-      emr: String(row['emr']),
-    }));
+    return this.#context.store.readLatest<ConsentDocument>([sql, id]);
   }
 
   /** @throws CONSENT_NOT_FOUND */

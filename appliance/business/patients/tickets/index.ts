@@ -6,8 +6,6 @@ export {
   getAttachment,
   listFiles,
   openAttachment,
-  readAttachments,
-  storeAttachment,
   summariseFiles,
 } from './attachments.js';
 export { changeTicket, listAssignees } from './change-ticket.js';

@@ -33,11 +33,3 @@ export interface DispatchSettings {
   /** A seat that misses this many consecutive calls is set to not ready. */
   readonly unansweredMax: number;
 }
-
-export const DEFAULT_DISPATCH = {
-  reserve: 1,
-  emergencyRingAllAfterMs: 5000,
-  emergencyExternalAfterMs: 15_000,
-  ageingMs: 60_000,
-  unansweredMax: 2,
-} as const;

@@ -20,13 +20,6 @@ export interface PinRules {
   readonly forgetMs: number;
 }
 
-export const DEFAULT_PIN_RULES: PinRules = {
-  free: 3,
-  lockMs: 30_000,
-  lockMsMax: 900_000,
-  forgetMs: 3_600_000,
-};
-
 export const NO_ATTEMPTS: PinAttempts = { failures: 0, lockedUntilWallMs: 0, lastWallMs: 0 };
 
 /** Returns the remaining lockout in milliseconds; 0 if a PIN may be tried now. */

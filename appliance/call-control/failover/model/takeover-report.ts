@@ -1,22 +1,6 @@
 /** Statistics of one takeover of an address by this node, for the panel and the audit log. Pure. */
 import type { AuditEntry } from '#cluster/contracts/audit.js';
-
-export interface TakeoverReport {
-  /** Home node ID of the address. */
-  readonly homeNodeId: string;
-  /** The previous holder. */
-  readonly from: string;
-  readonly to: string;
-  readonly generation: number;
-  readonly atWallMs: number;
-  /** False if the holder crashed or stalled rather than being moved by command. */
-  readonly isPlanned: boolean;
-  /** Number of calls that resumed. */
-  readonly kept: number;
-  readonly lost: number;
-  /** Time from when call control learned of the takeover until the calls resumed. */
-  readonly tookMs: number;
-}
+import type { TakeoverReport } from '#cluster/contracts/call-control-status.js';
 
 /** Builds the audit entry. Deterministic, because it may be written twice. */
 export function auditTakeover(note: TakeoverReport): AuditEntry {

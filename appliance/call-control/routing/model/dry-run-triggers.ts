@@ -4,9 +4,10 @@
  * Only the matched keyword of a text is stored. The report therefore shows keywords that would act differently or not
  * at all, but not what a new keyword would have matched.
  */
+import type { TriggerReport } from '#cluster/contracts/call-control-config.js';
 import { decideRoute } from './decide-route.js';
 import { decideTrigger, type TriggerDecision } from './decide-trigger.js';
-import { sumMoves, type Move, type PastCall } from './dry-run.js';
+import { sumMoves, type PastCall } from './dry-run.js';
 import type { RoutingConfig } from './routing-types.js';
 
 export interface PastTrigger {
@@ -21,22 +22,6 @@ export interface PastTrigger {
   readonly outcome: string;
   /** Whether the emergency was later undone. */
   readonly isUndone: boolean;
-}
-
-/** `from` and `to` are actions such as `emergency`, `callback`, `none` or `to reception`. */
-export interface TriggerMove extends Move {
-  readonly input: string;
-  readonly word: string;
-}
-
-export interface TriggerReport {
-  /** Number of triggers that could be replayed. */
-  readonly triggers: number;
-  readonly same: number;
-  /** Triggers that would act differently, most frequent first. */
-  readonly moves: readonly TriggerMove[];
-  /** Calls that were escalated to emergencies and no longer would be. These need human review. */
-  readonly emergenciesLost: readonly string[];
 }
 
 type Action = TriggerDecision['action'];

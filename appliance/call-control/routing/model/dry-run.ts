@@ -1,4 +1,5 @@
 /** Replays past calls against a proposed routing version before it is activated. Pure. */
+import type { DryRunMove } from '#cluster/contracts/call-control-config.js';
 import { decideRoute, type CallAttributes, type Route } from './decide-route.js';
 import type { RoutingConfig } from './routing-types.js';
 
@@ -12,20 +13,13 @@ export interface ChangedCall {
   readonly after: Route;
 }
 
-/** The number of calls whose outcome changes from one value to another. */
-export interface Move {
-  readonly from: string;
-  readonly to: string;
-  readonly calls: number;
-}
-
 export interface DryRunReport {
   readonly calls: number;
   readonly same: number;
   /** Up to `EXAMPLES_MAX` examples, newest first. */
   readonly changed: readonly ChangedCall[];
   /** Most frequent first. */
-  readonly moves: readonly Move[];
+  readonly moves: readonly DryRunMove[];
   /** Calls that are emergencies now and no longer would be. These need human review. */
   readonly emergenciesLost: readonly string[];
 }
@@ -57,7 +51,7 @@ function isEmergency(route: Route): boolean {
 }
 
 /** Merges moves that differ only in their count. */
-export function sumMoves<M extends Move>(moves: readonly M[]): readonly M[] {
+export function sumMoves<M extends DryRunMove>(moves: readonly M[]): readonly M[] {
   const sums = new Map<string, M>();
   for (const move of moves) {
     const way = JSON.stringify({ ...move, calls: 0 });

@@ -27,18 +27,6 @@ export type SeatCommand = FeatureCommand | { readonly kind: 'phone'; readonly co
 
 export type FeatureCodes = Readonly<Record<FeatureCommand['kind'] | 'pickup', string>>;
 
-export const DEFAULT_FEATURE_CODES: FeatureCodes = {
-  login: '*11',
-  logout: '*12',
-  ready: '*13',
-  notReady: '*14',
-  disposition: '*15',
-  record: '*16',
-  pauseRecording: '*17',
-  emergency: '*99',
-  pickup: '*8',
-};
-
 /** Whether the dialled string is or was meant to be a feature code. Phone numbers never contain `*` or `#`. */
 export function isCode(dialled: string): boolean {
   return /[*#]/.test(dialled);

@@ -116,7 +116,6 @@ export class DialogKeeper {
     const { seq, transactionId } = success;
     const waiting = { seq, bytes, flow, transactionId, repeater };
     this.#successes.set(dialog, [...this.#waitingOf(dialog), waiting]);
-    dialog.pending.ackTransactionId = success.transactionId;
     dialog.pending.equalSeqUntilMs = Math.min(dialog.pending.equalSeqUntilMs, clock.monotonicMs());
   }
 

@@ -1,10 +1,10 @@
 /** The metrics of the site's state. No label contains a caller, a call or an agent. Pure. */
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
+import type { ReplicaStatus } from '#cluster/contracts/node-service.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import { SPEECH_PRIORITIES, type SpeechPriority, type SpeechStatus } from '#cluster/contracts/speech.js';
 import { expiresWallMsOf, type Credentials } from '#cluster/pki/credentials.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
-import type { ReplicaStatus } from '#web-admin/site-state/status-source.js';
 import type { Sample, Metric } from '#web-admin/feature.js';
 import type { DrStatus } from '../../site/dr-status/api.js';
 import type { SettingsView } from '../settings/api.js';

@@ -57,6 +57,7 @@ const DryRunView = frozen(
     ),
   }),
 );
+export type DryRunView = Static<typeof DryRunView>;
 
 export const ROUTING_API = {
   'GET /api/routing': {

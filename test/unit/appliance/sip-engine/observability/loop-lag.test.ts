@@ -28,10 +28,8 @@ class LateClock implements Clock {
 
 function bench(options: Partial<LoopLagOptions> = {}) {
   const clock = new LateClock();
-  const reported: string[] = [];
   const lag = new LoopLag({
     clock,
-    onOverload: (isOverloaded) => reported.push(String(isOverloaded)),
     ...options,
   });
   lag.start();
@@ -42,7 +40,7 @@ function bench(options: Partial<LoopLagOptions> = {}) {
       await clock.inner.advance(100 + lateMs);
     }
   };
-  return { clock, lag, reported, samples };
+  return { clock, lag, samples };
 }
 
 const LIMITS = { enterMs: 50, leaveMs: 20, badSamples: 3, goodSamples: 4 };
@@ -89,14 +87,12 @@ spec('loop-lag', (it) => {
     assert.equal(lag.read(), { p50: 0, p99: 0, max: 0 });
   });
 
-  it('notifies once when overload begins and once when it ends', async () => {
-    const { lag, reported, samples } = bench();
+  it('is overloaded while the timers are late', async () => {
+    const { lag, samples } = bench();
     await samples(20, 80);
     assert.ok(lag.isOverloaded);
-    assert.equal(reported, ['true']);
     await samples(40, 0);
     assert.not.ok(lag.isOverloaded);
-    assert.equal(reported, ['true', 'false']);
   });
 
   it('keeps a bounded number of samples between reads', async () => {

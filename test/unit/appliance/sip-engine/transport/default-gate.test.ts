@@ -1,4 +1,4 @@
-import { FixedGate, InterfaceGate } from '#appliance/sip-engine/transport/default-gate.js';
+import { InterfaceGate } from '#appliance/sip-engine/transport/default-gate.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -44,15 +44,5 @@ spec('address ownership gates', (it) => {
 
   it("reads the host's interfaces by default", () => {
     assert.is(new InterfaceGate({ clock: new FakeClock() }).isOwned('192.0.2.77'), false);
-  });
-
-  it('FixedGate follows own() and release()', () => {
-    const gate = new FixedGate(['192.0.2.10']);
-    gate.own('192.0.2.11');
-    gate.release('192.0.2.10');
-    assert.equal(
-      ['192.0.2.10', '192.0.2.11', '127.0.0.1'].map((address) => gate.isOwned(address)),
-      [false, true, false],
-    );
   });
 });

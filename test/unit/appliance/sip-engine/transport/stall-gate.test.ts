@@ -1,6 +1,6 @@
-import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
 import { StallGate } from '#appliance/sip-engine/transport/stall-gate.js';
 import { FakeClock, type Clock } from '#cluster/base/clock.js';
+import { FixedGate } from '#test/support/fakes/fixed-gate.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const [OURS, THEIRS] = ['192.0.2.11', '192.0.2.12'];

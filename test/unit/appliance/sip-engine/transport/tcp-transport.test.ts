@@ -1,7 +1,7 @@
-import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
 import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
 import { NotSentError, type TransportLimits } from '#appliance/sip-engine/transport/transport-port.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { FixedGate } from '#test/support/fakes/fixed-gate.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 import { StreamClient, tcpClient, tcpPeer } from './stream-client.js';

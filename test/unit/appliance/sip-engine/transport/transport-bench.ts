@@ -2,10 +2,10 @@
 import { FakeClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
 import type { SipFlow } from '#appliance/sip-engine/transport/sip-flow.js';
 import { TransportLayer } from '#appliance/sip-engine/transport/transport-layer.js';
 import type { ListenAddress, TransportOptions } from '#appliance/sip-engine/transport/transport-port.js';
+import { FixedGate } from '#test/support/fakes/fixed-gate.js';
 import type { TestContext } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 

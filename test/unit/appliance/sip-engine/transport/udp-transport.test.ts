@@ -1,7 +1,7 @@
 import { createSocket, type Socket } from 'node:dgram';
-import { FixedGate } from '#appliance/sip-engine/transport/default-gate.js';
 import { NotOwnerError, NotSentError } from '#appliance/sip-engine/transport/transport-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { FixedGate } from '#test/support/fakes/fixed-gate.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 import { bench, waitForMessages, LOCALHOST, message, Sender } from './transport-bench.js';

@@ -1,7 +1,7 @@
 /** Works out how far each node is behind, and what the loss of the primary site would lose now. Pure. */
+import type { ReplicaStatus } from '#cluster/contracts/node-service.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import type { SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
-import type { ReplicaStatus } from '#web-admin/site-state/status-source.js';
 import type { DrStatus } from '../api.js';
 
 export interface ReplicationInput {

@@ -1,12 +1,12 @@
 /** Summarises the dry run of a routing version, shown before the version is activated. Pure. */
 import type { Translator } from '#web-admin/ui/messages.js';
+import type { DryRunView } from '../api.js';
 
 export interface DryRunSummary {
   readonly version: number;
   readonly state: string;
-  readonly calls: number;
-  readonly emergenciesLost: number;
-  readonly triggers: { readonly emergenciesLost: number } | undefined;
+  readonly report: Pick<DryRunView['report'], 'calls' | 'emergenciesLost'>;
+  readonly triggers: Pick<DryRunView['triggers'], 'emergenciesLost'>;
 }
 
 /**
@@ -20,6 +20,7 @@ export function describeDryRun(
 ): string {
   if (dryRun?.version !== version) return t('routing.untried');
   if (dryRun.state !== 'done') return t(dryRun.state === 'running' ? 'routing.trying' : 'routing.untried');
-  const lost = dryRun.emergenciesLost + (dryRun.triggers?.emergenciesLost ?? 0);
-  return t(lost === 0 ? 'routing.tried' : 'routing.triedAndLost', { calls: dryRun.calls, lost });
+  const { report, triggers } = dryRun;
+  const lost = report.emergenciesLost.length + triggers.emergenciesLost.length;
+  return t(lost === 0 ? 'routing.tried' : 'routing.triedAndLost', { calls: report.calls, lost });
 }

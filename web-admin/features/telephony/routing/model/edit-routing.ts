@@ -1,4 +1,5 @@
 /** Row-by-row edits of a routing draft in the panel. Pure. */
+import { isObject, type Fields } from '#cluster/base/json.js';
 import { RESERVED_KEYS } from '#firmware-config/flows/model/flow-steps.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import { partsOf } from '#web-admin/http/model/field-path.js';
@@ -30,8 +31,6 @@ const ID_PREFIXES: Readonly<Record<Section, string>> = {
   outbound: 'outbound',
 };
 
-type Fields = Readonly<Record<string, unknown>>;
-
 const TARGET = { priority: 0, skills: [] };
 /** The schema's defaults, plus the fields that the tables need. */
 const DEFAULTS: Readonly<Record<Section, Fields>> = {
@@ -42,10 +41,6 @@ const DEFAULTS: Readonly<Record<Section, Fields>> = {
   keywords: { keywords: [], action: {}, confidenceMin: 0.5 },
   outbound: { number: '', trunkIds: [] },
 };
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 /** Drops cleared fields, so that they count as absent. */
 function given(fields: Fields): Fields {
@@ -58,8 +53,8 @@ function given(fields: Fields): Fields {
 export function completeRow(section: Section, row: Fields): Fields {
   const whole: Fields = { id: '', ...DEFAULTS[section], ...given(row) };
   const { action, hours } = whole;
-  if (isFields(hours)) return { ...whole, hours: { weekly: [], exceptions: [], ...given(hours) } };
-  if (!isFields(action)) return whole;
+  if (isObject(hours)) return { ...whole, hours: { weekly: [], exceptions: [], ...given(hours) } };
+  if (!isObject(action)) return whole;
   const isTarget = action['kind'] === 'department';
   return { ...whole, action: isTarget ? { ...TARGET, ...given(action) } : { kind: action['kind'] } };
 }
@@ -69,9 +64,9 @@ export function completeRow(section: Section, row: Fields): Fields {
  * @returns Undefined if the value does not have the shape of one.
  */
 export function readRouting(config: unknown): Routing | undefined {
-  if (!isFields(config)) return undefined;
+  if (!isObject(config)) return undefined;
   const lists = SECTIONS.map((section) => [section, config[section] ?? []] as const);
-  if (!lists.every(([, rows]) => Array.isArray(rows) && rows.every(isFields))) return undefined;
+  if (!lists.every(([, rows]) => Array.isArray(rows) && rows.every(isObject))) return undefined;
   const completed = lists.map(([section, rows]) => [
     section,
     (rows as readonly Fields[]).map((row) => completeRow(section, row)),

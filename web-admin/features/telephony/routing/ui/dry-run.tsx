@@ -7,7 +7,12 @@ import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { readDryRun, type DryRun } from './read-routing.ts';
+import type { DryRunView } from '../api.ts';
+
+interface DryRun extends Omit<DryRunView, 'state'> {
+  /** `lost`: the process that was running it is gone, along with its results. */
+  readonly state: DryRunView['state'] | 'lost';
+}
 
 const POLL_INTERVAL_MS = 1000;
 
@@ -15,10 +20,9 @@ const POLL_INTERVAL_MS = 1000;
  * Tracks the latest dry run.
  * @returns That dry run, and a function that shows a newly started one.
  */
-export function useDryRun(): readonly [DryRun | undefined, (answer: unknown) => void] {
+export function useDryRun(): readonly [DryRun | undefined, (started: DryRunView) => void] {
   const [run, setRun] = useState<DryRun>();
-  const show = useCallback((answer: unknown) => {
-    const next = readDryRun(answer);
+  const show = useCallback((next: DryRunView | null) => {
     // A running dry run has disappeared: another node is serving the page, or call control has restarted.
     setRun((before) => next ?? (before?.state === 'running' ? { ...before, state: 'lost' } : before));
   }, []);
@@ -43,7 +47,7 @@ export function useDryRun(): readonly [DryRun | undefined, (answer: unknown) => 
   return [run, show];
 }
 
-function TriggersReport({ report }: { readonly report: NonNullable<DryRun['triggers']> }): ReactNode {
+function TriggersReport({ report }: { readonly report: DryRun['triggers'] }): ReactNode {
   const { t, department } = useTranslator();
   const { triggers, same, moves, emergenciesLost } = report;
   /** Translates an outcome from call control: `emergency`, `callback`, `none` or `to reception`. */
@@ -64,8 +68,8 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
           </li>
         ))}
       </ul>
-      {emergenciesLost === 0 ? null : (
-        <p className="bad-text">{t('routing.triggersLost', { count: emergenciesLost })}</p>
+      {emergenciesLost.length === 0 ? null : (
+        <p className="bad-text">{t('routing.triggersLost', { count: emergenciesLost.length })}</p>
       )}
       <p className="hint">{t('routing.triggersHelp')}</p>
     </>
@@ -74,7 +78,8 @@ function TriggersReport({ report }: { readonly report: NonNullable<DryRun['trigg
 
 export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
   const { t, department } = useTranslator();
-  const { state, version, by, share, problem, calls, same, moves, emergenciesLost, triggers } = run;
+  const { state, version, by, share, problem, report, triggers } = run;
+  const { calls, same, moves, emergenciesLost } = report;
   /** Translates an outcome from call control: `reception`, `!emergency`, `closed reception` or `unknown`. */
   const outcomeText = (outcome: string): string => {
     if (outcome === 'unknown') return t('routing.toUnstaffed');
@@ -88,7 +93,9 @@ export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
         <Progress percent={Math.round(share * 100)} status="active" aria-label={t('routing.dryRun')} />
       ) : null}
       {state === 'lost' ? <p className="bad-text">{t('routing.dryRunLost')}</p> : null}
-      {state === 'failed' ? <p className="bad-text">{t('routing.dryRunFailed', { problem })}</p> : null}
+      {state === 'failed' ? (
+        <p className="bad-text">{t('routing.dryRunFailed', { problem: problem ?? '' })}</p>
+      ) : null}
       <p>{t('routing.same', { same, calls })}</p>
       <ul>
         {moves.map(({ from, to, calls: count }) => (
@@ -101,10 +108,10 @@ export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
           </li>
         ))}
       </ul>
-      {emergenciesLost === 0 ? null : (
-        <p className="bad-text">{t('routing.emergenciesLost', { count: emergenciesLost })}</p>
+      {emergenciesLost.length === 0 ? null : (
+        <p className="bad-text">{t('routing.emergenciesLost', { count: emergenciesLost.length })}</p>
       )}
-      {triggers === undefined ? null : <TriggersReport report={triggers} />}
+      <TriggersReport report={triggers} />
     </Card>
   );
 }

@@ -6,6 +6,7 @@ import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
+import type { RoutingResponse } from '../api.ts';
 import { describeDryRun } from '../model/describe-dry-run.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -14,14 +15,15 @@ import type { TextKey } from '#web-admin/ui/messages.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
-import { readActive, readRefusal } from './read-routing.ts';
+import { readActive } from './read-routing.ts';
 import { Rules, type RulesProps } from './rules.tsx';
 
 /** Warns if the serving node rejected the active version and still uses the previous one. */
-function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
+function Refusal({ status }: { readonly status: RoutingResponse['status'] }): ReactNode {
   const { t } = useI18n();
-  const refusal = readRefusal(answer);
-  return refusal === undefined ? null : <Notice type="error" title={t('routing.refused', refusal)} />;
+  if (status === undefined || status.refused === null) return null;
+  const refusal = { version: status.version, problem: status.refused.problem };
+  return <Notice type="error" title={t('routing.refused', refusal)} />;
 }
 
 /** A page that edits a part of the routing config, with the config's versions and dry runs. */
@@ -64,7 +66,7 @@ export function RoutingFrame(props: {
             <Alert showIcon type="info" title={t('error.RPC_UNKNOWN_METHOD')} />
           ) : (
             <>
-              <Refusal answer={answer} />
+              <Refusal status={answer.status} />
               <Editor active={readActive(answer)} mayChange={mayChange} again={again} />
               <Card size="small" title={t('routing.versions')} className="gap-above">
                 <VersionsTable

@@ -1,17 +1,19 @@
 import { assignConversations } from '#appliance/call-control/acd/model/assign-conversations.js';
-import {
-  DEFAULT_DISPATCH,
-  type DispatchSettings,
-} from '#appliance/call-control/acd/model/dispatch-settings.js';
+import { type DispatchSettings } from '#appliance/call-control/acd/model/dispatch-settings.js';
 import type { Seat } from '#appliance/call-control/acd/model/seat.js';
 import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Waiting = Partial<AssignmentRequest['conversations'][number]>;
 type Agent = Partial<Seat> & { readonly active?: number };
 
 const NOW_MS = 1_000_000;
-const SETTINGS: DispatchSettings = { ...DEFAULT_DISPATCH, departments: {}, strandedTo: 'reception' };
+const SETTINGS: DispatchSettings = {
+  ...TELEPHONY_DEFAULTS.dispatch,
+  departments: {},
+  strandedTo: 'reception',
+};
 
 /** Returns `conversation>agent department` for each assignment, by index. Each agent's limit is 2. */
 function assign(waiting: readonly Waiting[], agents: readonly Agent[]): readonly string[] {

@@ -1,14 +1,6 @@
-import {
-  DEFAULT_FEATURE_CODES,
-  findFeatureCommand,
-  withoutPin,
-} from '#appliance/call-control/routing/model/feature-codes.js';
-import {
-  afterPin,
-  DEFAULT_PIN_RULES,
-  NO_ATTEMPTS,
-  pinWaitMs,
-} from '#appliance/call-control/agents/model/pin-attempts.js';
+import { findFeatureCommand, withoutPin } from '#appliance/call-control/routing/model/feature-codes.js';
+import { afterPin, NO_ATTEMPTS, pinWaitMs } from '#appliance/call-control/agents/model/pin-attempts.js';
+import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('feature codes', (it) => {
@@ -34,19 +26,19 @@ spec('feature codes', (it) => {
   ];
   for (const [text, command] of dialled) {
     it(`${text.slice(0, 24)} parses as ${command === undefined ? 'no command' : JSON.stringify(command)}`, () => {
-      assert.equal(findFeatureCommand(text, DEFAULT_FEATURE_CODES), command);
+      assert.equal(findFeatureCommand(text, TELEPHONY_DEFAULTS.featureCodes), command);
     });
   }
 
   it('redacts the PIN however the code is mistyped', () => {
     const written = ['*11*4711*12*34', '*114711*1234', '11*4711*1234#', '1234#', '65129114'].map((text) =>
-      withoutPin(text, DEFAULT_FEATURE_CODES),
+      withoutPin(text, TELEPHONY_DEFAULTS.featureCodes),
     );
     assert.equal(written, ['*11', '*11', '*', '*', '65129114']);
   });
 
   it("uses the hospital's configured codes", () => {
-    const codes = { ...DEFAULT_FEATURE_CODES, ready: '*131' };
+    const codes = { ...TELEPHONY_DEFAULTS.featureCodes, ready: '*131' };
     assert.equal(findFeatureCommand('*131', codes), { kind: 'ready' });
     assert.is(findFeatureCommand('*13', codes), undefined);
   });
@@ -56,7 +48,7 @@ spec('PIN attempts', (it) => {
   const fail = (times: number, everyMs = 1000) => {
     let attempts = NO_ATTEMPTS;
     for (let time = 0; time < times; time += 1)
-      attempts = afterPin(attempts, false, time * everyMs, DEFAULT_PIN_RULES);
+      attempts = afterPin(attempts, false, time * everyMs, TELEPHONY_DEFAULTS.pinRules);
     return attempts;
   };
 
@@ -66,9 +58,9 @@ spec('PIN attempts', (it) => {
   });
 
   it('are reset by a correct PIN and by time', () => {
-    const right = afterPin(fail(5), true, 10_000, DEFAULT_PIN_RULES);
+    const right = afterPin(fail(5), true, 10_000, TELEPHONY_DEFAULTS.pinRules);
     assert.equal(right, { ...NO_ATTEMPTS, lastWallMs: 10_000 });
-    assert.is(fail(9, DEFAULT_PIN_RULES.forgetMs + 1).failures, 1);
+    assert.is(fail(9, TELEPHONY_DEFAULTS.pinRules.forgetMs + 1).failures, 1);
   });
 
   it('are allowed again when the lockout expires', () => {

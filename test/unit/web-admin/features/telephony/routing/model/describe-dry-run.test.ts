@@ -9,9 +9,8 @@ import { en } from '#test/support/panel/panel-texts.js';
 const DONE: DryRunSummary = {
   version: 4,
   state: 'done',
-  calls: 900,
-  emergenciesLost: 0,
-  triggers: undefined,
+  report: { calls: 900, emergenciesLost: [] },
+  triggers: { emergenciesLost: [] },
 };
 
 spec('dry-run summary before activation', (it) => {
@@ -19,7 +18,8 @@ spec('dry-run summary before activation', (it) => {
     describeDryRun(trial, 4, createTranslator(en, {}));
 
   it('counts the emergencies that would lose priority, by number and by trigger', () => {
-    assert.match(describe({ ...DONE, emergenciesLost: 2, triggers: { emergenciesLost: 1 } }), /900 .* 3 /);
+    const report = { calls: 900, emergenciesLost: ['c1', 'c2'] };
+    assert.match(describe({ ...DONE, report, triggers: { emergenciesLost: ['c3'] } }), /900 .* 3 /);
     assert.match(describe(DONE), /900 .*no emergency/);
   });
 
