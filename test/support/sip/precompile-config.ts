@@ -22,6 +22,7 @@ export function precompileConfigSchema(): string {
   if (/\b(Guard|Hashing)\./.test(functions)) throw new Error('a schema keyword needs typebox at run time');
   return `// Generated from config-schema.ts by test/support/sip/precompile-config-main.ts. Do not edit.
 // @ts-nocheck
+import { FORMATS } from './string-formats.js';
 const ${identifier} = [${variables.map(sourceOf).join(', ')}];
 ${functions};
 export const matchesSchema = (value: unknown): boolean => ${build.Entry()};
