@@ -26,4 +26,4 @@ export {
   viewPartner,
   type Partner,
 } from './partners.js';
-export { findContactIds, findPatients, getPatient } from './patients.js';
+export { findContactIds, getPatient } from './patients.js';

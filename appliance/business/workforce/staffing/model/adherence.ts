@@ -1,6 +1,6 @@
 /** Compares an agent's published shifts with the recorded agent states. Pure. */
 import { sum } from '#cluster/base/lists.js';
-import { AdherenceView } from '../schemas.js';
+import type { AdherenceView } from '../schemas.js';
 
 export interface Period {
   readonly fromWallMs: number;
