@@ -257,7 +257,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
 
   it('keep incomplete JSON in the routing editor across a background refresh', async () => {
     const { page, panel } = pages;
-    panel.answers.set('routing', { config: exampleRouting, version: 1 });
+    panel.answers.set('routing', { config: exampleRouting, version: 1, refused: null });
     panel.answers.set('routingVersions', []);
     await pages.goTo('routing');
     await page.getByRole('tab', { name: 'JSON' }).click();

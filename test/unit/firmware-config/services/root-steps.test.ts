@@ -124,7 +124,7 @@ spec("root's steps", (it) => {
     assert.equal([...new Set(daemons)], ['keepalived', 'host']);
     const functions = (await listServicePathFunctions()).join('|');
     const naming = new RegExp(
-      `\\b(?:${functions})\\(|paths\\.(?:data|run)\\b|\\$\\{(?:data|run)\\}|(?:/run|/var/lib)/wardline`,
+      `\\b(?:dataPath|${functions})\\(|paths\\.(?:data|run)\\b|\\$\\{(?:data|run)\\}|(?:/run|/var/lib)/wardline`,
       'g',
     );
     const found = [...listRootModules()].flatMap(([path, source]) => {

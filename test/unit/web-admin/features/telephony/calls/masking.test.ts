@@ -20,6 +20,13 @@ const cdr = (callId: string, fields: Partial<Cdr>): Cdr =>
     openedWallMs: 1,
     answeredWallMs: null,
     endedWallMs: null,
+    node: 'a',
+    seat: null,
+    agent: null,
+    waitedMs: null,
+    talkedMs: null,
+    endReason: null,
+    disposition: null,
     ...fields,
   }) as Cdr;
 
