@@ -18,13 +18,16 @@ import { SmsFeature } from './channels/sms/feature.js';
 import { SurgeFeature } from './channels/surge/feature.js';
 import { SurveysFeature } from './channels/surveys/feature.js';
 import { TicketsFeature } from './patients/tickets/feature.js';
+import { TriageModelFeature, type TriageModelOptions } from './telephony/triage-model/feature.js';
 
 export interface FeatureOptions {
   readonly his: HisOptions;
   readonly signal?: ChangeSignal;
+  readonly triage?: TriageModelOptions;
 }
 
 export function createFeatures(context: FeatureContext, options: FeatureOptions): readonly Feature[] {
+  const triageModel = new TriageModelFeature(context, options.triage);
   const check: SendCheck = (entries) => campaigns.check(entries);
   const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
@@ -64,6 +67,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     campaigns,
     surveys,
     new SurgeFeature({ ...context, sms, dialer }),
+    triageModel,
     new RiskFeature(context),
     { deleteExpired: () => deleteExpiredRows(context) },
   ];

@@ -17,9 +17,11 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { openStore } from '#cluster/store/open-store.js';
 import { Store } from '#cluster/store/store.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
+import { readReadings } from '#firmware-config/load/read-readings.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { triageSettingFile } from '#firmware-config/paths/triage-files.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
 import { composeBusiness } from './compose.js';
 import { createFeatures } from './features.js';
@@ -60,6 +62,10 @@ async function main(): Promise<void> {
     clock,
     log,
   };
+  const readings = await readReadings(node.paths.wardline).catch((error: unknown) => {
+    log.error({ err: error }, 'failed to load the readings; phrases match no homophones');
+    return () => undefined;
+  });
   const features = createFeatures(context, {
     his: {
       createAdapter: (config, context) =>
@@ -67,6 +73,13 @@ async function main(): Promise<void> {
       breakerOpenMs: BREAKER_OPEN_MS,
     },
     signal,
+    triage: {
+      readings,
+      model: {
+        program: `${node.paths.wardline}/artefacts/programs/triage-model.js`,
+        settingFile: triageSettingFile(node),
+      },
+    },
   });
   const business = composeBusiness(context, features, changes);
 

@@ -93,6 +93,12 @@ const DATA_FOLDERS = {
     backup: { none: 'The recogniser is installed again.' },
     encryption: 'none',
   },
+  triage: {
+    retention: 'bounded',
+    merge: 'local',
+    backup: { none: 'The model is installed again.' },
+    encryption: 'none',
+  },
   vault: {
     retention: { custom: 'A key is destroyed when its recordings expire.' },
     merge: 'local',

@@ -54,7 +54,7 @@ export interface Classification<Rule = IntentRule> {
 }
 
 /** An utterance or a typed complaint is never this long; the rest of the text is ignored. */
-const TEXT_CHARACTERS_MAX = 1000;
+export const TEXT_CHARACTERS_MAX = 1000;
 /** The least similarity to an example, from 0 to 1, and the least lead over another rule's example. */
 const SIMILARITY_MIN = 0.5;
 const SIMILARITY_LEAD_MIN = 0.1;
