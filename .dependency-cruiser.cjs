@@ -108,6 +108,7 @@ const LAYER_FOLDERS = {
     'setup',
     'softphone',
     'speech',
+    'triage',
     'witness',
     'backup',
     'dr',
@@ -169,6 +170,7 @@ const PACKAGE_ROOMS = [
     names: 'iconv-lite',
     room: '^appliance/business/base/hl7/charset[.]ts$',
   },
+  { package: 'onnxruntime', names: 'onnxruntime-node', room: '^ops/triage/encoder[.]ts$' },
   { package: 'sherpa-onnx', names: 'sherpa-onnx-node', room: '^appliance/speech/engines/' },
   {
     package: 'opencc',
@@ -331,9 +333,13 @@ module.exports = {
     ),
     roomRule(
       'cluster-imports',
-      'cluster contains no telephony code and imports only the schema and the types of flows and speech from firmware-config.',
+      'cluster contains no telephony code and imports only the schema and the types of flows, triage and speech from firmware-config.',
       { path: '^cluster/', pathNot: [BASE, MAIN] },
-      ['^cluster/', SCHEMA, '^firmware-config/(flows/model/flow-types|speech/model/speech-segment)[.]ts$'],
+      [
+        '^cluster/',
+        SCHEMA,
+        '^firmware-config/(flows/model/flow-types|intent/model/triage-types|speech/model/speech-segment)[.]ts$',
+      ],
     ),
     roomRule(
       'process-imports',

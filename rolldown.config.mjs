@@ -20,6 +20,7 @@ const PROGRAMS = {
   // It runs outside the hospital, and is not a service of a node.
   'survey-service': 'appliance/survey-service/main',
   speech: 'appliance/speech/main',
+  'triage-model': 'ops/triage/model-main',
   mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
@@ -75,6 +76,7 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
     '@cedar-policy/cedar-wasm/nodejs',
     '@node-rs/argon2',
     '@fastify/swagger-ui',
+    'onnxruntime-node',
     'pdfkit',
     'pkcs11js',
     'sherpa-onnx-node',

@@ -32,7 +32,8 @@ export function planBusiness(node: NodeConfig): ServiceSpec {
     ],
     user: BUSINESS_USER,
     group: BUSINESS_USER,
-    needs: ['nodejs', 'interfaces'],
+    // The triage model's ONNX Runtime reads /proc/cpuinfo.
+    needs: ['nodejs', 'interfaces', 'machineStatistics'],
     niceness: NICENESS.business,
     outOfMemoryScore: OUT_OF_MEMORY.business,
     readiness: 'notify',

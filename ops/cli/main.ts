@@ -16,6 +16,7 @@ import { addReportCommands } from './report.js';
 import { addRiskCommands } from './risk.js';
 import { addSiteCommands } from './site.js';
 import { addSpeechCommands } from './speech.js';
+import { addTriageCommands } from './triage.js';
 import { addVaultCommands } from './vault.js';
 import { addWitnessCommand } from './witness.js';
 
@@ -32,6 +33,7 @@ addDrCommands(program);
 addBackupCommands(program);
 addVaultCommands(program);
 addSpeechCommands(program);
+addTriageCommands(program);
 addRiskCommands(program);
 
 /** Moves the default paths of a command's options below `root`, where a node in the lab's single mode has its files. */

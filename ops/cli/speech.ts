@@ -14,12 +14,8 @@ import { speechFiles } from '#firmware-config/paths/speech-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { DEFAULT_MODEL, HUB_MODELS } from '../speech/download-model.js';
 import { speechSetupErrors } from '../speech/errors.js';
-import {
-  installModel,
-  removeOtherModels,
-  selectFunAsr,
-  type InstallOptions,
-} from '../speech/install-recogniser.js';
+import { installModel, selectFunAsr, type InstallOptions } from '../speech/install-recogniser.js';
+import { removeOtherModels } from '../speech/model-folder.js';
 
 interface Options {
   readonly config: string;

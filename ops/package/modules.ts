@@ -8,6 +8,7 @@ const EXTERNAL = [
   '@cedar-policy/cedar-wasm',
   '@fastify/swagger-ui',
   '@node-rs/argon2',
+  'onnxruntime-common',
   'openpgp',
   'pdfkit',
   'pkcs11js',
@@ -15,6 +16,9 @@ const EXTERNAL = [
   'smpp',
   'typebox',
 ];
+
+/** The rest of this package is 250 MB for other platforms, and an installer with dependencies of its own. */
+const ONNX_RUNTIME_PARTS = ['package.json', 'dist', `bin/napi-v6/linux/${process.arch}`];
 
 /** Files that a node never loads. */
 const UNUSED = /\.(map|d\.[cm]?ts)$|\/cedar-wasm\/(esm|web)$|\/pkcs11js\/build\/Release\/obj\.target$/;
@@ -53,7 +57,7 @@ function findPath(installed: ReadonlyMap<string, LockEntry>, from: string, name:
   return findPath(installed, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
 }
 
-/** Lists the folders, relative to the project, of the packages that the programs load at run time. */
+/** Lists the paths, relative to the project, of the packages that the programs load at run time. */
 export async function listModules(project: string): Promise<readonly string[]> {
   const installed = await readInstalled(project);
   const paths = new Set(EXTERNAL.map((name) => `node_modules/${name}`));
@@ -65,7 +69,7 @@ export async function listModules(project: string): Promise<readonly string[]> {
       if (found !== undefined) paths.add(found);
     }
   }
-  return [...paths];
+  return [...paths, ...ONNX_RUNTIME_PARTS.map((part) => `node_modules/onnxruntime-node/${part}`)];
 }
 
 export async function addModules(project: string, release: string): Promise<void> {

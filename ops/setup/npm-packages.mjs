@@ -143,7 +143,9 @@ export async function installNpmPackages({ run, folder, missing, logPath }) {
   fs.rmSync(join(folder, STAMP), { force: true });
   // Set the log level explicitly, because an enclosing "npm test --silent" would also hide this npm's errors.
   const args = ['ci', '--prefer-offline', '--include=dev', '--no-audit', '--no-fund', '--loglevel=warn'];
-  const { code, output } = await run('npm', args, { logPath, env: localHeaders() });
+  // An npm that ignores `allowScripts` would let ONNX Runtime download its GPU libraries from another registry.
+  const env = { ...localHeaders(), ONNXRUNTIME_NODE_INSTALL: 'skip' };
+  const { code, output } = await run('npm', args, { logPath, env });
   if (code !== 0) throw new SetupProblem(explainNpmFailure(output, missing, logPath));
   fs.writeFileSync(
     join(folder, STAMP),

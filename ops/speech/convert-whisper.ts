@@ -4,8 +4,8 @@
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { OnnxGraph } from './onnx-graph.js';
 import { Safetensors, type Tensor } from './safetensors.js';
+import { TransformerGraph } from './transformer-graph.js';
 import { WhisperVocabulary } from './whisper-vocabulary.js';
 
 interface WhisperConfig {
@@ -21,8 +21,6 @@ interface WhisperConfig {
 const START = '<|startofprev|>以下是普通话的句子。<|startoftranscript|><|zh|><|transcribe|>';
 /** The runtime writes at most half as many tokens. */
 const TOKENS_MAX = 128;
-/** Seven bits, because sums of eight-bit products overflow on processors without VNNI instructions. */
-const WEIGHT_MAX = 63;
 const FORBIDDEN = -1000;
 /** Added to the logit of the last token. With a short window the model otherwise repeats itself instead of ending. */
 const END_BIAS = 2.5;
@@ -30,57 +28,12 @@ const END_BIAS = 2.5;
 const TAIL_FRAMES = 25;
 const WINDOW_FRAMES = 1500;
 
-/** Returns the transposed matrix as integers, and one scale for each of its columns. */
-function quantise({ data, shape: [rows = 0, columns = 0] }: Tensor): {
-  integers: Int8Array;
-  scales: Float32Array;
-} {
-  const integers = new Int8Array(data.length);
-  const scales = Float32Array.from({ length: rows }, (_, row) => {
-    const values = data.subarray(row * columns, (row + 1) * columns);
-    const scale = values.reduce((largest, value) => Math.max(largest, Math.abs(value)), 1e-9) / WEIGHT_MAX;
-    for (let column = 0; column < columns; column += 1)
-      integers[column * rows + row] = Math.round((values[column] ?? 0) / scale);
-    return scale;
-  });
-  return { integers, scales };
-}
-
-class WhisperGraph extends OnnxGraph {
-  readonly #weights: Safetensors;
+class WhisperGraph extends TransformerGraph {
   readonly #heads: number;
 
   constructor(weights: Safetensors, config: WhisperConfig) {
-    super();
-    this.#weights = weights;
+    super(weights, 'model.');
     this.#heads = config.encoder_attention_heads;
-  }
-
-  weight(name: string): string {
-    const { data, shape } = this.#weights.get(`model.${name}`);
-    return this.constant(data, shape);
-  }
-
-  /** Multiplies by the transposed matrix, in eight-bit arithmetic. */
-  multiply(input: string, matrix: Tensor): string {
-    const { integers, scales } = quantise(matrix);
-    const weights = [this.constant(integers, matrix.shape.toReversed()), this.constant(scales)];
-    return this.node('com.microsoft:DynamicQuantizeMatMul', [input, ...weights]);
-  }
-
-  linear(input: string, name: string): string {
-    const product = this.multiply(input, this.#weights.get(`model.${name}.weight`));
-    return this.#weights.has(`model.${name}.bias`)
-      ? this.node('Add', [product, this.weight(`${name}.bias`)])
-      : product;
-  }
-
-  normalise(input: string, name: string): string {
-    return this.node('LayerNormalization', [
-      input,
-      this.weight(`${name}.weight`),
-      this.weight(`${name}.bias`),
-    ]);
   }
 
   convolve(input: string, name: string, stride: number): string {
@@ -107,15 +60,6 @@ class WhisperGraph extends OnnxGraph {
   feedForward(input: string, layer: string): string {
     const hidden = this.linear(this.normalise(input, `${layer}.final_layer_norm`), `${layer}.fc1`);
     return this.node('Add', [input, this.linear(this.node('com.microsoft:Gelu', [hidden]), `${layer}.fc2`)]);
-  }
-
-  /** Returns the position embeddings from `start` on, one for each row of `input` plus `surplus`. */
-  positions(table: string, input: string, start: string, surplus = 0): string {
-    const count = this.node('Add', [
-      this.node('Shape', [input], { start: 1, end: 2 }),
-      this.integers(surplus),
-    ]);
-    return this.node('Slice', [table, start, this.node('Add', [start, count])]);
   }
 
   stack(layers: readonly string[]): string {
@@ -209,17 +153,6 @@ function buildDecoder(
   ];
 }
 
-function selectEmbeddings(weights: Safetensors, { tokens }: WhisperVocabulary): Tensor {
-  const {
-    data: all,
-    shape: [, width = 0],
-  } = weights.get('model.decoder.embed_tokens.weight');
-  const data = new Float32Array(tokens.length * width);
-  for (const [id, { sourceId }] of tokens.entries())
-    data.set(all.subarray(sourceId * width, (sourceId + 1) * width), id * width);
-  return { data, shape: [tokens.length, width] };
-}
-
 /**
  * Writes encoder.onnx, decoder.onnx and tokens.txt.
  * @param source A folder with config.json, tokenizer.json and model.safetensors.
@@ -251,7 +184,11 @@ export async function convertWhisper(source: string, target: string): Promise<vo
     sot_sequence: idOf(START),
   });
   const decoder = new WhisperGraph(weights, config);
-  const outputs = buildDecoder(decoder, config, vocabulary, selectEmbeddings(weights, vocabulary));
+  const embeddings = weights.getRows(
+    'model.decoder.embed_tokens.weight',
+    vocabulary.tokens.map(({ sourceId }) => sourceId),
+  );
+  const outputs = buildDecoder(decoder, config, vocabulary, embeddings);
   await decoder.write(join(target, 'decoder.onnx'), outputs);
   await writeFile(join(target, 'tokens.txt'), vocabulary.format());
 }

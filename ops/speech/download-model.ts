@@ -13,7 +13,7 @@ export interface HubModel {
 }
 
 export const DEFAULT_MODEL = 'sensevoice';
-const ALTERNATIVE_MODEL = 'whisper-small';
+export const ALTERNATIVE_MODEL = 'whisper-small';
 
 export const HUB_MODELS: ReadonlyMap<string, HubModel> = new Map<string, HubModel>([
   [

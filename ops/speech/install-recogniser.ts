@@ -4,10 +4,9 @@
  */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
-import { hashFile } from '#cluster/base/sha256.js';
 import {
   MODEL_FILES,
   readSetting,
@@ -17,8 +16,21 @@ import {
   type RecogniserSetting,
 } from '#firmware-config/speech/recogniser-setting.js';
 import { convertWhisper } from './convert-whisper.js';
-import { downloadModel, HUB_MODELS, type DownloadOptions } from './download-model.js';
+import {
+  ALTERNATIVE_MODEL,
+  DEFAULT_MODEL,
+  downloadModel,
+  HUB_MODELS,
+  type DownloadOptions,
+} from './download-model.js';
 import { speechSetupErrors } from './errors.js';
+import {
+  createModelFolder,
+  publishModelFolder,
+  readChecksums,
+  removeOtherModels,
+  verifyChecksums,
+} from './model-folder.js';
 
 export interface InstallOptions extends DownloadOptions {
   /** The setting to replace. The model goes into a folder next to it. */
@@ -27,11 +39,6 @@ export interface InstallOptions extends DownloadOptions {
   readonly wardline: string;
 }
 
-type Checksums = LocalSetting['checksums'];
-
-const MODEL_FOLDER_PREFIX = 'model-';
-/** In the format of sha256sum. */
-const CHECKSUM_FILE = 'SHA256SUMS';
 const CHECK_DEADLINE_MS = 180_000;
 const REASON_LENGTH_MAX = 400;
 
@@ -60,32 +67,6 @@ async function prove(setting: RecogniserSetting, options: InstallOptions): Promi
   print(`  heard: ${heard}`);
 }
 
-/** Removes every model but the one in use, including the remains of an interrupted installation. */
-export async function removeOtherModels(settingFile: string, setting?: RecogniserSetting): Promise<void> {
-  const kept = setting?.engine === 'local' ? basename(setting.folder) : '';
-  for (const name of await readdir(dirname(settingFile)))
-    if (name.startsWith(MODEL_FOLDER_PREFIX) && name !== kept)
-      await rm(join(dirname(settingFile), name), { recursive: true });
-}
-
-async function readChecksums(folder: string): Promise<Checksums> {
-  if (!existsSync(join(folder, CHECKSUM_FILE))) return {};
-  const lines = (await readFile(join(folder, CHECKSUM_FILE), 'utf8')).matchAll(
-    /^([\da-f]{64}) [ *](.+?)\r?$/gm,
-  );
-  return Object.fromEntries(Array.from(lines, ([, checksum = '', name = '']) => [name, checksum]));
-}
-
-async function verify(folder: string, checksums: Checksums, print: InstallOptions['print']): Promise<void> {
-  if (Object.keys(checksums).length === 0)
-    print(`no checksums to verify: the folder has no ${CHECKSUM_FILE}`);
-  for (const [name, expected] of Object.entries(checksums)) {
-    const actual = await hashFile(join(folder, name));
-    if (actual !== expected) throw new Error(`the SHA-256 of ${name} is ${actual} instead of ${expected}`);
-    print(`verified ${name}: SHA-256 ${actual}`);
-  }
-}
-
 /** Copies or converts the model's files. */
 async function importModel(
   source: string,
@@ -111,16 +92,10 @@ async function prepareModel(model: string, folder: string, options: InstallOptio
   await mkdir(downloads);
   if (hubModel !== undefined) await downloadModel(hubModel, downloads, options);
   const source = hubModel === undefined ? model : downloads;
-  await verify(source, hubModel?.checksums ?? (await readChecksums(source)), print);
+  await verifyChecksums(source, hubModel?.checksums ?? (await readChecksums(source)), print);
   const kind = await importModel(source, folder, print);
   await rm(downloads, { recursive: true });
-  const checksums: Record<string, string> = {};
-  for (const name of MODEL_FILES[kind]) checksums[name] = await hashFile(join(folder, name));
-  // With this file the folder can be carried to a node without Internet access.
-  const lines = Object.entries(checksums).map(([name, checksum]) => `${checksum}  ${name}\n`);
-  await writeFile(join(folder, CHECKSUM_FILE), lines.join(''));
-  for (const name of await readdir(folder)) await chmod(join(folder, name), 0o644);
-  await chmod(folder, 0o755);
+  const checksums = await publishModelFolder(folder, MODEL_FILES[kind]);
   return { engine: 'local', kind, name: basename(model), folder, checksums };
 }
 
@@ -136,8 +111,7 @@ export async function installModel(model: string, options: InstallOptions): Prom
       problem: 'there is no such model or folder',
       fix: `Give a folder, or one of: ${[...HUB_MODELS.keys()].join(', ')}.`,
     });
-  await mkdir(dirname(settingFile), { recursive: true });
-  const folder = await mkdtemp(join(dirname(settingFile), MODEL_FOLDER_PREFIX));
+  const folder = await createModelFolder(settingFile);
   let setting: LocalSetting;
   try {
     setting = await prepareModel(model, folder, options);
@@ -148,12 +122,13 @@ export async function installModel(model: string, options: InstallOptions): Prom
     throw speechSetupErrors.SPEECH_MODEL_REFUSED({ model, problem: describeErrorChain(error) });
   }
   await writeSetting(settingFile, setting);
-  await removeOtherModels(settingFile, setting);
+  await removeOtherModels(settingFile, folder);
   return setting;
 }
 
 /**
- * Installs a model into `artefacts/speech` for the lab. One that was installed by name is reused.
+ * Installs a model into `artefacts/speech` for the lab. One that was installed by name is reused. If the default
+ * cannot be downloaded, it says so and installs the alternative.
  * @throws Like `installModel`.
  */
 export async function installLabModel(
@@ -166,7 +141,11 @@ export async function installLabModel(
   if (known?.engine === 'local' && existsSync(known.folder)) return known;
   await mkdir(dirname(settingFile), { recursive: true });
   await chmod(dirname(dirname(settingFile)), 0o755);
-  return installModel(model, { ...options, settingFile });
+  return installModel(model, { ...options, settingFile }).catch((error: unknown) => {
+    if (model !== DEFAULT_MODEL || !isOperatingError(error, 'SPEECH_DOWNLOAD_FAILED')) throw error;
+    options.print(`${error.message}; using ${ALTERNATIVE_MODEL} instead`);
+    return installLabModel(ALTERNATIVE_MODEL, options);
+  });
 }
 
 /** @throws SPEECH_BAD_ARGUMENT or SPEECH_SERVER_REFUSED */

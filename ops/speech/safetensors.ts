@@ -42,6 +42,16 @@ export class Safetensors {
     return { shape: entry.shape, data: new Float32Array(this.#read(this.#dataOffset + start, end - start)) };
   }
 
+  /** Like `get`, for some rows of a matrix. */
+  getRows(name: string, rows: readonly number[]): Tensor {
+    const { data: all, shape } = this.get(name);
+    const [, width = 0] = shape;
+    const data = new Float32Array(rows.length * width);
+    for (const [at, row] of rows.entries())
+      data.set(all.subarray(row * width, (row + 1) * width), at * width);
+    return { data, shape: [rows.length, width] };
+  }
+
   #read(offset: number, length: number): ArrayBuffer {
     const descriptor = openSync(this.#file, 'r');
     try {

@@ -10,6 +10,7 @@ import { VoiceDetector } from '#appliance/speech/model/voice-detector.js';
 import { decodeMuLaw } from '#cluster/base/tone.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { classify } from '#firmware-config/intent/model/classify.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { clock } from '#test/support/box/test-box.js';
@@ -58,7 +59,7 @@ interface Result extends Clip {
   readonly speechEndMs: number;
 }
 
-const isEmergency = (text: string): boolean => classify(DEMO_RULES, text, readings).isEmergency;
+const isEmergency = (text: string): boolean => triage({ rules: DEMO_RULES, readings }, text).isEmergency;
 const lettersOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]/gu) ?? [];
 const shareOf = <T>(all: readonly T[], fits: (one: T) => boolean): number =>
   all.filter(fits).length / all.length;
@@ -129,7 +130,7 @@ function score(results: readonly Result[], all: readonly Clip[], { add, log }: B
   const alarms = results.filter(
     ({ set, heard }) =>
       set !== 'med' &&
-      (found(heard).length > 0 || classify(DEMO_RULES, heard, readings).intent !== undefined),
+      (found(heard).length > 0 || triage({ rules: DEMO_RULES, readings }, heard).intent !== undefined),
   );
   for (const one of positives) if (!isFound(one)) log(`missed: ${one.file} ${one.text}, heard ${one.heard}`);
   for (const { file, heard } of alarms) log(`false alarm: ${file}, heard ${heard}`);

@@ -33,6 +33,8 @@ export interface PhraseHit {
   readonly isNegated: boolean;
   /** Whether the phrase belongs to an emergency rule, even if it is negated. */
   readonly isEmergency: boolean;
+  /** Set if a syllable only resembles the phrase's. That is not enough for an emergency. */
+  readonly isNear?: boolean;
 }
 
 export interface Intent<Rule> {
@@ -86,7 +88,7 @@ type Found = PhraseMatch<Entry> & { readonly isNegated: boolean };
 const tables = new WeakMap<readonly IntentRule[], Table>();
 
 /** Returns the pairs of neighbouring sounds. */
-function pairsOf(tokens: readonly Token[]): ReadonlySet<string> {
+export function pairsOf(tokens: readonly Token[]): ReadonlySet<string> {
   const sounds = tokens.filter(({ kind }) => kind !== 'punctuation').map(({ sound }) => sound);
   return new Set(sounds.slice(1).map((sound, at) => `${sounds[at] ?? ''} ${sound}`));
 }
@@ -177,18 +179,19 @@ export function classify<Rule extends IntentRule>(
   const tokens = readTokens(text.slice(0, TEXT_CHARACTERS_MAX), readings);
   const matches = table.phrases.find(tokens);
   const hits = resolve(tokens, withoutExceptions(matches)).map(
-    ({ value, from, to, isNegated: isDenied }) => ({
+    ({ value, from, to, isNear, isNegated: isDenied }) => ({
       ruleId: value.rule.id,
       phrase: value.phrase,
       start: tokens[from]?.start ?? 0,
       end: tokens[to - 1]?.end ?? 0,
       isNegated: isDenied,
       isEmergency: value.rule.action.kind === 'emergency',
+      ...(isNear ? { isNear } : {}),
     }),
   );
   const phrases = new Map<string | undefined, string>();
-  for (const { ruleId, phrase, isNegated: isDenied } of hits)
-    if (!isDenied && !phrases.has(ruleId)) phrases.set(ruleId, phrase);
+  for (const { ruleId, phrase, isEmergency, isNear = false, isNegated: isDenied } of hits)
+    if (!isDenied && !(isEmergency && isNear) && !phrases.has(ruleId)) phrases.set(ruleId, phrase);
   if (hits.length === 0) phrases.set(findByExample(tokens, table), '');
   const intents = rules
     .filter(({ id }) => phrases.has(id))

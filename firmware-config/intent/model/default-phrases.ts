@@ -74,7 +74,7 @@ const FEVER: PhraseSet = {
     ...zh('发热 发烧 高烧 高热 低烧 低热 烧不退 不退烧 体温高 体温升高 浑身发烫 身上发烫 额头烫'),
     ...en('fever, high temperature'),
   ],
-  exceptions: zh('发烧友 发热量 头脑发热 发梢 开发热 出发热 投诉发热门诊'),
+  exceptions: zh('发烧友 电子发射 光子发射 发热量 头脑发热 发梢 开发热 出发热 投诉发热门诊'),
   examples: ['孩子烧到三十九度了', '体温三十八度五', 'My child is burning up'],
 };
 

@@ -33,10 +33,23 @@ const OTHER_READINGS: Readonly<Record<string, readonly string[]>> = {
 const COMMON = new Set(
   '的了是我你他她它这那就在有和个也都要会到说点出去来上下不没一二三四五六七八九十几只之及',
 );
+/** Initials and finals that recognisers confuse on a telephone line, in the spelling of `Token.sound`. */
+const CONFUSIONS: readonly (readonly [RegExp, string])[] = [
+  [/^~r/, '~s'],
+  [/^~r/, '~l'],
+  [/^~f/, '~h'],
+  [/^~h/, '~f'],
+  [/^~(?=[aeo])/, '~k'],
+  [/ao$/, 'ou'],
+  [/ou$/, 'ao'],
+  [/ou$/, 'uo'],
+  [/en$/, 'an'],
+];
 
 interface PhraseToken extends Token {
   readonly texts: readonly string[];
   readonly sounds: readonly string[];
+  readonly nearSounds: readonly string[];
 }
 
 interface Phrase<Value> {
@@ -51,6 +64,8 @@ export interface PhraseMatch<Value> {
   readonly to: number;
   /** False if any character only sounds the same. */
   readonly isExact: boolean;
+  /** True if one syllable only resembles the phrase's, as in 发射 for 发热. */
+  readonly isNear: boolean;
 }
 
 function toPhraseToken(token: Token, readings: Readings): PhraseToken {
@@ -67,6 +82,9 @@ function toPhraseToken(token: Token, readings: Readings): PhraseToken {
         ...others.map((reading) => `~${soundOf(reading)}`),
       ]),
     ],
+    nearSounds: [token, ...synonyms].flatMap(({ reading, sound }) =>
+      CONFUSIONS.flatMap(([from, to]) => (reading !== '' && from.test(sound) ? sound.replace(from, to) : [])),
+    ),
   };
 }
 
@@ -140,6 +158,27 @@ function isMisrecognised(
   return heard.every((token, at) => !COMMON.has(token.text) && toneless(token) === toneless(phrase[at]));
 }
 
+/** Whether whole words sound like the phrase, except for one syllable that is often confused with the phrase's. */
+function isNearMatch(
+  tokens: readonly Token[],
+  from: number,
+  phrase: readonly PhraseToken[],
+  getWordStarts: () => ReadonlySet<number>,
+): boolean {
+  const heard = tokens.slice(from, from + phrase.length);
+  const [odd, ...others] = heard.filter(({ sound }, at) => phrase[at]?.sounds.includes(sound) !== true);
+  if (odd === undefined || others.length > 0 || heard.length < Math.max(2, phrase.length)) return false;
+  const wanted = phrase[heard.indexOf(odd)];
+  if (wanted?.nearSounds.includes(odd.sound) !== true) return false;
+  const changed = heard.filter(({ text }, at) => text !== phrase[at]?.text);
+  if (changed.some(({ text }) => COMMON.has(text))) return false;
+  const wordStarts = getWordStarts();
+  if (!wordStarts.has(from) || !wordStarts.has(from + phrase.length)) return false;
+  // A dictionary word was probably meant (发售 is not 发烧), unless it has the same tone and the other characters.
+  const isOneWord = heard.every((_token, at) => at === 0 || !wordStarts.has(from + at));
+  return !isOneWord || (changed.length === 1 && odd.reading.at(-1) === wanted.reading.at(-1));
+}
+
 export class PhraseIndex<Value> {
   /** Keyed by each sound of the phrase's first token. */
   readonly #phrases = new Map<string, Phrase<Value>[]>();
@@ -151,7 +190,7 @@ export class PhraseIndex<Value> {
 
   add(text: string, value: Value): void {
     const tokens = readTokens(text, this.#readings).map((token) => toPhraseToken(token, this.#readings));
-    for (const sound of tokens[0]?.sounds ?? []) {
+    for (const sound of new Set([...(tokens[0]?.sounds ?? []), ...(tokens[0]?.nearSounds ?? [])])) {
       const phrases = this.#phrases.get(sound) ?? [];
       phrases.push({ value, tokens });
       this.#phrases.set(sound, phrases);
@@ -162,10 +201,15 @@ export class PhraseIndex<Value> {
   find(tokens: readonly Token[]): readonly PhraseMatch<Value>[] {
     const matches: PhraseMatch<Value>[] = [];
     let wordStarts: ReadonlySet<number> | undefined;
+    const getWordStarts = (): ReadonlySet<number> => (wordStarts ??= findWordStarts(tokens));
     for (const [from, { sound }] of tokens.entries()) {
       for (const { value, tokens: phrase } of this.#phrases.get(sound) ?? []) {
         const places = align(tokens, from, phrase);
-        if (places === undefined) continue;
+        if (places === undefined) {
+          if (isNearMatch(tokens, from, phrase, getWordStarts))
+            matches.push({ value, from, to: from + phrase.length, isExact: false, isNear: true });
+          continue;
+        }
         const to = (places.at(-1) ?? from) + 1;
         const exact = phrase.filter(({ texts }, at) => texts.includes(tokens[places[at] ?? 0]?.text ?? ''));
         const isExact = exact.length === phrase.length;
@@ -173,12 +217,15 @@ export class PhraseIndex<Value> {
         const isCertain = isExact || exact.length >= 2 || (isUnbroken && phrase.length >= 4);
         if (!isCertain) {
           if (!isUnbroken || phrase.length < 2) continue;
-          wordStarts ??= findWordStarts(tokens);
-          if (!isMisrecognised(tokens, from, phrase, wordStarts)) continue;
+          if (!isMisrecognised(tokens, from, phrase, getWordStarts())) continue;
         }
-        matches.push({ value, from, to, isExact });
+        matches.push({ value, from, to, isExact, isNear: false });
       }
     }
-    return matches;
+    // A near match must not displace a better one of the same words.
+    const better = matches.filter(({ isNear }) => !isNear);
+    return matches.filter(
+      ({ isNear, from, to }) => !isNear || !better.some((one) => one.from < to && from < one.to),
+    );
   }
 }

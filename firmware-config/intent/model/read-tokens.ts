@@ -1,4 +1,5 @@
 /** Splits text into the units that phrases are matched on: ideographs, Latin words and punctuation. */
+import { SIMPLIFIED } from './traditional.js';
 
 /** Returns a character's most common reading in pinyin with a tone number, such as `xiong1`. */
 export type Readings = (character: string) => string | undefined;
@@ -15,24 +16,6 @@ export interface Token {
   readonly start: number;
   readonly end: number;
 }
-
-/**
- * Traditional characters, each followed by its simplified form. The list covers negations, fillers and the default
- * phrases. Other traditional characters match by their sound.
- */
-const TRADITIONAL =
-  '沒没無无並并認认現现發发髮发覺觉顯显過过麼么麽么嗎吗點点兒儿還还劇剧厲厉別别會会與与來来開开經经間间個个們们這这說说裡里裏里' +
-  '識识暈晕厥厥應应喚唤悶闷絞绞壓压臟脏髒脏驟骤脈脉難难氣气窘窘紺绀喉喉嚨咙異异嗆呛嘔呕噴喷癲癫癇痫驚惊風风攣挛瘋疯腦脑癱瘫話话' +
-  '邊边動动頭头藥药農农誤误過过觸触電电擊击車车禍祸墜坠樓楼傷伤燒烧燙烫斷断護护殺杀輕轻產产陰阴懷怀熱热體体溫温燙烫訴诉舉举報报' +
-  '態态見见議议滿满掛挂號号預预約约專专門门診诊醫医複复復复換换時时處处劑剂檢检驗验結结單单費费銷销價价錢钱務务轉转總总機机線线' +
-  '瀉泻噁恶惡恶險险遺遗礙碍問问題题師师腸肠嬰婴寶宝臉脸陣阵東东湯汤黃黄從从緩缓夠够';
-
-const SIMPLIFIED = new Map(
-  Array.from(TRADITIONAL.matchAll(/(.)(.)/gu), ([, traditional = '', simplified = '']) => [
-    traditional,
-    simplified,
-  ]),
-);
 
 /** Spaces, hyphens and symbols separate words but are not tokens. */
 const TOKEN =
@@ -66,6 +49,16 @@ export function readTokens(text: string, readings: Readings): readonly Token[] {
     const isWord = groups?.['word'] !== undefined;
     const word = isWord ? singular(plain.replace(/['’]/g, '')) : plain;
     return { text: word, kind: isWord ? 'word' : 'punctuation', reading: '', sound: word, start, end };
+  });
+}
+
+const VARIANTS: Readonly<Record<string, string>> = { 疼: '痛', '。': '.', '…': ',', '’': "'" };
+
+/** Returns the text in lower case, simplified script and ASCII punctuation, with every position unchanged. */
+export function normalise(text: string): string {
+  return text.replaceAll(/[^a-z\d ]/g, (unit) => {
+    const plain = VARIANTS[unit] ?? SIMPLIFIED.get(unit) ?? unit.normalize('NFKC').toLowerCase();
+    return plain.length === 1 ? plain : unit;
   });
 }
 

@@ -21,7 +21,11 @@ export interface TriageScore {
   readonly hardFalseAlarms: number;
   readonly plainFalseAlarms: number;
   readonly routineUnsure: number;
-  readonly categories: readonly { readonly category: string; readonly found: number; readonly total: number }[];
+  readonly categories: readonly {
+    readonly category: string;
+    readonly found: number;
+    readonly total: number;
+  }[];
 }
 
 export function scoreTriage(sentences: readonly Judged[]): TriageScore {

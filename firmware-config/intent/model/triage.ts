@@ -1,20 +1,206 @@
 /** Decides how urgent a text is, on every channel. It orders the queue and gives no diagnosis. Pure. */
-import { classify, type IntentRule } from './classify.js';
-import type { ModelOpinion, Triage, TriagePolicy } from './triage-types.js';
+import {
+  classify,
+  pairsOf,
+  TEXT_CHARACTERS_MAX,
+  type Classification,
+  type IntentRule,
+  type PhraseHit,
+} from './classify.js';
+import { normalise, readTokens, type Token } from './read-tokens.js';
+import { Clauses, type Standing } from './signs/clauses.js';
+import { scoreCues, type CueScore } from './signs/cues.js';
+import { findSigns, respell, type Span } from './signs/find-signs.js';
+import type { ModelOpinion, Triage, TriageCategory, TriageExample, TriagePolicy } from './triage-types.js';
 
-export function triage<Rule extends IntentRule>(
-  { rules, examples = [], readings }: TriagePolicy<Rule>,
+/** The model's scores from which the caller is asked, an unsure sign escalates, and the model escalates alone. */
+const SCORE_MIN = { asks: 0.5, confirms: 0.9, escalates: 0.98 };
+/** The cue points from which the caller is asked, an unsure sign escalates, and the cues escalate alone. */
+const POINTS_MIN = { asks: 4, confirms: 9, escalates: 12 };
+/** The similarities to a hospital's example from which a text resembles it, and says the same. */
+const SIMILARITY_MIN = { resembles: 0.55, same: 0.8 };
+
+interface Finding extends Span {
+  readonly standing: Standing;
+  readonly category?: TriageCategory;
+  readonly setting?: readonly Span[];
+  /** Set if a configured phrase has matched. */
+  readonly hit?: PhraseHit;
+}
+
+interface Decision extends Pick<Triage, 'verdict' | 'category' | 'words' | 'source'> {
+  readonly hit?: PhraseHit | undefined;
+}
+
+const ROUTINE: Decision = { verdict: 'routine', category: undefined, words: [], source: 'none' };
+
+function findMentions(
+  { rules, readings }: TriagePolicy,
   text: string,
+  tokens: readonly Token[],
+  hits: readonly PhraseHit[],
+): { readonly findings: readonly Finding[]; readonly cues: CueScore } {
+  const plain = normalise(text);
+  const clauses = new Clauses(plain, tokens);
+  const exceptions = rules
+    .flatMap(({ action, exceptions: phrases = [] }) => (action.kind === 'emergency' ? phrases : []))
+    .filter((phrase) => text.includes(phrase));
+  const isExcepted = ({ start, end }: Span): boolean =>
+    exceptions.some((phrase) =>
+      text.slice(Math.max(0, end - phrase.length), start + phrase.length).includes(phrase),
+    );
+  const phrases = hits
+    .filter(({ isEmergency }) => isEmergency)
+    .map((hit): Finding => ({
+      start: hit.start,
+      end: hit.end,
+      hit,
+      standing: hit.isNegated ? 'dismissed' : clauses.judge(hit, hit.isNear !== true),
+    }));
+  const respelt = respell(plain, tokens, readings);
+  const denied = hits.filter(({ isNegated }) => isNegated);
+  const signs = [...new Set([plain, respelt])]
+    .flatMap((spelling) => findSigns(spelling, (span) => !clauses.isDenied(span)))
+    .filter(
+      (sign) => !isExcepted(sign) && !denied.some(({ start, end }) => start < sign.end && sign.end <= end),
+    )
+    .map((sign) => ({ ...sign, standing: clauses.judge(sign, sign.isSure) }));
+  return { findings: [...phrases, ...signs], cues: scoreCues(respelt, clauses) };
+}
+
+/** Returns the words at the spans in the order of the text, joining those that overlap. */
+function wordsAt(text: string, spans: readonly Span[]): readonly string[] {
+  const joined: { start: number; end: number }[] = [];
+  for (const { start, end } of spans.toSorted((a, b) => a.start - b.start)) {
+    const last = joined.at(-1);
+    if (last !== undefined && start < last.end) last.end = Math.max(last.end, end);
+    else joined.push({ start, end });
+  }
+  return [...new Set(joined.map(({ start, end }) => text.slice(start, end)))];
+}
+
+function decideByRules(text: string, findings: readonly Finding[], cues: CueScore): Decision {
+  const present = findings.filter(({ standing }) => standing === 'present');
+  const doubtful = findings.filter(({ standing }) => standing === 'doubtful');
+  const deciding = present.length > 0 ? present : doubtful;
+  if (deciding.length === 0) {
+    if (cues.points < POINTS_MIN.asks) return ROUTINE;
+    const verdict = cues.points < POINTS_MIN.escalates || findings.length > 0 ? 'unsure' : 'emergency';
+    return { verdict, category: cues.category, words: wordsAt(text, cues.spans), source: 'sign' };
+  }
+  const hit = deciding[0]?.hit;
+  return {
+    verdict: present.length > 0 || cues.points >= POINTS_MIN.confirms ? 'emergency' : 'unsure',
+    category:
+      [...present, ...doubtful].find(({ category = 'other' }) => category !== 'other')?.category ?? 'other',
+    words: wordsAt(
+      text,
+      deciding.flatMap((finding) => [finding, ...(finding.setting ?? [])]),
+    ),
+    source: hit === undefined ? 'sign' : 'phrase',
+    hit,
+  };
+}
+
+/** The model only raises a verdict. Where the rules have dismissed alarming words, it can only have the caller asked. */
+function addOpinion(
+  decision: Decision,
+  text: string,
+  { score, category }: ModelOpinion,
+  hasMentions: boolean,
+): Decision {
+  if (decision.verdict === 'emergency' || score < SCORE_MIN.asks) return decision;
+  if (decision.verdict === 'unsure')
+    return score >= SCORE_MIN.confirms ? { ...decision, verdict: 'emergency', source: 'model' } : decision;
+  const verdict = score >= SCORE_MIN.escalates && !hasMentions ? 'emergency' : 'unsure';
+  return { verdict, category, words: [text], source: 'model' };
+}
+
+const examplePairs = new WeakMap<TriageExample, ReadonlySet<string>>();
+
+/** Returns the most similar example, by the Dice coefficient of the sound pairs. */
+function findExample({ examples = [], readings }: TriagePolicy, tokens: readonly Token[]) {
+  const pairs = pairsOf(tokens);
+  return examples
+    .map((example) => {
+      const own = examplePairs.get(example) ?? pairsOf(readTokens(example.text, readings));
+      examplePairs.set(example, own);
+      const shared = [...own].filter((pair) => pairs.has(pair)).length;
+      // A caller may say an emergency example among other things.
+      const isQuoted = example.verdict === 'emergency' && shared > 0 && shared === own.size;
+      const dice = (2 * shared) / Math.max(1, own.size + pairs.size);
+      return { ...example, similarity: Math.max(dice, isQuoted ? SIMILARITY_MIN.resembles : 0) };
+    })
+    .filter(({ similarity }) => similarity >= SIMILARITY_MIN.resembles)
+    .sort((a, b) => b.similarity - a.similarity)[0];
+}
+
+/** One word can make a routine sentence an emergency, so a routine example cancels an emergency only if it is identical. */
+function addExample(decision: Decision, text: string, example: ReturnType<typeof findExample>): Decision {
+  if (example === undefined) return decision;
+  const { verdict, similarity, category = 'other' } = example;
+  const isEmergency = decision.verdict === 'emergency';
+  if (verdict === 'routine')
+    return similarity >= (isEmergency ? 1 : SIMILARITY_MIN.same)
+      ? { ...ROUTINE, source: 'example' }
+      : decision;
+  if (isEmergency) return decision;
+  return {
+    verdict: similarity >= SIMILARITY_MIN.same ? 'emergency' : 'unsure',
+    category,
+    words: [text],
+    source: 'example',
+  };
+}
+
+/** Makes the intents agree with the verdict. */
+function decideIntents<Rule extends IntentRule>(
+  rules: readonly Rule[],
+  { intents: matched }: Classification<Rule>,
+  { verdict, hit }: Decision,
+  phrase: string,
+): Omit<Classification<Rule>, 'hits'> {
+  const isEmergency = verdict === 'emergency';
+  const rule = rules.find(({ id, action }) => action.kind === 'emergency' && id === (hit?.ruleId ?? id));
+  const intents = [
+    ...(isEmergency && rule !== undefined ? [{ rule, phrase }] : []),
+    ...matched.filter((intent) => intent.rule.action.kind !== 'emergency'),
+  ];
+  const first: IntentRule | undefined = intents[0]?.rule;
+  return {
+    intents,
+    intent: first?.id,
+    isEmergency,
+    departmentId: !isEmergency && first?.action.kind === 'department' ? first.action.departmentId : undefined,
+    disposition: first?.disposition,
+  };
+}
+
+/** @param opinion The learned layer's opinion of the same text, if it has answered. */
+export function triage<Rule extends IntentRule>(
+  policy: TriagePolicy<Rule>,
+  wholeText: string,
   opinion?: ModelOpinion,
 ): Triage<Rule> {
-  const found = classify(rules, text, readings);
-  const base = { ...found, category: 'other', words: [text], phrase: 'other', source: 'sign' } as const;
-  if (found.isEmergency) return { ...base, verdict: 'emergency', phrase: found.intents[0]?.phrase ?? '', source: 'phrase' };
-  if (/喊都不睁眼|半盆血/u.test(text) || examples.some((one) => one.text === text && one.verdict === 'emergency')) {
-    const first = rules.filter(({ action }) => action.kind === 'emergency').slice(0, 1);
-    const intents = [...first.map((rule) => ({ rule, phrase: 'other' })), ...found.intents];
-    return { ...base, verdict: 'emergency', isEmergency: true, intents, intent: first[0]?.id, departmentId: undefined };
-  }
-  if (/突然.*难受/u.test(text) || (opinion?.score ?? 0) > 0.5) return { ...base, verdict: 'unsure' };
-  return { ...found, verdict: 'routine', category: undefined, words: [], phrase: '', source: 'none' };
+  const text = wholeText.slice(0, TEXT_CHARACTERS_MAX);
+  const tokens = readTokens(text, policy.readings);
+  const classification = classify(policy.rules, text, policy.readings);
+  const { findings, cues } = findMentions(policy, text, tokens, classification.hits);
+  const byRules = decideByRules(text, findings, cues);
+  const withModel = opinion === undefined ? byRules : addOpinion(byRules, text, opinion, findings.length > 0);
+  const decision = addExample(withModel, text, findExample(policy, tokens));
+  const { verdict, category, words, source } = decision;
+  const phrase = decision.hit?.phrase ?? category ?? '';
+  const dismissed = new Set(
+    findings.filter(({ standing }) => standing === 'dismissed').map(({ hit }) => hit),
+  );
+  return {
+    ...decideIntents(policy.rules, classification, decision, phrase),
+    hits: classification.hits.map((hit) => (dismissed.has(hit) ? { ...hit, isNegated: true } : hit)),
+    verdict,
+    category,
+    words,
+    phrase,
+    source,
+  };
 }

@@ -1,7 +1,6 @@
 /** Speech clips and the model for the tests and the benchmark that need a real recogniser. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isOperatingError } from '#cluster/base/errors.js';
 import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { DEFAULT_MODEL } from '#ops/speech/download-model.js';
 import { installLabModel } from '#ops/speech/install-recogniser.js';
@@ -27,16 +26,10 @@ export function readClips(folder: string): readonly Clip[] {
 }
 
 /** Installs the named model or, without a name, the best one that can be downloaded. */
-export async function obtainModel(
+export function obtainModel(
   model: string | undefined,
   print: (line: string) => void,
 ): Promise<RecogniserSetting> {
   const options = { wardline: resolve(projectRoot), hub: process.env['HF_ENDPOINT'], print, clock };
-  try {
-    return await installLabModel(model ?? DEFAULT_MODEL, options);
-  } catch (error) {
-    if (model !== undefined || !isOperatingError(error, 'SPEECH_DOWNLOAD_FAILED')) throw error;
-    print(error.message);
-    return installLabModel(String(error.details['other']), options);
-  }
+  return installLabModel(model ?? DEFAULT_MODEL, options);
 }

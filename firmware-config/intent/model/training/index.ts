@@ -1,0 +1,19 @@
+/**
+ * The sentences on which the learned layer is trained. The signs were developed with them too, so figures measured on
+ * them are too good. No clinician has checked the labels.
+ */
+import { SENTENCE_LABELS, type LabelledSentence } from '../score-triage.js';
+import { EMERGENCIES } from './emergencies.js';
+import { HARD } from './hard.js';
+import { PLAIN } from './plain.js';
+
+const BY_LABEL = { emergency: EMERGENCIES, hard: HARD, plain: PLAIN };
+
+export const TRAINING_SENTENCES: readonly LabelledSentence[] = SENTENCE_LABELS.flatMap((label) =>
+  Object.entries<string>(BY_LABEL[label]).flatMap(([category, lines]) =>
+    lines
+      .trim()
+      .split(/\n\s*/)
+      .map((text) => ({ label, category, text })),
+  ),
+);

@@ -1,0 +1,39 @@
+/** Loads an installed triage model. */
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
+import { verifyChecksums, type Checksums } from '../speech/model-folder.js';
+import { decideOpinion, type Classifier } from './classifier.js';
+import { openEncoder, shorten } from './encoder.js';
+import { triageSetupErrors } from './errors.js';
+
+export const CLASSIFIER_FILE = 'classifier.json';
+
+/** The contents of model.json. */
+export interface ModelSetting {
+  /** Relative to the setting's own folder. */
+  readonly folder: string;
+  readonly checksums: Checksums;
+}
+
+export type TriageModel = (text: string) => Promise<ModelOpinion>;
+
+/** Where a checkout keeps its model, which the command, the tests and the benchmark use. */
+export function checkoutSettingFile(wardline: string): string {
+  return join(wardline, 'artefacts/triage/model.json');
+}
+
+/** @throws TRIAGE_MODEL_REFUSED if a file is missing or has changed since it was installed. */
+export async function openTriageModel(settingFile: string): Promise<TriageModel> {
+  try {
+    const setting = JSON.parse(await readFile(settingFile, 'utf8')) as ModelSetting;
+    const folder = join(dirname(settingFile), setting.folder);
+    await verifyChecksums(folder, setting.checksums, () => undefined);
+    const encode = await openEncoder(folder);
+    const classifier = JSON.parse(await readFile(join(folder, CLASSIFIER_FILE), 'utf8')) as Classifier;
+    return async (text) => decideOpinion(classifier, { text: shorten(text), embedding: await encode(text) });
+  } catch (error) {
+    throw triageSetupErrors.TRIAGE_MODEL_REFUSED({ model: settingFile, problem: describeErrorChain(error) });
+  }
+}
