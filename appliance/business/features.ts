@@ -18,6 +18,7 @@ import { SmsFeature } from './channels/sms/feature.js';
 import { SurgeFeature } from './channels/surge/feature.js';
 import { SurveysFeature } from './channels/surveys/feature.js';
 import { TicketsFeature } from './patients/tickets/feature.js';
+import { TriageFeature } from './patients/triage/feature.js';
 import { TriageModelFeature, type TriageModelOptions } from './telephony/triage-model/feature.js';
 
 export interface FeatureOptions {
@@ -45,7 +46,8 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   });
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
-  const inbox = new InboxFeature(context, conversations, sms);
+  const triage = new TriageFeature(context, triageModel);
+  const inbox = new InboxFeature(context, conversations, sms, triage);
   const dialer = new DialerFeature(context, check);
   const chat = new ChatFeature(context, {
     conversations,
@@ -68,6 +70,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     surveys,
     new SurgeFeature({ ...context, sms, dialer }),
     triageModel,
+    triage,
     new RiskFeature(context),
     { deleteExpired: () => deleteExpiredRows(context) },
   ];

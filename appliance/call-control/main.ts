@@ -20,10 +20,11 @@ import type { SelfServiceContract } from '#cluster/contracts/business.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import { socketClient } from '#cluster/base/contract.js';
 import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
-import type { Changes } from '#cluster/jobs/job.js';
+import { JobRunner, type Changes } from '#cluster/jobs/job.js';
 import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import { findSiteRole, isDrServing, isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { ApprovedExamples } from '#cluster/store/approved-examples.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '#firmware-config/derive/media-networks.js';
@@ -307,6 +308,7 @@ async function openDurable(
   readonly store: OpenedRecords;
   readonly runtimeConfig: RuntimeConfig;
   readonly riskLists: RiskLists;
+  readonly triageExamples: ApprovedExamples;
   readonly changes: Changes;
 }> {
   const folder = dataPath(node.paths, 'calls');
@@ -347,7 +349,9 @@ async function openDurable(
     log,
     check: checkInWorker,
   });
-  return { store, changes, runtimeConfig, riskLists: new RiskLists(store.tables, dataKey) };
+  const triageExamples = new ApprovedExamples(store.tables, dataKey);
+  void new JobRunner({ clock, log }, triageExamples.job).follow(changes);
+  return { store, changes, runtimeConfig, triageExamples, riskLists: new RiskLists(store.tables, dataKey) };
 }
 
 async function openQualifications(
@@ -430,7 +434,7 @@ async function main(): Promise<void> {
     control,
     stored,
   }));
-  const { store, changes, runtimeConfig, riskLists } = await openDurable(
+  const { store, changes, runtimeConfig, riskLists, triageExamples } = await openDurable(
     configs,
     { clock, rng, log },
     (...now) => {
@@ -481,6 +485,7 @@ async function main(): Promise<void> {
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts,
     readings,
+    triageExamples,
     mixer: openMixer(mixerSocket(node), site.ports.mixerRtp, clock),
     flows: runtimeConfig.flows,
     selfService: socketClient<SelfServiceContract>({

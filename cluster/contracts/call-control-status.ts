@@ -63,7 +63,12 @@ export interface ControlCall {
   /** Absent in older releases. */
   readonly recording?: RecordingStatus;
   /** The caller has said this configured emergency phrase, and the call has been neither escalated nor cleared. */
-  readonly keywordAlert?: { readonly ruleId: string; readonly phrase: string; readonly sinceWallMs: number };
+  readonly keywordAlert?: {
+    readonly ruleId: string;
+    readonly phrase: string;
+    readonly sinceWallMs: number;
+    readonly isUnsure?: boolean;
+  };
   /** The keyword rule that best describes what the caller wants. */
   readonly intent?: {
     readonly ruleId: string;

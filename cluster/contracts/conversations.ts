@@ -1,6 +1,6 @@
 /** Web chats and SMS conversations, and how the panel follows their changes (docs/developer/chat.md). */
 import { method } from '../base/contract.js';
-import { integer } from '../base/params.js';
+import { integer, text } from '../base/params.js';
 
 export type ConversationChannel = 'chat' | 'sms';
 export type ConversationState = 'bot' | 'queued' | 'active' | 'ended';
@@ -33,6 +33,11 @@ export interface Conversation {
   readonly disposition: string | null;
   /** The emergency callback. While it is `offered`, the widget asks for a number. */
   readonly callback: 'offered' | 'requested' | 'queued' | 'refused' | null;
+  /**
+   * Set when triage is unsure: the patient has been `asked`, or only the agent is `hinted`. It is `cleared` by the
+   * patient's denial, or by a user's report of a false alarm.
+   */
+  readonly suspicion: 'asked' | 'hinted' | 'cleared' | null;
   readonly endedBy: 'patient' | 'agent' | 'timeout' | null;
   /** Set only after the patient has been identified. */
   readonly patientRef: string | null;
@@ -80,6 +85,11 @@ export const CONVERSATIONS_CONTRACT = {
 
 export type ConversationsContract = typeof CONVERSATIONS_CONTRACT;
 
+export const INBOX_CONTRACT = {
+  /** Makes an open conversation an emergency, and tells the patient to call 120. Safe to repeat. */
+  escalateConversation: method({ id: text(64) }).returns<{ readonly done: true }>(),
+};
+
 declare module './business.js' {
-  interface PanelMethods extends ConversationsContract {}
+  interface PanelMethods extends ConversationsContract, Readonly<typeof INBOX_CONTRACT> {}
 }

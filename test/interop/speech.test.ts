@@ -24,6 +24,8 @@ const { WARDLINE_SPEECH_CLIPS: clipFolder, WARDLINE_SPEECH_MODEL: model } = proc
 const [COMA, CHEST_PAIN, FEVER] = ['爸爸突然昏迷怎么办', '孩子今天胸痛已经半天', '孩子今天发热已经半天'];
 /** Whisper hears 发射 in every sample clip with 发热, so with Whisper this synonym proves the path instead. */
 const FEVER_FOR_WHISPER = '孩子今天发烧已经半天';
+const [LAY, VAGUE] = ['我爸怎么喊都不睁眼', '我妈突然很难受'];
+const SELF_SERVICE_LINE = '01065129100';
 const SLOW = { deadlineMs: 40_000, intervalMs: 200 };
 
 function toMuLaw(wav: Buffer | undefined): Uint8Array {
@@ -31,7 +33,7 @@ function toMuLaw(wav: Buffer | undefined): Uint8Array {
 }
 
 async function clipOf(text: string): Promise<Uint8Array> {
-  if (clipFolder === undefined)
+  if (clipFolder === undefined || text === LAY || text === VAGUE)
     return toMuLaw((await Voice.load(BUILT_IN_PROMPTS)).speak(await readChinese(text)));
   const clip = readClips(clipFolder).find((one) => one.text === text);
   if (clip === undefined) throw new Error(`${clipFolder} has no clip that says ${text}`);
@@ -63,13 +65,25 @@ spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, befor
     site = await SpeechSite.start(t, setting);
   });
 
-  for (const text of [COMA, CHEST_PAIN, FEVER])
+  for (const text of [COMA, CHEST_PAIN, FEVER, LAY])
     it(`sends a queued caller who says ${text === FEVER ? '发热 or 发烧' : text} to the right agent`, async () => {
       const phone = text === FEVER ? site.feverClinic : site.emergency;
       const caller = await site.dial();
       await reaches(caller, text, phone);
       await site.finish(phone, caller);
     });
+
+  it('asks a caller whose words are vague, and escalates without an answer', async () => {
+    const caller = await site.dial(SELF_SERVICE_LINE);
+    await reaches(caller, VAGUE, site.emergency);
+    const sql = "SELECT 1 FROM trigger_log WHERE input = 'question' AND outcome = 'done'";
+    await waitFor(
+      'the CDR has the question',
+      async () => (await site.lab.query(sql, 'a')).length === 1,
+      SLOW,
+    );
+    await site.finish(site.emergency, caller);
+  });
 
   it('moves no caller for silence, music, its own prompts or DTMF tones', async () => {
     const prompt = (name: string): Uint8Array => toMuLaw(readFileSync(`${BUILT_IN_PROMPTS}/${name}.wav`));

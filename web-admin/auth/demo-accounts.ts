@@ -26,7 +26,11 @@ const DEMO_ACCOUNTS: Readonly<Record<DemoRole, DemoAccount>> = {
   },
   agent: { name: DEMO_AGENT.account, displayName: '坐席 Agent', departments: ['emergency', 'reception'] },
   pharmacist: { name: 'demo.pharmacist', displayName: '药师 Pharmacist' },
-  clinician: { name: 'demo.clinician', displayName: '医师 Clinician' },
+  clinician: {
+    name: 'demo.clinician',
+    displayName: '医师 Clinician',
+    departments: ['emergency', 'reception', 'appointments', 'fever-clinic', 'complaints', 'pharmacy'],
+  },
   wallBoard: { name: 'demo.wallboard', displayName: '监控大屏 Wallboard' },
   complianceOfficer: { name: 'demo.compliance', displayName: '合规专员 Compliance' },
   auditor: { name: 'demo.auditor', displayName: '审计员 Auditor' },

@@ -38,6 +38,7 @@ export { recordings } from './recording/recordings/feature.js';
 export { his } from './patients/his/feature.js';
 export { screenPop } from './patients/screen-pop/feature.js';
 export { speech } from './patients/speech/feature.js';
+export { triage } from './patients/triage/feature.js';
 export { consents } from './patients/consents/feature.js';
 export { knowledge } from './patients/knowledge/feature.js';
 export { tickets } from './patients/tickets/feature.js';

@@ -204,7 +204,8 @@ const CallView = Type.Object({
     Type.Object(
       {
         ruleId: Type.String(),
-        phrase: text('The phrase as it is configured.'),
+        phrase: text('The phrase as it is configured, or the category of triage.'),
+        isUnsure: Type.Optional(Type.Boolean({ description: 'The caller must be asked.' })),
         sinceWallMs: wallMs('When the phrase was recognised'),
       },
       { description: 'The caller has said an emergency phrase. Escalate the call or dismiss the alert.' },

@@ -35,6 +35,7 @@ export { recordings } from '../features/recording/recordings/ui/feature.ts';
 export { his } from '../features/patients/his/ui/feature.ts';
 export { screenPop } from '../features/patients/screen-pop/ui/feature.ts';
 export { speech } from '../features/patients/speech/ui/feature.ts';
+export { triage } from '../features/patients/triage/ui/feature.ts';
 export { consents } from '../features/patients/consents/ui/feature.ts';
 export { knowledge } from '../features/patients/knowledge/ui/feature.ts';
 export { tickets } from '../features/patients/tickets/ui/feature.ts';

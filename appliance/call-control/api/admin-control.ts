@@ -47,7 +47,7 @@ export interface AdminControl {
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
-  readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger' | 'undo'>;
+  readonly triggers: Pick<Triggers, 'dismissAlert' | 'submitText' | 'trigger' | 'undo'>;
   readonly transcripts: Pick<Transcripts, 'countLines' | 'read'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;
 }

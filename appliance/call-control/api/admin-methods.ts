@@ -251,7 +251,12 @@ function describeKeywords(
     keywordAlert:
       alert === undefined || isUrgent(call)
         ? undefined
-        : { ruleId: alert.ruleId, phrase: alert.phrase, sinceWallMs: alert.sinceWallMs },
+        : {
+            ruleId: alert.ruleId,
+            phrase: alert.phrase,
+            sinceWallMs: alert.sinceWallMs,
+            isUnsure: alert.isUnsure === true,
+          },
     intent: rule && {
       ruleId: rule.id,
       phrase: intentPhrase,
@@ -358,9 +363,13 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     monitorCall: (params) => control.conferenceCommands.monitorCall(params),
     removeGuest: (params) => control.conferenceCommands.removeGuest(params),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
-    trigger: (params) => {
+    trigger: async (params) => {
       const { callId, queuePosition } = callOf(params);
-      const result = control.triggers.trigger(callId, triggerOf(params, queuePosition?.departmentId ?? ''));
+      const input = triggerOf(params, queuePosition?.departmentId ?? '');
+      const result =
+        input.kind === 'text'
+          ? await control.triggers.submitText(callId, input)
+          : control.triggers.trigger(callId, input);
       if (result === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
       // This differs from the rule's department when that one is closed and another covers for it.
       const departmentId = control.calls.states.find((one) => one.callId === callId)?.departmentId;

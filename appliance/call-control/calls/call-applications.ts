@@ -55,7 +55,7 @@ export interface CallApplicationsOptions {
 
 interface Run {
   readonly name: string;
-  dispatch(event: ApplicationEvent<never>): void;
+  dispatch(event: ApplicationEvent<unknown>): void;
   stop(): void;
 }
 
@@ -174,6 +174,16 @@ export class CallApplications {
     }
     this.#runs.set(callId, run);
     run.dispatch({ kind: 'ready' });
+  }
+
+  /** Gives the application a result that none of its actions has produced, if it is running in the call. */
+  report<State extends object, Action, Result>(
+    { name }: CallApplication<State, Action, Result>,
+    callId: string,
+    result: Result,
+  ): void {
+    const run = this.#runs.get(callId);
+    if (run?.name === name) run.dispatch({ kind: 'result', result });
   }
 
   #stop(callId: string): void {

@@ -34,11 +34,10 @@ export class FlowDestinations {
     const { dialPlan, triggers, callbackCalls, applyPlan } = this.#options;
     switch (to.kind) {
       case 'emergency': {
-        const result = triggers.trigger(call.state.callId, {
-          kind: 'key',
-          key: to.key,
-          isEmergencyKey: true,
-        });
+        const result = triggers.trigger(
+          call.state.callId,
+          to.key === '' ? { kind: 'question' } : { kind: 'key', key: to.key, isEmergencyKey: true },
+        );
         if (result?.outcome !== 'done') throw new Error('the call could not be raised to an emergency');
         return;
       }

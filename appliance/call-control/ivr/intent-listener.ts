@@ -9,7 +9,7 @@ import type { Triggers } from '../routing/triggers.js';
 
 export interface IntentListenerOptions {
   readonly events: CallEvents;
-  readonly triggers: Pick<Triggers, 'classify' | 'record'>;
+  readonly triggers: Pick<Triggers, 'triage' | 'record'>;
   readonly isAvailable: () => boolean;
   readonly clock: Clock;
 }
@@ -91,7 +91,7 @@ export class IntentListener {
     if (listening === undefined) return;
     listening.isSpeaking = false;
     // An emergency phrase has already ended the flow (routing/spoken-triggers.ts).
-    const intent = triggers.classify(listening.text + text).intents[0];
+    const intent = triggers.triage(listening.text + text).intents[0];
     const action = intent?.rule.action;
     if (intent !== undefined && action !== undefined && action.kind !== 'emergency') {
       this.#listening.delete(callId);

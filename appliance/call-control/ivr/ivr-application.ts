@@ -25,6 +25,7 @@ import type { Audio } from '../ports/media-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { FlowPlan } from '../routing/model/plan-route.js';
+import type { Triggers } from '../routing/triggers.js';
 import type { FlowDestinations } from './flow-destinations.js';
 import type { IntentListener } from './intent-listener.js';
 import { UNAVAILABLE } from './model/self-service-answers.js';
@@ -46,7 +47,8 @@ export interface Voicemail {
 }
 
 export interface IvrOptions {
-  readonly applications: Pick<CallApplications, 'register'>;
+  readonly applications: Pick<CallApplications, 'register' | 'report'>;
+  readonly triggers: Pick<Triggers, 'dismissAlert'>;
   readonly flows: FlowSource;
   readonly selfService: Pick<SelfService, 'ask'>;
   readonly destinations: FlowDestinations;
@@ -66,7 +68,11 @@ interface IvrState {
   readonly position?: FlowState;
 }
 
-type IvrAction = FlowAction & Pick<Flow, 'language'>;
+type IvrAction = FlowAction &
+  Pick<Flow, 'language'> & {
+    /** The caller has just answered that it is no emergency. */
+    readonly closesAlert: boolean;
+  };
 
 /** @param exit How the flow ends; undefined if it continues. */
 function exitStepOf(flow: string, step: string, exit?: CallStep['detail']): CallStep {
@@ -99,6 +105,11 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     return true;
   }
 
+  /** Does nothing unless the call is in a flow. */
+  report(callId: string, event: FlowEvent): void {
+    this.#options.applications.report<IvrState, IvrAction, FlowEvent>(this, callId, event);
+  }
+
   next(
     state: IvrState,
     event: ApplicationEvent<FlowEvent>,
@@ -110,6 +121,7 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
       throw new Error(`this process does not have the call's version of flow "${flowId}"`);
     const { state: position, entered, action, fault } = this.#interpret(flow, state.position, event, call);
     const exit = action?.kind === 'leave' ? { exit: action.to.kind } : undefined;
+    const closesAlert = state.position?.urgency === 'asking' && position.urgency === 'denied';
     return {
       state: { ...state, position },
       steps: entered.map((step) => ({ kind: 'ivrStep', detail: { flow: flowId, step } })),
@@ -118,7 +130,7 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
         position.stepId,
         fault === undefined ? exit : { exit: 'fault', cause: fault },
       ),
-      action: action === undefined ? undefined : { ...action, language: flow.language },
+      action: action === undefined ? undefined : { ...action, language: flow.language, closesAlert },
     };
   }
 
@@ -127,7 +139,8 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
   }
 
   async perform(action: IvrAction, call: CallSession, stopped: AbortSignal): Promise<FlowEvent | undefined> {
-    const { selfService, destinations, voicemail, listener, clock } = this.#options;
+    const { selfService, destinations, voicemail, listener, triggers, clock } = this.#options;
+    if (action.closesAlert) triggers.dismissAlert(call.state.callId, false);
     switch (action.kind) {
       case 'say':
         await call.playPrompts(this.#audioOf(action.speech, action.language), stopped);

@@ -1,33 +1,43 @@
 /**
- * Applies the keyword rules to what callers say (docs/administrator/phrases.md). An emergency phrase escalates a caller
- * to whom no person is listening, and raises an alert during a conversation. Other phrases can move a queued caller
- * once. Only the configured phrase is kept, never the caller's words.
+ * Applies triage to what callers say (docs/administrator/triage.md). An emergency escalates a caller to whom no person
+ * is listening, and raises an alert during a conversation. A possible emergency raises an alert, and the IVR asks about
+ * it. Other phrases can move a queued caller once. The call state never holds the caller's words.
  */
+import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { Intent } from '#firmware-config/intent/model/classify.js';
+import type { FlowEvent } from '#firmware-config/flows/model/run-types.js';
+import type { Triage } from '#firmware-config/intent/model/triage-types.js';
+import { findUrgencyAnswer } from '#firmware-config/intent/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
-import type { SpeechInput } from './model/decide-trigger.js';
+import { emergencyIntentOf, type SpeechInput } from './model/decide-trigger.js';
 import type { KeywordRule } from './model/routing-types.js';
+import type { TriageCases } from './triage-cases.js';
 import type { Triggers } from './triggers.js';
 
 export interface SpokenTriggersOptions {
   readonly events: CallEvents;
   /** Active calls, keyed by call ID. */
   readonly running: () => ReadonlyMap<string, CallSession>;
-  readonly triggers: Pick<Triggers, 'classify' | 'noteIntent' | 'record' | 'trigger'>;
+  readonly triggers: Pick<Triggers, 'alert' | 'findRaised' | 'noteIntent' | 'record' | 'triage' | 'trigger'>;
+  readonly cases: TriageCases;
+  readonly reportToIvr: (callId: string, event: FlowEvent) => void;
   /** For a caller who has not reached a department. */
   readonly mainDepartment: () => string;
   readonly callbacks: { requestForLostCall(state: CallState): void };
+  readonly log: Log;
 }
 
 /** A phrase may span two utterances if the pause between them is at most this long. */
 const PAUSE_MS_MAX = 1500;
-const TAIL_CHARACTERS = 16;
+const RANKS = { routine: 0, unsure: 1, emergency: 2 } as const;
 /** Bounds the call state. Later phrases still act, but may do so repeatedly. */
 const HANDLED_MAX = 50;
+/** Marks an unsure verdict among the handled phrases, so that it does not suppress a later sure one. */
+const UNSURE = '?';
 
 /** The list is sent with every change of the audio streams. */
 const HOTWORDS_MAX = 200;
@@ -48,10 +58,19 @@ function placeOf({ name, application }: CallState): SpeechInput['place'] {
   return name === 'waiting' ? 'queue' : 'conversation';
 }
 
+function isHandled({ keywords }: CallState, phrase: string): boolean {
+  return keywords?.handled?.includes(phrase) === true;
+}
+
+interface Judged {
+  readonly text: string;
+  readonly found: Triage<KeywordRule>;
+}
+
 export class SpokenTriggers {
   readonly #options: SpokenTriggersOptions;
-  /** The end of each call's previous utterance, in memory only. */
-  readonly #tails = new WeakMap<CallSession, Pick<Utterance, 'text' | 'endWallMs'>>();
+  /** Each call's previous utterance, in memory only. */
+  readonly #previous = new WeakMap<CallSession, Judged & Pick<Utterance, 'endWallMs'>>();
 
   constructor(options: SpokenTriggersOptions) {
     this.#options = options;
@@ -60,79 +79,107 @@ export class SpokenTriggers {
       const isCaller = utterance.speaker === 'caller' || utterance.priority === 'waiting';
       if (isCaller && utterance.text !== '' && !isUrgent(call)) this.#onUtterance(call, utterance);
     });
+    // A caller who hangs up or leaves a message has not answered whether it is an emergency.
+    options.events.on('ended', ({ call }) => {
+      const isUnheard = call.answeredWallMs === undefined && !isUrgent(call);
+      if (isUnheard && call.keywords?.alert?.isUnsure === true) this.#callBack(call);
+    });
   }
 
   #onUtterance(state: CallState, utterance: Utterance): void {
-    const { running, triggers, callbacks, mainDepartment } = this.#options;
+    const { running, triggers, reportToIvr, log } = this.#options;
     const { callId } = state;
+    const { text } = utterance;
     const call = running().get(callId);
-    const intents = [...triggers.classify(utterance.text).intents, ...this.#findSplit(call, utterance)];
-    const emergency = intents.find(({ rule }) => rule.action.kind === 'emergency');
-    if (call === undefined) {
-      const place = utterance.priority === 'waiting' ? 'queue' : 'conversation';
-      if (emergency === undefined) return;
-      triggers.record(callId, { kind: 'speech', place, ...emergency }, 'ended');
-      // Nobody has heard this caller, who may have collapsed before the phrase was recognised.
-      const departmentId = state.departmentId ?? mainDepartment();
-      if (place === 'queue') callbacks.requestForLostCall({ ...state, departmentId, isEmergency: true });
-      return;
-    }
-    for (const intent of intents) triggers.noteIntent(call, intent);
+    const alone = { text, found: triggers.triage(text) };
+    const judged = (call && this.#findJoined(call, utterance, alone)) ?? alone;
+    const { intents, isEmergency } = judged.found;
+    if (call !== undefined) for (const intent of intents) triggers.noteIntent(call, intent);
+    const answer = isEmergency ? undefined : findUrgencyAnswer(text);
+    if (answer !== undefined) reportToIvr(callId, { kind: 'replied', answer });
+    this.#onVerdict(state, utterance, judged);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
-    if (emergency !== undefined) this.#onEmergency(call, emergency);
-    else if (move !== undefined) this.#move(call, move);
+    if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
+    triggers
+      .findRaised(text, judged.found)
+      .then((found) => {
+        if (found !== undefined) this.#onVerdict(state, utterance, { text, found });
+      })
+      .catch((error: unknown) => {
+        log.error({ err: error, call: callId }, "cannot apply the triage model's verdict");
+      });
   }
 
-  /** Returns the intents whose phrase begins in the previous utterance and ends in this one. */
-  #findSplit(call: CallSession | undefined, utterance: Utterance): readonly Intent<KeywordRule>[] {
-    if (call === undefined) return [];
-    const { text, startWallMs, endWallMs } = utterance;
-    const previous = this.#tails.get(call);
-    this.#tails.set(call, { text: text.slice(-TAIL_CHARACTERS).replace(/\p{P}+$/u, ''), endWallMs });
-    if (previous === undefined || startWallMs - previous.endWallMs > PAUSE_MS_MAX) return [];
-    const joint = previous.text.length;
-    const { hits, intents } = this.#options.triggers.classify(
-      `${previous.text} ${text.slice(0, TAIL_CHARACTERS)}`,
+  /** Returns this utterance joined to the previous one, if together they say more than each does. */
+  #findJoined(call: CallSession, { startWallMs, endWallMs }: Utterance, alone: Judged): Judged | undefined {
+    const previous = this.#previous.get(call);
+    this.#previous.set(call, { ...alone, endWallMs });
+    if (previous === undefined || startWallMs - previous.endWallMs > PAUSE_MS_MAX) return undefined;
+    const start = previous.text.replace(/\p{P}+$/u, '');
+    const text = [start, alone.text].join(/\w$/.test(start) ? ' ' : '');
+    const found = this.#options.triggers.triage(text);
+    const gain = RANKS[found.verdict] - Math.max(RANKS[previous.found.verdict], RANKS[alone.found.verdict]);
+    const hasSplitPhrase = found.hits.some(
+      (hit) => !hit.isNegated && hit.start < start.length && hit.end > start.length,
     );
-    return intents.flatMap(({ rule }) =>
-      hits
-        .filter(({ ruleId, start, end, isNegated }) => {
-          return ruleId === rule.id && !isNegated && start < joint && end > joint;
-        })
-        .map(({ phrase }) => ({ rule, phrase })),
-    );
+    return gain > 0 || (gain === 0 && hasSplitPhrase) ? { text, found } : undefined;
   }
 
-  #onEmergency(call: CallSession, intent: Intent<KeywordRule>): void {
-    const { triggers } = this.#options;
-    const { callId, keywords } = call.state;
-    const input = { kind: 'speech', place: placeOf(call.state), ...intent } as const;
-    if (input.place !== 'conversation' && triggers.trigger(callId, input)?.outcome === 'done') {
-      this.#markHandled(call, intent);
-      return;
+  #onVerdict(state: CallState, { priority }: Utterance, { text, found }: Judged): void {
+    const { running, triggers, cases } = this.#options;
+    const call = running().get(state.callId);
+    if (found.verdict === 'routine') return;
+    if (call === undefined) {
+      const place = priority === 'waiting' ? 'queue' : 'conversation';
+      if (!found.isEmergency && (place === 'conversation' || isHandled(state, UNSURE))) return;
+      triggers.record(state.callId, { kind: 'speech', place, ...emergencyIntentOf(found) }, 'ended');
+      if (place === 'queue') this.#callBack(state);
+    } else if (!isUrgent(call.state)) {
+      if (state.recording?.state !== 'paused') cases.note(call, text, true);
+      const input = { kind: 'speech', place: placeOf(call.state), ...emergencyIntentOf(found) } as const;
+      if (found.isEmergency) this.#onEmergency(call, input, found);
+      else this.#onUnsure(call, input, found);
     }
+  }
+
+  /** No person has heard this caller, who may have collapsed. */
+  #callBack(state: CallState): void {
+    const { callbacks, mainDepartment } = this.#options;
+    const departmentId = state.departmentId ?? mainDepartment();
+    callbacks.requestForLostCall({ ...state, departmentId, isEmergency: true });
+  }
+
+  #onEmergency(call: CallSession, input: SpeechInput, found: Triage<KeywordRule>): void {
+    const { triggers } = this.#options;
+    const isRaised =
+      input.place !== 'conversation' && triggers.trigger(call.state.callId, input)?.outcome === 'done';
     // A caller repeats the symptom many times, so each phrase alerts once.
-    if (keywords?.handled?.includes(intent.phrase) === true) return;
-    const triggerId = triggers.record(callId, input, 'alerted');
-    call.apply({
-      kind: 'keywordAlerted',
-      alert: { ruleId: intent.rule.id, phrase: intent.phrase, triggerId },
-    });
-    this.#markHandled(call, intent);
+    if (!isRaised && !isHandled(call.state, input.phrase)) triggers.alert(call, input, found);
+    this.#markHandled(call, input.phrase);
+  }
+
+  /** A waiting caller is asked once. An agent gets one hint for each category. */
+  #onUnsure(call: CallSession, input: SpeechInput, found: Triage<KeywordRule>): void {
+    const { triggers, reportToIvr } = this.#options;
+    const mark = input.place === 'conversation' ? `${UNSURE}${input.phrase}` : UNSURE;
+    if (isHandled(call.state, mark)) return;
+    this.#markHandled(call, mark);
+    triggers.alert(call, input, found);
+    reportToIvr(call.state.callId, { kind: 'unsure' });
   }
 
   /** Never overrides a choice that a key, an earlier phrase or an agent has made. */
   #move(call: CallSession, intent: Intent<KeywordRule>): void {
-    const { callId, name, queuePosition, answeredWallMs, keywords } = call.state;
+    const { callId, name, queuePosition, answeredWallMs } = call.state;
     const { action } = intent.rule;
     if (name !== 'waiting' || queuePosition === undefined || answeredWallMs !== undefined) return;
-    if (queuePosition.movedFrom !== undefined || keywords?.handled?.includes(intent.phrase) === true) return;
+    if (queuePosition.movedFrom !== undefined || isHandled(call.state, intent.phrase)) return;
     if (action.kind === 'department' && action.departmentId === queuePosition.departmentId) return;
-    this.#markHandled(call, intent);
+    this.#markHandled(call, intent.phrase);
     this.#options.triggers.trigger(callId, { kind: 'speech', place: 'queue', ...intent });
   }
 
-  #markHandled(call: CallSession, { phrase }: Intent<KeywordRule>): void {
+  #markHandled(call: CallSession, phrase: string): void {
     const { handled = [] } = call.state.keywords ?? {};
     if (!handled.includes(phrase) && handled.length < HANDLED_MAX)
       call.apply({ kind: 'keywordsChanged', changes: { handled: [...handled, phrase] } });

@@ -4,23 +4,31 @@
  */
 import type { LocalTime } from '#cluster/base/calendar.js';
 import type { Log } from '#cluster/base/log.js';
-import { classify, type Classification, type Intent } from '#firmware-config/intent/model/classify.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { Intent } from '#firmware-config/intent/model/classify.js';
+import type { Triage, TriagePolicy } from '#firmware-config/intent/model/triage-types.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
+import { triageWithModel, type ModelAccess } from '#firmware-config/intent/triage-client.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
+import { isUrgent } from '../calls/model/shown-number.js';
 import { findOpen } from './model/decide-route.js';
 import {
   decideTrigger,
+  emergencyIntentOf,
   type SpeechInput,
+  type TextInput,
   type TriggerDecision,
   type TriggerInput,
 } from './model/decide-trigger.js';
 import type { KeywordRule, RoutingConfig, TriggerAction } from './model/routing-types.js';
 import type { CallSession } from '../calls/call-session.js';
+import type { TriageCases } from './triage-cases.js';
 
 export interface TriggersOptions {
   readonly routing: () => RoutingConfig;
-  readonly readings: Readings;
+  readonly policy: () => TriagePolicy<KeywordRule>;
+  readonly model: ModelAccess;
+  readonly cases: TriageCases;
   /** Returns the default department. */
   readonly mainDepartment: () => string;
   readonly now: () => LocalTime;
@@ -39,6 +47,8 @@ export interface TriggersOptions {
   readonly log: Log;
 }
 
+type TriggerResult = TriggerDecision & { readonly outcome: string };
+
 export class Triggers {
   readonly #options: TriggersOptions;
 
@@ -51,11 +61,12 @@ export class Triggers {
    * @returns The decision and its outcome, such as `done`, `nothing` if no rule matches, or `tooLate` if the call is no
    *   longer queued; undefined if the call is not on this node.
    */
-  trigger(callId: string, input: TriggerInput): (TriggerDecision & { readonly outcome: string }) | undefined {
-    const { running, routing, readings } = this.#options;
+  trigger(callId: string, input: TriggerInput, found?: Triage<KeywordRule>): TriggerResult | undefined {
+    const { running, routing, cases } = this.#options;
     const call = running().get(callId);
     if (call === undefined) return undefined;
-    const decision = decideTrigger(routing(), input, readings);
+    const { departmentId } = call.state;
+    const decision = decideTrigger(routing(), input, found);
     const outcome = this.#act(call, decision, input);
     const triggerId = this.#record(callId, input, decision, outcome);
     const rule = routing().keywords.find(({ id }) => id === decision.reason.ruleId);
@@ -65,14 +76,57 @@ export class Triggers {
     const alert = decision.action.kind === 'emergency' ? call.state.keywords?.alert : undefined;
     // Undoing the escalation of an alert marks the spoken phrase as a false alarm.
     call.apply({ kind: 'triggerNoted', triggerId: alert?.triggerId ?? triggerId });
-    if (alert !== undefined) call.apply({ kind: 'keywordsChanged', changes: { alert: undefined } });
+    const isByWords = decision.action.kind === 'emergency' && decision.reason.key === 'trigger.word';
+    if (alert !== undefined || isByWords)
+      call.apply({ kind: 'keywordsChanged', changes: { alert: undefined, isByTriage: true } });
+    else if (input.kind === 'hotKey') cases.report(call, 'miss', departmentId);
     return { ...decision, outcome };
   }
 
-  /** Classifies a text with the active keyword rules. */
-  classify(text: string): Classification<KeywordRule> {
-    const { routing, readings } = this.#options;
-    return classify(routing().keywords, text, readings);
+  /** Applies typed words by the rules at once, and again if the model finds them more urgent. */
+  async submitText(callId: string, input: TextInput): Promise<TriggerResult | undefined> {
+    const found = this.triage(input.text);
+    const result = this.#applyText(callId, input, found);
+    const raised = await this.findRaised(input.text, found);
+    return (raised && this.#applyText(callId, input, raised)) ?? result;
+  }
+
+  #applyText(callId: string, input: TextInput, found: Triage<KeywordRule>): TriggerResult | undefined {
+    const { running, cases } = this.#options;
+    const call = running().get(callId);
+    if (call === undefined) return undefined;
+    cases.note(call, input.text, found.verdict !== 'routine');
+    if (found.verdict !== 'unsure' || isUrgent(call.state)) return this.trigger(callId, input, found);
+    const hint = this.alert(call, input, found);
+    // The hint does not replace the move to a department that the text also calls for.
+    return found.intents.some(({ phrase }) => phrase !== '') ? this.trigger(callId, input, found) : hint;
+  }
+
+  /** Judges a text by the rules alone. */
+  triage(text: string): Triage<KeywordRule> {
+    return triage(this.#options.policy(), text);
+  }
+
+  /** Returns the verdict with the model, if it arrives in time and is more urgent than that of the rules. */
+  async findRaised(text: string, byRules: Triage<KeywordRule>): Promise<Triage<KeywordRule> | undefined> {
+    const { model, policy } = this.#options;
+    if (byRules.isEmergency) return undefined;
+    const found = await triageWithModel(model, policy(), text);
+    return found.verdict === 'routine' || found.verdict === byRules.verdict ? undefined : found;
+  }
+
+  /** Alerts the agent and the supervisors. An open alert stays, unless it is unsure and this one is not. */
+  alert(call: CallSession, input: SpeechInput | TextInput, found: Triage<KeywordRule>): TriggerResult {
+    const { rule, phrase } = emergencyIntentOf(found);
+    const isUnsure = !found.isEmergency;
+    const outcome = isUnsure ? 'unsure' : 'alerted';
+    const reason = { key: 'trigger.word', ruleId: rule.id, values: { word: phrase } };
+    const decision = { action: { kind: 'none' }, reason } as const;
+    const triggerId = this.#record(call.state.callId, input, decision, outcome);
+    if (!isUnsure && call.state.keywords?.alert?.isUnsure === true)
+      call.apply({ kind: 'keywordsChanged', changes: { alert: undefined } });
+    call.apply({ kind: 'keywordAlerted', alert: { ruleId: rule.id, phrase, triggerId, isUnsure } });
+    return { ...decision, outcome };
   }
 
   /**
@@ -112,7 +166,9 @@ export class Triggers {
     if (call === undefined) return false;
     if (alert === undefined) return isFalseAlarm && handled !== undefined && this.undo(callId);
     call.apply({ kind: 'keywordsChanged', changes: { alert: undefined } });
-    if (isFalseAlarm) this.#options.observer.onUndone(alert.triggerId);
+    if (!isFalseAlarm) return true;
+    this.#options.observer.onUndone(alert.triggerId);
+    this.#options.cases.report(call, 'falseAlarm');
     return true;
   }
 
@@ -123,7 +179,8 @@ export class Triggers {
   undo(callId: string): boolean {
     const call = this.#options.running().get(callId);
     if (call === undefined) return false;
-    const { queuePosition, isEmergency, triggerId } = call.state;
+    const { queuePosition, isEmergency, triggerId, keywords } = call.state;
+    if (keywords?.isByTriage === true && isUrgent(call.state)) this.#options.cases.report(call, 'falseAlarm');
     if (queuePosition?.trigger !== undefined || isEmergency) call.apply({ kind: 'emergencyUndone' });
     else if (queuePosition?.movedFrom !== undefined)
       call.apply({

@@ -9,6 +9,7 @@ import type { RecorderContract } from '#cluster/contracts/recorder.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { LiveTranscript, TranscriptLine } from '#cluster/contracts/transcript.js';
 import type { PhraseHit } from '#firmware-config/intent/model/classify.js';
+import type { Triage } from '#firmware-config/intent/model/triage-types.js';
 import type { CallEvents } from '../calls/call-events.js';
 import { connectedLegs } from '../calls/model/call-media.js';
 import type { CallRecordingState, CallState } from '../calls/model/call-types.js';
@@ -21,9 +22,11 @@ const LINES_MAX = 1000;
 export interface TranscriptsOptions {
   readonly events: CallEvents;
   readonly isSpeechAvailable: () => boolean;
-  readonly findKeywords: (text: string) => readonly PhraseHit[];
+  readonly triage: (text: string) => Triage;
   /** Returns the disposition code that the call's intent suggests. */
   readonly findDisposition: (call: CallState) => string | undefined;
+  /** Called with each of the caller's lines that is stored with the recording. */
+  readonly onRecorded: (callId: string, text: string) => void;
   readonly recorder: Client<RecorderContract>;
   readonly clock: Clock;
   readonly log: Log;
@@ -54,6 +57,18 @@ function statesDuring(
 function markOf({ start, end, isNegated, isEmergency }: PhraseHit): TranscriptLine['marks'][number] {
   if (isNegated) return { start, end, kind: 'negated' };
   return { start, end, kind: isEmergency ? 'emergency' : 'intent' };
+}
+
+/** Marks the phrases, and the other words that have decided the verdict. */
+function marksOf(text: string, { hits, words }: Triage): TranscriptLine['marks'] {
+  const marks = hits.map(markOf);
+  for (const word of words) {
+    const start = text.indexOf(word);
+    const end = start + word.length;
+    if (start >= 0 && marks.every((mark) => mark.end <= start || mark.start >= end))
+      marks.push({ start, end, kind: 'emergency' });
+  }
+  return marks.sort((a, b) => a.start - b.start);
 }
 
 export class Transcripts {
@@ -130,7 +145,7 @@ export class Transcripts {
     const states = statesDuring(transcript, utterance);
     // Agents pause the recording for details that must not be kept, such as a card number.
     if (states.includes('paused')) return;
-    const marks = this.#options.findKeywords(text).map(markOf);
+    const marks = marksOf(text, this.#options.triage(text));
     const line: TranscriptLine = {
       id,
       speaker,
@@ -149,9 +164,10 @@ export class Transcripts {
   }
 
   #store({ callId, recording = {} }: CallState, line: TranscriptLine): void {
-    const { recorder, log } = this.#options;
+    const { recorder, onRecorded, log } = this.#options;
     const { retentionClass, generation = 0 } = recording;
     if (retentionClass === undefined) return;
+    if (line.speaker === 'caller' && line.text !== '') onRecorded(callId, line.text);
     // It is not retried: a recorder that misses the line also misses its audio, which raises an alarm.
     recorder('addLine', { callId, generation, retentionClass, line }).catch((error: unknown) => {
       log.warn({ err: error, call: callId }, 'cannot store a line of the transcript');

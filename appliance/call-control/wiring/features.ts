@@ -15,6 +15,7 @@ import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { hotwordsOf, SpokenTriggers } from '../routing/spoken-triggers.js';
+import { TriageCases } from '../routing/triage-cases.js';
 import { Triggers } from '../routing/triggers.js';
 import { CallSpeech } from '../speech/call-speech.js';
 import { Transcripts } from '../transcripts/transcripts.js';
@@ -76,14 +77,17 @@ export function wireTriggers(
   options: CallControlOptions,
   parts: Pick<Parts, 'events' | 'calls' | 'acd' | 'seats' | 'dialPlan' | 'callbacks'>,
   later: Later,
-): Pick<Parts, 'triggers' | 'spokenTriggers'> {
+): Pick<Parts, 'triggers' | 'spokenTriggers' | 'triageCases'> {
   const { events, calls, acd, seats, dialPlan, callbacks } = parts;
-  const { readings, observer, clock, log } = options;
+  const { readings, triageExamples, business, observer, clock, log } = options;
   const mainDepartment = (): string => acd.state.settings.strandedTo;
+  const cases = new TriageCases({ business, mainDepartment, log });
   const triggers = new Triggers({
     callbacks,
     routing: () => dialPlan.routing,
-    readings,
+    policy: () => ({ rules: dialPlan.routing.keywords, examples: triageExamples.current, readings }),
+    model: { askModel: (text) => business('triageOpinion', { text }), clock },
+    cases,
     mainDepartment,
     now: () => localTimeOf(clock.wallMs()),
     running: () => calls.sessions,
@@ -94,12 +98,18 @@ export function wireTriggers(
   });
   return {
     triggers,
+    triageCases: cases,
     spokenTriggers: new SpokenTriggers({
       events,
       running: () => calls.sessions,
       triggers,
+      cases,
+      reportToIvr: (callId, event) => {
+        later().ivr.report(callId, event);
+      },
       callbacks,
       mainDepartment,
+      log,
     }),
   };
 }
@@ -235,6 +245,7 @@ export function wireIvr(
   );
   const ivr = new IvrApplication({
     applications,
+    triggers,
     flows,
     selfService: new SelfService(options.selfService, log),
     destinations,
@@ -252,12 +263,17 @@ export function wireIvr(
 /** Creates the live and stored transcripts. */
 export function wireTranscripts(
   { recorder, clock, log }: CallControlOptions,
-  { events, speech, triggers, dialPlan }: Pick<Parts, 'events' | 'speech' | 'triggers' | 'dialPlan'>,
+  parts: Pick<Parts, 'events' | 'calls' | 'speech' | 'triggers' | 'triageCases' | 'dialPlan'>,
 ): Pick<Parts, 'transcripts'> {
+  const { events, calls, speech, triggers, triageCases, dialPlan } = parts;
   const transcripts = new Transcripts({
     events,
     isSpeechAvailable: () => speech.isAvailable,
-    findKeywords: (text) => triggers.classify(text).hits,
+    triage: (text) => triggers.triage(text),
+    onRecorded: (callId, text) => {
+      const call = calls.sessions.get(callId);
+      if (call !== undefined) triageCases.note(call, text, false);
+    },
     findDisposition: ({ keywords }) =>
       dialPlan.routing.keywords.find(({ id }) => id === keywords?.intentId)?.disposition,
     recorder: recorder.client,

@@ -7,6 +7,9 @@ import type { Client } from '#cluster/base/contract.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
 import type { LoadContract } from '#cluster/contracts/surge.js';
 import type { CallSurveyContract } from '#cluster/contracts/surveys.js';
+import type { TriageCasesContract } from '#cluster/contracts/triage-cases.js';
+import type { TriageModelContract } from '#cluster/contracts/triage-model.js';
+import type { ApprovedExamples } from '#cluster/store/approved-examples.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { AgentStateRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../ports/site-recovery-port.js';
@@ -53,6 +56,7 @@ import type { DestinationResolver, ServiceAddresses } from '../routing/destinati
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { SpokenTriggers } from '../routing/spoken-triggers.js';
+import type { TriageCases } from '../routing/triage-cases.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech, SpeechAccess } from '../speech/call-speech.js';
@@ -84,6 +88,7 @@ export interface CallControlOptions {
   readonly prompts: PromptResolver;
   /** The readings by which phrases match their homophones. */
   readonly readings: Readings;
+  readonly triageExamples: Pick<ApprovedExamples, 'current'>;
   readonly mixer: MixerAccess;
   readonly recorder: RecorderAccess;
   /** Undefined if this process cannot have speech recognition. */
@@ -92,7 +97,9 @@ export interface CallControlOptions {
   /** The client of this node's business process. */
   readonly selfService: Client<SelfServiceContract>;
   /** The same process, for the requests for which no caller waits. */
-  readonly business: Client<DialerContract & LoadContract & CallSurveyContract>;
+  readonly business: Client<
+    DialerContract & LoadContract & CallSurveyContract & TriageModelContract & TriageCasesContract
+  >;
   readonly riskLists: CallScreeningOptions['lists'];
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
@@ -166,6 +173,7 @@ export interface Parts {
   readonly transcripts: Transcripts;
   readonly transfers: AttendedTransfers;
   readonly spokenTriggers: SpokenTriggers;
+  readonly triageCases: TriageCases;
   readonly triggers: Triggers;
   readonly trunks: TrunkMonitor;
   readonly trunkSelector: TrunkSelector;

@@ -67,7 +67,7 @@ export interface TriggerRecord {
   /** Chosen by the code that reports the trigger. An undo uses the same ID. */
   readonly triggerId: string;
   readonly callId: string;
-  /** One of number, key, text, speech or hotKey. */
+  /** One of number, key, text, speech, question or hotKey. */
   readonly input: string;
   /** The DTMF digit, number or keyword that matched. Never a patient's whole sentence. */
   readonly word: string;

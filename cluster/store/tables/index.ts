@@ -29,6 +29,7 @@ import { SUPERVISION_TABLES } from './supervision.js';
 import { SURGE_TABLES } from './surge.js';
 import { SURVEYS_TABLES } from './surveys.js';
 import { TICKETS_TABLES } from './tickets.js';
+import { TRIAGE_TABLES } from './triage.js';
 
 /** Add a feature at the end: shared migrations and the `beforeRestore` statements run in this order. */
 export const FEATURE_TABLES = [
@@ -62,4 +63,5 @@ export const FEATURE_TABLES = [
   BACKUPS_TABLES,
   MONITORING_TABLES,
   CHANGES_TABLES,
+  TRIAGE_TABLES,
 ] as const;

@@ -6,8 +6,10 @@
  * uses personal data before the identity check; and a fault sends the caller to an agent.
  *
  * The business process may answer any request with `needsCode`. The interpreter then asks for the SMS code itself and
- * resumes the step, so a flow can neither omit nor redraw that dialogue.
+ * resumes the step, so a flow can neither omit nor redraw that dialogue. The same holds for the question whether it is
+ * an emergency, which only a denial ends without an escalation.
  */
+import { URGENCY_KEYS } from '../../intent/model/urgency-answer.js';
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import {
   exitsOf,
@@ -40,6 +42,7 @@ const PROOFS = {
 } as const;
 /** The first wait allows for the SMS to arrive and be read. */
 const CODE = { digits: 6, attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
+const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent'), waitMs: 6000 };
 
 type EntryStep = StepOf<'collect' | 'identify'>;
 
@@ -126,6 +129,9 @@ class Run {
 
   #handle(event: FlowEvent): FlowAction | undefined {
     const step = this.#getStep(this.#state.stepId);
+    if (this.#state.urgency === 'asking') return this.#onUrgency(event);
+    if (event.kind === 'unsure') return this.#askUrgency(step);
+    if (event.kind === 'replied') return undefined;
     if (this.#state.verification !== undefined) return this.#onVerification(step, event);
     switch (event.kind) {
       case 'key':
@@ -140,6 +146,25 @@ class Run {
         this.#change({ entry: undefined });
         return this.#perform(step);
     }
+  }
+
+  /** Asks once in a call, and does not interrupt a message. */
+  #askUrgency(step: FlowStep): FlowAction | undefined {
+    if (this.#state.urgency !== undefined || step.kind === 'voicemail') return undefined;
+    this.#change({ urgency: 'asking', entry: undefined });
+    return URGENCY_QUESTION;
+  }
+
+  #onUrgency(event: FlowEvent): FlowAction | undefined {
+    if (event.kind === 'resumed') return URGENCY_QUESTION;
+    const key = event.kind === 'key' ? event.key : '';
+    const answer = event.kind === 'replied' ? URGENCY_KEYS[event.answer] : key;
+    if (event.kind === 'finished' || answer === URGENCY_KEYS.yes || key === RESERVED_KEYS.emergencyInEntry)
+      return leave({ kind: 'emergency', key });
+    if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
+    if (answer !== URGENCY_KEYS.no) return undefined;
+    this.#change({ urgency: 'denied' });
+    return this.#handle({ kind: 'resumed' });
   }
 
   #visit(step: FlowStep): void {

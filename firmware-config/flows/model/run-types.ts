@@ -16,6 +16,8 @@ export interface FlowState {
   readonly isIdentified: boolean;
   /** Set while the step waits for the SMS code, or tells the caller that an agent takes over. */
   readonly verification?: 'asking' | 'failed' | undefined;
+  /** Set once the caller has been asked whether it is an emergency. */
+  readonly urgency?: 'asking' | 'denied';
   /** The digits entered in this step so far. They are never saved: a resumed step asks again. */
   readonly entry?: FlowEntry | undefined;
 }
@@ -57,6 +59,7 @@ export type FlowRequest =
     };
 
 export type FlowDestination =
+  /** @property key Empty if the caller has pressed none. */
   | { readonly kind: 'emergency'; readonly key: string }
   /** The queue of the dialled number. */
   | { readonly kind: 'agent' }
@@ -93,6 +96,10 @@ export type FlowEvent =
   | { readonly kind: 'spoken'; readonly intent: SpokenIntent | undefined }
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'finished' }
+  /** Triage cannot tell whether the caller has described an emergency. */
+  | { readonly kind: 'unsure' }
+  /** The caller has said yes or no. It matters only after the question that `unsure` causes. */
+  | { readonly kind: 'replied'; readonly answer: 'yes' | 'no' }
   /**
    * @property exit An exit of the step, or one that the interpreter handles: `wrong` if the caller may repeat an identity
    *   check or a code, `needsCode` and `notVerified`. A right code is `verified`.

@@ -53,6 +53,11 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '抱歉，没有听清，请再说一遍。',
     en: 'Sorry, we did not understand. Please say that again.',
   },
+  // Its echo must not sound like an emergency phrase or a denial.
+  ivrIsUrgent: {
+    zh: '请问现在情况紧急吗？紧急请按一，继续办理其他业务请按二。',
+    en: 'Is this an emergency? If it is, press one. To continue, press two.',
+  },
   ivrEnterPhone: {
     zh: '请输入您在医院登记的电话号码，按井号键结束。如果就是本机号码，请直接按井号键。',
     en: 'Enter the phone number registered with the hospital, then press hash. If you are calling from that number, just press hash.',

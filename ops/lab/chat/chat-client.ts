@@ -36,6 +36,11 @@ export class ChatClient {
     return view;
   }
 
+  /** Accepts the callback that an emergency has offered. */
+  async requestCallback(number: string): Promise<void> {
+    await this.#post('callback', { number });
+  }
+
   async end(): Promise<void> {
     await this.#post('end', {});
   }

@@ -9,6 +9,7 @@ import { addDemoRosters } from './rosters.js';
 import { addDemoSharing } from './sharing.js';
 import { addDemoSurveys } from './surveys.js';
 import { addDemoTickets } from './tickets.js';
+import { addDemoTriage } from './triage.js';
 
 /**
  * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
@@ -20,6 +21,7 @@ export const DEMO_PARTS = {
   consentTemplates: addDemoTemplates,
   qualifications: addDemoQualifications,
   reviews: addDemoReviews,
+  triage: addDemoTriage,
   risk: addDemoRisk,
   surveys: addDemoSurveys,
   history: addDemoHistory,

@@ -129,6 +129,13 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await scene.whereAre('urgent'), ['1002']);
     await page.locator('.conversation-tabs button').nth(1).press('Enter');
     await page.locator('.composer textarea', { hasText: '草稿' }).waitFor();
+    await scene.write('chat', '我妈突然很难受');
+    await scene.dispatch(['1001']);
+    await page.getByText('Ask the patient, and press F4').waitFor();
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/conversation-hint.png') });
+    const escalated = page.waitForResponse(/chat\/emergency$/);
+    await press('F4');
+    assert.is((await escalated).status(), 200);
   });
 
   it('lists the conversations for a supervisor, who edits a limit and the canned replies', async () => {
@@ -137,7 +144,10 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await scene.setSeats('ready', 'talking');
     await scene.dispatch(['1001', '1002']);
     await inspect('conversations', 'conversations', () => page.locator('tbody .plain-link').nth(4).waitFor());
-    await page.locator('tbody .plain-link').first().click();
+    await page
+      .getByRole('row', { name: /Emergency.*李娜/ })
+      .locator('.plain-link')
+      .click();
     await log().getByText('胸口疼').waitFor();
     await press('Escape');
     await page.getByRole('tab', { name: 'Agent limits' }).click();

@@ -16,6 +16,11 @@ import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
+import type { Flows } from '#firmware-config/flows/model/flow-types.js';
+import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { rotateStore } from '#test/support/store/rotate-store.js';
@@ -126,6 +131,35 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     for (const kind of ['devices', 'staff', 'settings', 'routing', 'flows'] as const) {
       const { version, refused } = site.config[kind].accepted.status();
       assert.equal({ kind, version, refused }, { kind, version: 1, refused: null });
+    }
+  });
+
+  it("still escalates every emergency phrase of 1.0, and a hospital's own", () => {
+    const { keywords } = site.config.routing.accepted.status().config as Routing;
+    const rules = keywords
+      .filter(({ action }) => action.kind === 'emergency')
+      .map((rule) => ({ ...rule, keywords: [...rule.keywords, '绿色通道', 'code blue'] }));
+    const phrases = rules.flatMap((rule) => rule.keywords);
+    assert.ok(phrases.length > 200);
+    const texts = phrases.flatMap((phrase) => [
+      phrase,
+      /^[a-z]/.test(phrase) ? `my father, ${phrase} now` : `我爸现在${phrase}`,
+    ]);
+    assert.equal(
+      texts.filter((text) => !triage({ rules, readings }, text).isEmergency),
+      [],
+    );
+  });
+
+  it('asks the emergency question in the stored flows', () => {
+    const { flows } = site.config.flows.accepted.status().config as Flows;
+    const context = { isOpen: () => true, canCallBack: () => true, canListen: () => true };
+    assert.ok(flows.length > 0);
+    for (const flow of flows) {
+      const { state } = startFlow(flow, { caller: '', dialled: '' }, context);
+      const asked = nextFlowState(flow, state, { kind: 'unsure' }, context);
+      const { action } = nextFlowState(flow, asked.state, { kind: 'finished' }, context);
+      assert.equal(action, { kind: 'leave', to: { kind: 'emergency', key: '' } });
     }
   });
 

@@ -15,6 +15,8 @@ import { notYet, waitFor } from '#test/support/wait.js';
 const BOTH = ['1001', '1002'];
 const MINUTE_MS = 60_000;
 const MOBILE = FAMILY_NUMBER.slice('+86'.length);
+const LAY = '我爸怎么喊都不睁眼';
+const VAGUE = '我妈突然很难受';
 
 type Answer = InboxView &
   PopView & {
@@ -55,7 +57,7 @@ async function open(t: TestContext) {
       return (await count()) > before;
     });
   };
-  return { ...scene, panel, first, second, supervisor, transcript, text };
+  return { ...scene, panel, logIn, first, second, supervisor, transcript, text };
 }
 
 spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
@@ -278,5 +280,78 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
       );
       return rows.map((row) => row['state']).join() === 'ended,queued' || notYet(rows);
     });
+  });
+
+  it('asks once when unsure, and either node escalates unless the patient denies it', async (t) => {
+    const { write, transcript, nodes, conversations, model } = await open(t);
+    model.askModel = () => new Promise(() => undefined);
+    const answers = { yes: '紧急', no: '不紧急', repeated: VAGUE, evasive: '你们几点上班' };
+    const raised = async () =>
+      (
+        await query(
+          "SELECT conversation_id AS id FROM conversation_messages WHERE notice = 'emergency' ORDER BY 1",
+        )
+      ).map(({ id }) => id);
+    for (const [id, answer] of Object.entries(answers)) {
+      await write(id, VAGUE);
+      await write(id, answer);
+      assert.is((await transcript(id)).filter((line) => /紧急吗.*120/.test(line)).length, 1);
+    }
+    await write('homophone', '我爸婚迷了');
+    await nodes.tick();
+    assert.equal(await raised(), ['homophone', 'yes']);
+    nodes.b.clock.shiftMs += MINUTE_MS;
+    await nodes.b.tick();
+    assert.equal(await raised(), ['evasive', 'homophone', 'repeated', 'yes']);
+    assert.is((await conversations.find('no'))?.state, 'queued');
+  });
+
+  it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {
+    const { text, centre, nodes, setSeats } = await open(t);
+    await setSeats('loggedOut', 'loggedOut');
+    const untilSent = (words: string, count: number) =>
+      waitFor(`${count} SMS say ${words}`, async () => {
+        await nodes.tick();
+        return (
+          centre.smsReceived().filter((sms) => sms.text.includes(words)).length === count ||
+          notYet(centre.smsReceived())
+        );
+      });
+    await text('TD');
+    await text(LAY);
+    await untilSent('危及生命，请立即拨打120', 1);
+    for (const from of ['13900000011', '13900000012', '13900000013']) await text(VAGUE, from);
+    await untilSent('紧急吗', 3);
+    await text('1', '13900000011');
+    await text('2', '13900000012');
+    await untilSent('危及生命', 2);
+    for (const { clock } of [nodes.a, nodes.b]) clock.shiftMs += 3 * MINUTE_MS;
+    await untilSent('危及生命', 3);
+    const rows = await query('SELECT callback FROM conversations ORDER BY created_wall_ms');
+    assert.equal(
+      rows.map(({ callback }) => callback),
+      ['offered', 'requested', null, 'offered'],
+    );
+  });
+
+  it("only hints to an agent, whose corrections become a clinician's cases", async (t) => {
+    const { queueChat, write, dispatch, first, logIn, transcript, conversations } = await open(t);
+    for (const id of ['hinted', 'missed']) await queueChat(id);
+    await dispatch(['1001']);
+    await write('hinted', VAGUE);
+    assert.is((await conversations.find('hinted'))?.suspicion, 'hinted');
+    assert.is((await transcript('hinted')).at(-1), VAGUE);
+    await first('POST conversations/hinted/false-alarm');
+    await first('POST conversations/missed/emergency');
+    assert.is((await transcript('missed')).at(-1), 'emergency');
+    const clinician = await logIn('clinician', ['reception']);
+    const cases = (await clinician('GET triage/cases')) as unknown as { id: string; text: string }[];
+    assert.equal(
+      cases.map(({ id, text }) => [id, text]),
+      [
+        ['miss-missed', '你好'],
+        ['falseAlarm-hinted', `你好\n${VAGUE}`],
+      ],
+    );
   });
 });

@@ -83,6 +83,9 @@ export async function resetStore(store: StorePort): Promise<void> {
     'surges',
     'survey_links',
     'survey_responses',
+    'triage_cases',
+    'triage_examples',
+    'triage_versions',
   ];
   await store.execute(
     [...tables, 'config_versions'].map((table) => [`DELETE FROM ${table}`]),

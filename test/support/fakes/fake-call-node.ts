@@ -78,6 +78,7 @@ export class FakeCallNode {
   selfService = noIvr.selfService;
   business = noIvr.business;
   riskLists = noIvr.riskLists;
+  readonly triageExamples = { ...noIvr.triageExamples };
   /** The names of the prompts played, and `stop` for each stopped playback. */
   readonly played: string[] = [];
   canPlay = true;
@@ -125,6 +126,7 @@ export class FakeCallNode {
         findBlockedDestinations: (...params) => this.riskLists.findBlockedDestinations(...params),
       },
       readings,
+      triageExamples: this.triageExamples,
       mixer: { ...noIvr.mixer, client: (name, ...params) => this.mixerClient(name, ...params) },
       node: id,
       isDrSite: id === 'd',

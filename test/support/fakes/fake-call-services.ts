@@ -78,10 +78,11 @@ export const noopTaps: TapPort = {
 /** For a node that has no IVR flows, no business process and no mixer. */
 export const noIvr: Pick<
   CallControlOptions,
-  'business' | 'flows' | 'mixer' | 'readings' | 'riskLists' | 'selfService'
+  'business' | 'flows' | 'mixer' | 'readings' | 'riskLists' | 'selfService' | 'triageExamples'
 > = {
   riskLists: { findCallerAction: () => undefined, findBlockedDestinations: () => [] },
   readings: () => undefined,
+  triageExamples: { current: [] },
   mixer: {
     client: () => Promise.reject(new Error('there is no mixer')),
     endpoint: { address: '127.0.0.1', port: 7010 },

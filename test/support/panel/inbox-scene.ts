@@ -28,6 +28,9 @@ import { dataKey } from '../store/test-data-key.js';
 import { waitFor } from '../wait.js';
 import type { OpenedPanel } from './open-panel.js';
 import { prepareScreenPop, seatOf } from './screen-pop-site.js';
+import { TriageFeature } from '#appliance/business/patients/triage/feature.js';
+import type { ModelAccess } from '#firmware-config/intent/triage-client.js';
+import { readings } from '../readings.js';
 
 const HOST = '127.0.0.1';
 const { routing, telephony } = parseExampleCalls(parseSite(labSite()), true);
@@ -62,10 +65,12 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     log: openLog({ name: 'business', level: 'silent' }),
   };
   const conversations = new Conversations(context);
+  const model: { askModel: ModelAccess['askModel'] } = { askModel: () => Promise.resolve(null) };
   const inbox = new InboxFeature(
     context,
     conversations,
     new SmsFeature(context, () => Promise.resolve(new Map())),
+    new TriageFeature(context, { askModel: (text) => model.askModel(text), clock: nodes.a.clock, readings }),
   );
 
   const { show } = await prepareScreenPop(panel);
@@ -91,6 +96,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
   for (const [name, handle] of Object.entries(conversationMethods(control, () => clock.wallMs())))
     answers.set(name, () => handle(asked()));
   answers.set('queueSms', () => nodes.a.panel('queueSms', asked()));
+  answers.set('escalateConversation', () => nodes.a.panel('escalateConversation', asked()));
   // The panel then reads and dispatches only in `dispatch`.
   answers.set('waitForConversations', () => new Promise(() => undefined));
 
@@ -120,12 +126,13 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
       }),
       planAddMessage(dataKey, id, { id: `p-${String((written += 1))}`, sender: 'patient', text, wallMs }),
     ]);
-    await inbox.onPatientMessage(id, text);
+    await inbox.onPatientMessage((await conversations.find(id))!, text);
   };
 
   return {
     centre,
     nodes,
+    model,
     inbox,
     conversations,
     callbacks,

@@ -22,8 +22,8 @@ import type { ChatSettingsStore } from './chat-settings.js';
 
 /** The queue's side of a chat. Each method is safe to repeat. */
 export interface ChatQueue {
-  /** Queues the conversation at once if the text describes an emergency. */
-  onPatientMessage(id: string, text: string): Promise<{ readonly isEmergency: boolean }>;
+  /** Applies triage. The bot does not answer a message that it has handled. */
+  onPatientMessage(conversation: Conversation, text: string): Promise<{ readonly isHandled: boolean }>;
   handOver(id: string): Promise<void>;
   /** @returns False if the number is invalid. */
   requestCallback(id: string, number: string): Promise<boolean>;
@@ -158,8 +158,8 @@ export class PatientChats {
     const progress = await this.#readProgress(id, request);
     // The conversation has ended between the check and the write.
     if (progress?.isStored !== true) return 'ended';
-    const { isEmergency } = await queue.onPatientMessage(id, request.text);
-    if (!isEmergency && progress.conversation.state === 'bot' && !progress.isAnswered)
+    const { isHandled } = await queue.onPatientMessage(progress.conversation, request.text);
+    if (!isHandled && progress.conversation.state === 'bot' && !progress.isAnswered)
       await this.#answer(progress, request);
     return before === undefined ? 'opened' : 'stored';
   }

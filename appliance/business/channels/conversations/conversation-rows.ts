@@ -24,7 +24,7 @@ export type Condition = Statement;
 export type ConversationRow = Omit<Conversation, 'skills'> & { readonly skills: string };
 
 export const CONVERSATION_COLUMNS = `conversations.id AS id, revision, channel, state, language, department, priority, skills,
-  agent, disposition, callback, ended_by AS endedBy, patient_ref AS patientRef, phone, created_wall_ms AS createdWallMs,
+  agent, disposition, callback, suspicion, ended_by AS endedBy, patient_ref AS patientRef, phone, created_wall_ms AS createdWallMs,
   changed_wall_ms AS changedWallMs, seen_wall_ms AS seenWallMs, emergency_wall_ms AS emergencyWallMs,
   queued_wall_ms AS queuedWallMs, answered_wall_ms AS answeredWallMs, ended_wall_ms AS endedWallMs`;
 

@@ -1,36 +1,49 @@
 /** Puts chats and SMS conversations into the queue (docs/developer/inbox.md). The panel assigns them to agents. */
 import { nowOf } from '#cluster/base/clock.js';
+import { DONE } from '#cluster/base/contract.js';
+import { INBOX_CONTRACT, type Conversation } from '#cluster/contracts/conversations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { CALLBACK_MESSAGE_ID, planAddMessage } from '../conversations/conversation-rows.js';
-import { JobRunner, type Job } from '#cluster/jobs/job.js';
+import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
-import type { Feature, FeatureContext } from '../../base/feature.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
+import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
 import { endSilentConversations } from './conversation-timeouts.js';
-import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
+import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
+import { decideUrgency, planUrgency } from './plan-urgency.js';
 import { SmsConversations } from './sms-conversations.js';
 
 const ROUTING_MAX_AGE_MS = 5000;
 /** The shortest national number with its area code. */
 const NATIONAL_DIGITS_MIN = 9;
 const IS_OFFERED = "callback = 'offered' AND state <> 'ended'";
+const ASKED = `SELECT id, answer_due_wall_ms AS dueWallMs FROM conversations
+  WHERE state IN ('bot', 'queued', 'active') AND suspicion = 'asked' AND emergency_wall_ms IS NULL ORDER BY dueWallMs`;
 
 export class InboxFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #conversations: Conversations;
+  readonly #triage: TriageFeature;
   readonly #routing: NumberPlanSource;
   readonly #texts: SmsConversations;
   readonly #textReader: JobRunner;
   #routingReadMs = -Infinity;
 
-  constructor(context: FeatureContext, conversations: Conversations, sms: SmsFeature) {
+  constructor(context: FeatureContext, conversations: Conversations, sms: SmsFeature, triage: TriageFeature) {
+    this.#triage = triage;
     this.#context = context;
     this.#conversations = conversations;
     this.#routing = new NumberPlanSource(context.store);
-    this.#texts = new SmsConversations(context, { conversations, sms, getRouting: () => this.#getRouting() });
+    this.#texts = new SmsConversations(context, {
+      conversations,
+      sms,
+      triage,
+      getQueueContext: () => this.#getQueueContext(),
+    });
     this.#textReader = new JobRunner(context, {
       name: 'add-received-sms-to-conversations',
       run: async () => {
@@ -40,6 +53,18 @@ export class InboxFeature implements Feature {
     sms.onReceived(() => {
       void this.#textReader.run();
     });
+  }
+
+  get rpc(): FeatureRpc {
+    return {
+      panel: serve(INBOX_CONTRACT, {
+        escalateConversation: async ({ id }) => {
+          const conversation = await this.#conversations.find(id);
+          if (conversation !== undefined) await this.#escalate(conversation);
+          return DONE;
+        },
+      }),
+    };
   }
 
   get jobs(): readonly Job[] {
@@ -53,6 +78,12 @@ export class InboxFeature implements Feature {
         },
       },
       {
+        name: 'unanswered-urgency-questions',
+        scope: 'site',
+        topics: ['conversations'],
+        run: () => this.#escalateUnanswered(),
+      },
+      {
         name: 'conversation-timeouts',
         scope: 'site',
         topics: ['conversations'],
@@ -62,11 +93,14 @@ export class InboxFeature implements Feature {
   }
 
   /** Call this after each message of a chat's patient has been stored. Safe to repeat. */
-  async onPatientMessage(id: string, text: string): Promise<{ readonly isEmergency: boolean }> {
+  async onPatientMessage(conversation: Conversation, text: string): Promise<{ readonly isHandled: boolean }> {
     const queue = await this.#getQueueContext();
-    const isEmergency = isEmergencyText(queue.routing, text);
-    if (isEmergency) await this.#conversations.write(planEmergency(queue, id, text));
-    return { isEmergency };
+    const step = decideUrgency(conversation, await this.#triage.judge(queue.routing, text), text);
+    // The bot has no answer for a patient who is unwell, even if it is no emergency.
+    if (step === 'clear') await this.handOver(conversation.id);
+    const statements = planUrgency(queue, conversation, step, text);
+    if (statements.length > 0) await this.#conversations.write(statements);
+    return { isHandled: step !== 'none' };
   }
 
   /** Moves a chat from the bot to the queue. Safe to repeat. */
@@ -97,9 +131,29 @@ export class InboxFeature implements Feature {
     return this.#textReader.stop();
   }
 
+  async #escalate({ id, channel, state, phone, language }: Conversation): Promise<void> {
+    if (state === 'ended') return;
+    if (channel === 'sms') await this.#texts.send('emergency', id, phone ?? '', language);
+    await this.#conversations.write(planEmergency(await this.#getQueueContext(), id, ''));
+  }
+
+  /** The deadline is in the store, so any serving node keeps it. Returns the next one. */
+  async #escalateUnanswered(): Promise<number> {
+    const { store, dataKey, clock } = this.#context;
+    if (!dataKey.isLoaded) return AGAIN;
+    for (const { id, dueWallMs } of await store.readReplica<{ id: string; dueWallMs: number }>([ASKED])) {
+      if (dueWallMs > clock.wallMs()) return dueWallMs;
+      // The replica may not have the answer yet.
+      const conversation = await this.#conversations.find(id);
+      if (conversation?.suspicion === 'asked') await this.#escalate(conversation);
+    }
+    return IDLE;
+  }
+
   async #getQueueContext(): Promise<QueueContext> {
     const { dataKey, clock } = this.#context;
-    return { dataKey, routing: await this.#getRouting(), nowWallMs: nowOf(clock) };
+    const routing = await this.#getRouting();
+    return { dataKey, routing, policy: this.#triage.policyOf(routing), nowWallMs: nowOf(clock) };
   }
 
   /** @throws BUSINESS_NO_ROUTING until call control has stored the first routing config. */

@@ -15,3 +15,4 @@ export {
   transferConversation,
   type InboxContext,
 } from './staff-conversations.js';
+export { escalateConversation, reportFalseAlarm } from './staff-triage.js';

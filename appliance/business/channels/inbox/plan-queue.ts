@@ -3,40 +3,32 @@ import { inState, noticeOf, planAddMessage } from '../conversations/conversation
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
-import { classify } from '#firmware-config/intent/model/classify.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { TriagePolicy } from '#firmware-config/intent/model/triage-types.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 
 export interface QueueContext {
   readonly dataKey: DataKeyPort;
   readonly routing: Routing;
+  readonly policy: TriagePolicy<Routing['keywords'][number]>;
   readonly nowWallMs: number;
 }
 
-/** Homophones are the errors of speech recognition, so typed text matches by characters. */
-const NO_READINGS: Readings = () => undefined;
-
 const QUEUE = `UPDATE conversations SET state = 'queued', department = ?, priority = ?, skills = ?, queued_wall_ms = ?
   WHERE id = ? AND state = 'bot'`;
-const RAISE = `UPDATE conversations SET emergency_wall_ms = ?, callback = 'offered'
+const RAISE = `UPDATE conversations SET emergency_wall_ms = ?, callback = 'offered', suspicion = NULL
   WHERE id = ? AND state <> 'ended' AND emergency_wall_ms IS NULL`;
-
-export function isEmergencyText({ keywords }: Routing, text: string): boolean {
-  return classify(keywords, text, NO_READINGS).isEmergency;
-}
 
 /**
  * Queues a conversation that is with the bot. As in a call, the earliest rule in the table that has matched applies.
  * @param texts What the patient has written so far.
  */
 export function planQueue(
-  { dataKey, routing, nowWallMs }: QueueContext,
+  { dataKey, routing, policy, nowWallMs }: QueueContext,
   id: string,
   texts: readonly string[],
 ): readonly Statement[] {
-  const matched = new Set(
-    texts.flatMap((text) => classify(routing.keywords, text, NO_READINGS).intents.map(({ rule }) => rule)),
-  );
+  const matched = new Set(texts.flatMap((text) => triage(policy, text).intents.map(({ rule }) => rule)));
   const [
     target = { departmentId: mainDepartmentOf(routing), priority: 0, skills: [], ...routing.otherwise },
   ] = routing.keywords.flatMap((rule) =>

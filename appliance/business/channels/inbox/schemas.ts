@@ -19,6 +19,11 @@ export const ConversationSummary = Type.Object({
   agentId: nullable(Type.String()),
   number: Type.String({ description: 'Masked for most roles; empty if unknown.' }),
   isEmergency: Type.Boolean(),
+  suspicion: nullable(
+    Type.Enum(['asked', 'hinted', 'cleared'], {
+      description: 'asked, hinted: it may be an emergency. cleared: denied, or reported as a false alarm.',
+    }),
+  ),
   callback: nullable(Type.Enum(['offered', 'requested', 'queued', 'refused'])),
   disposition: nullable(Type.String()),
   endedBy: nullable(Type.Enum(['patient', 'agent', 'timeout'])),

@@ -10,20 +10,23 @@ import { planAddMessage, planOpenConversation } from '../conversations/conversat
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
+import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import { draftSms } from '../sms/model/sms-draft.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { SEALED } from '../sms/sms-outbox.js';
-import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
+import { planQueue, type QueueContext } from './plan-queue.js';
+import { decideUrgency, planUrgency, URGENCY_QUESTION, type Urgency } from './plan-urgency.js';
 
 export interface SmsConversationParts {
   readonly conversations: Pick<Conversations, 'write'>;
   readonly sms: SmsPort;
-  readonly getRouting: () => Promise<Routing>;
+  readonly triage: TriageFeature;
+  readonly getQueueContext: () => Promise<QueueContext>;
 }
 
 interface ReceivedSms {
@@ -33,6 +36,9 @@ interface ReceivedSms {
   readonly wallMs: number;
 }
 
+type OpenRow = Urgency & { readonly id: string; readonly language: ConversationLanguage };
+
+const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
 const ADVICE_VALID_MS = 1_800_000;
 const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
@@ -46,7 +52,7 @@ const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
 const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
   WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
   ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}`;
-const OPEN = `SELECT id FROM conversations
+const OPEN = `SELECT id, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
   WHERE phone_hash IN ${LISTED} AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
@@ -80,14 +86,20 @@ export class SmsConversations {
 
   /** @returns Whether more messages may be waiting. */
   async addBatch(): Promise<boolean> {
-    const { store, dataKey, clock } = this.#context;
-    const nowWallMs = nowOf(clock);
-    const rows = await store.read([UNMARKED, nowWallMs - DAY_MS]);
+    const { store, clock } = this.#context;
+    const { triage, getQueueContext } = this.#parts;
+    const rows = await store.read([UNMARKED, nowOf(clock) - DAY_MS]);
     if (rows.length === 0) return false;
-    const queue = { dataKey, routing: await this.#parts.getRouting(), nowWallMs };
+    const queue = await getQueueContext();
+    // In parallel, so that a hung model costs the batch one deadline.
+    const judged = await Promise.all(
+      rows
+        .map((row) => this.#read(row))
+        .map(async (sms) => ({ ...sms, verdict: await triage.judge(queue.routing, sms.text) })),
+    );
     const opened = new Map<string, string>();
     const statements: Statement[] = [];
-    for (const row of rows) statements.push(...(await this.#plan(queue, this.#read(row), opened)));
+    for (const sms of judged) statements.push(...(await this.#plan(queue, sms, opened)));
     await this.#parts.conversations.write(statements);
     return rows.length === BATCH;
   }
@@ -101,27 +113,32 @@ export class SmsConversations {
   /** @param opened The conversations that this batch opens, by number. */
   async #plan(
     queue: QueueContext,
-    sms: ReceivedSms,
+    sms: ReceivedSms & { readonly verdict: Verdict },
     opened: Map<string, string>,
   ): Promise<readonly Statement[]> {
     const { store, dataKey } = this.#context;
-    const { number, text, wallMs } = sms;
+    const { number, text, wallMs, verdict } = sms;
     const hashes = partyHashes(dataKey, number);
+    const isOptOut = verdict !== 'emergency' && findOptOut(text)?.saysMore === false;
     // A sender without a whole number is a carrier's service, which cannot be answered.
-    if (findOptOut(text)?.saysMore === false || hashes.length === 0) return [[MARK, sms.id]];
-    const [row] = await store.read([OPEN, JSON.stringify(hashes)]);
-    const openId = opened.get(number) ?? (row && String(row['id']));
+    if (isOptOut || hashes.length === 0) return [[MARK, sms.id]];
+    const [row] = await store.read<OpenRow>([OPEN, JSON.stringify(hashes)]);
+    const openId = opened.get(number) ?? row?.id;
     if (openId === undefined && ACKNOWLEDGEMENT.test(text)) return [[MARK, sms.id]];
     const id = openId ?? `sms-${sms.id}`;
     opened.set(number, id);
-    const isEmergency = isEmergencyText(queue.routing, text);
-    if (isEmergency) await this.#sendAdvice(id, sms);
+    const step = decideUrgency(row ?? UNOPENED, verdict, text);
+    // An answer such as "1" does not show the language.
+    const language = verdict === 'routine' && row !== undefined ? row.language : languageOf(text);
+    if (step === 'escalate') await this.send('emergency', id, number, language);
+    if (step === 'ask') await this.send('question', id, number, language);
     return [
       ...(openId === undefined ? await this.#planOpen(id, sms) : []),
       planAddMessage(dataKey, id, { id: sms.id, sender: 'patient', text, wallMs }),
       [MARK_IF_ADDED, sms.id, id],
+      ...planUrgency(queue, { id, channel: 'sms', language }, step, text),
       ...(CALLBACK_REQUEST.test(text) ? [[REQUEST_CALLBACK, id] as const] : []),
-      ...(isEmergency ? planEmergency(queue, id, text) : planQueue(queue, id, [text])),
+      ...planQueue(queue, id, [text]),
     ];
   }
 
@@ -150,10 +167,15 @@ export class SmsConversations {
     ];
   }
 
-  /** The key allows one such SMS in a conversation, so an automatic responder cannot cause a loop. */
-  async #sendAdvice(id: string, { number, text }: ReceivedSms): Promise<void> {
-    const draft = draftSms(number, { text: EMERGENCY_ADVICE[languageOf(text)] });
-    const messages = [{ key: `emergency ${id}`, ...draft }];
+  /** The key allows one SMS of each kind in a conversation, so an automatic responder cannot cause a loop. */
+  async send(
+    kind: 'emergency' | 'question',
+    id: string,
+    number: string,
+    language: ConversationLanguage,
+  ): Promise<void> {
+    const text = kind === 'emergency' ? EMERGENCY_ADVICE[language] : URGENCY_QUESTION[language].text;
+    const messages = [{ key: `${kind} ${id}`, ...draftSms(number, { text }) }];
     await this.#parts.sms
       .queue({ purpose: 'reply', validMs: ADVICE_VALID_MS, messages })
       .catch((error: unknown) => {

@@ -69,6 +69,7 @@ function summaryOf(account: Actor, conversation: TrackedConversation): Conversat
     agentId: state === 'queued' ? null : conversation.agent,
     number: numberFor(account, conversation.phone ?? ''),
     isEmergency: conversation.emergencyWallMs !== null,
+    suspicion: conversation.suspicion,
     callback,
     disposition,
     endedBy,

@@ -170,11 +170,12 @@ export interface CallRecordingState {
   readonly generation?: number;
 }
 
-/** An emergency phrase that the caller has said during a conversation. */
+/** An emergency that the caller has described during a conversation, or a possible one anywhere. */
 export interface KeywordAlert {
   readonly ruleId: string;
-  /** The phrase as it is configured. */
+  /** The phrase as it is configured, or the category of triage. */
   readonly phrase: string;
+  readonly isUnsure?: boolean;
   /** The entry in the trigger log. */
   readonly triggerId: string;
   readonly sinceWallMs: number;
@@ -184,6 +185,8 @@ export interface KeywordAlert {
 export interface CallKeywords {
   /** Set until the call is escalated or a person dismisses it. */
   readonly alert?: KeywordAlert | undefined;
+  /** Triage has led to an escalation, so undoing it reports a false alarm. */
+  readonly isByTriage?: true;
   /** The ID of the rule with the highest precedence that has matched. */
   readonly intentId?: string;
   /** The configured phrase by which it matched; empty for an example. */

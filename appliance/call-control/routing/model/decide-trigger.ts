@@ -2,8 +2,10 @@
  * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
  * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
-import { classify, type Intent } from '#firmware-config/intent/model/classify.js';
+import type { Intent } from '#firmware-config/intent/model/classify.js';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { Triage } from '#firmware-config/intent/model/triage-types.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
 import type { KeywordRule, Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 /** An intent that has been recognised in a caller's speech. */
@@ -12,19 +14,23 @@ export interface SpeechInput extends Intent<KeywordRule> {
   readonly place: 'ivr' | 'queue' | 'conversation';
 }
 
+export interface TextInput {
+  readonly kind: 'text';
+  readonly text: string;
+  /** The origin of the text: a person or the name of a recogniser. */
+  readonly source: string;
+  /** 0 to 1; 1 for a person. */
+  readonly confidence: number;
+}
+
 export type TriggerInput =
   | SpeechInput
   | { readonly kind: 'key'; readonly key: string; readonly departmentId: string }
   /** A key that a call application has announced as the emergency key. It needs no rule. */
   | { readonly kind: 'key'; readonly key: string; readonly isEmergencyKey: true }
-  | {
-      readonly kind: 'text';
-      readonly text: string;
-      /** The origin of the text: a person or the name of a recogniser. */
-      readonly source: string;
-      /** 0 to 1; 1 for a person. */
-      readonly confidence: number;
-    }
+  | TextInput
+  /** The IVR has asked whether it is an emergency, and the caller has said yes or nothing. */
+  | { readonly kind: 'question' }
   /** An agent's hot key. */
   | { readonly kind: 'hotKey' };
 
@@ -40,11 +46,27 @@ const NONE = { kind: 'none' } as const;
 
 const NO_READINGS: Readings = () => undefined;
 
-/** @param readings Without them, a text matches by characters alone. */
+/** Stands for the built-in signs, which apply even if the routing config has no emergency rule. */
+const BUILT_IN_RULE: KeywordRule = {
+  id: 'triage',
+  keywords: [],
+  action: { kind: 'emergency' },
+  confidenceMin: 0.5,
+};
+
+/** Returns the rule and the phrase under which a verdict other than `routine` is recorded. */
+export function emergencyIntentOf({ intents, phrase }: Triage<KeywordRule>): Intent<KeywordRule> {
+  return {
+    rule: intents.find(({ rule }) => rule.action.kind === 'emergency')?.rule ?? BUILT_IN_RULE,
+    phrase,
+  };
+}
+
+/** @param found The triage of a text. By default, the text matches by characters alone. */
 export function decideTrigger(
   config: RoutingConfig,
   input: TriggerInput,
-  readings = NO_READINGS,
+  found?: Triage<KeywordRule>,
 ): TriggerDecision {
   switch (input.kind) {
     case 'key':
@@ -54,16 +76,20 @@ export function decideTrigger(
         reason: { key: 'trigger.key', ruleId: undefined, values: { key: input.key } },
       };
     case 'text':
-      return decideText(config, input, readings);
+      return decideText(
+        input,
+        found ?? triage({ rules: config.keywords, readings: NO_READINGS }, input.text),
+      );
     case 'speech':
       return {
         action: input.rule.action,
         reason: { key: 'trigger.word', ruleId: input.rule.id, values: { word: input.phrase } },
       };
+    case 'question':
     case 'hotKey':
       return {
         action: { kind: 'emergency' },
-        reason: { key: 'trigger.hotKey', ruleId: undefined, values: {} },
+        reason: { key: `trigger.${input.kind}`, ruleId: undefined, values: {} },
       };
   }
 }
@@ -80,12 +106,9 @@ function decideKey(config: RoutingConfig, key: string, departmentId: string): Tr
   return { action: rule.action, reason: { key: 'trigger.key', ruleId: rule.id, values } };
 }
 
-function decideText(
-  config: RoutingConfig,
-  { text, source, confidence }: Extract<TriggerInput, { kind: 'text' }>,
-  readings: Readings,
-): TriggerDecision {
-  const { hits, intents } = classify(config.keywords, text, readings);
+function decideText({ source, confidence }: TextInput, found: Triage<KeywordRule>): TriggerDecision {
+  const { hits } = found;
+  const intents = found.isEmergency ? [emergencyIntentOf(found), ...found.intents] : found.intents;
   const reasonOf = (key: string, ruleId: string, word: string): Reason => ({
     key,
     ruleId,

@@ -12,7 +12,7 @@ import type { RoutingConfig } from './routing-types.js';
 
 export interface PastTrigger {
   readonly call: PastCall;
-  /** One of `number`, `key`, `text`, `speech` and `hotKey`. */
+  /** One of `number`, `key`, `text`, `speech`, `question` and `hotKey`. */
   readonly input: string;
   /** The DTMF digit or matched keyword; empty if none matched. */
   readonly word: string;

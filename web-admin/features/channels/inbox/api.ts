@@ -97,6 +97,18 @@ export const INBOX_API = {
     body: Type.Object({ disposition: text(16, DISPOSITION_FIX, 0) }, strict),
     response: Done,
   },
+  'POST /api/conversations/:conversationId/emergency': {
+    summary: 'Make a conversation an emergency, and tell the patient to call 120',
+    access: AGENT_ROLES,
+    params,
+    response: Done,
+  },
+  'POST /api/conversations/:conversationId/false-alarm': {
+    summary: "Report a conversation's emergency or hint as a false alarm",
+    access: AGENT_ROLES,
+    params,
+    response: Done,
+  },
   'POST /api/conversations/:conversationId/call': {
     summary: "Call the patient from the user's phone",
     access: AGENT_ROLES,

@@ -1,10 +1,12 @@
 /** Routes for one conversation. Audit entries name it by its ID and never contain its text. */
 import {
   endConversation,
+  escalateConversation,
   findPatientNumber,
   getConversation,
   inboxErrors,
   readMessages,
+  reportFalseAlarm,
   sendReply,
   transferConversation,
   type InboxContext,
@@ -54,6 +56,16 @@ export function addConversationRoutes(routes: RouteRegistry, parts: RouteParts, 
   routes.add('POST /api/conversations/:conversationId/end', async ({ params, body, session }) => {
     await endConversation(context, await open(session, params), body.disposition);
     audit(session.account.accountId, 'conversationEnded', params.conversationId, 'done', {});
+    return { done: true };
+  });
+  routes.add('POST /api/conversations/:conversationId/emergency', async ({ params, session }) => {
+    await escalateConversation(context, await open(session, params));
+    audit(session.account.accountId, 'conversationEscalated', params.conversationId, 'done', {});
+    return { done: true };
+  });
+  routes.add('POST /api/conversations/:conversationId/false-alarm', async ({ params, session }) => {
+    await reportFalseAlarm(context, await open(session, params));
+    audit(session.account.accountId, 'conversationFalseAlarm', params.conversationId, 'done', {});
     return { done: true };
   });
   routes.add('POST /api/conversations/:conversationId/call', async ({ params, session }) => {

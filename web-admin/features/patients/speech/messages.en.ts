@@ -23,6 +23,7 @@ export const en: Record<keyof typeof zh, string> = {
   'transcript.notStored': 'This call is not being recorded, so the transcript is not stored.',
   'transcript.suggested': 'Suggested: {name}',
   'keywordAlert.heard': 'Emergency keyword: {phrase}',
+  'keywordAlert.unsure': 'Possible emergency ({phrase}): ask the caller',
   'keywordAlert.escalate': 'Escalate',
   'keywordAlert.handled': 'Handled',
   'keywordAlert.falseAlarm': 'False alarm',

@@ -20,6 +20,7 @@ export const zh = {
   'transcript.notStored': '本次通话未录音，转写内容不会保存。',
   'transcript.suggested': '建议小结：{name}',
   'keywordAlert.heard': '检测到急症关键词：{phrase}',
+  'keywordAlert.unsure': '可能是急症（{phrase}），请向来电者确认',
   'keywordAlert.escalate': '转为急救',
   'keywordAlert.handled': '已自行处理',
   'keywordAlert.falseAlarm': '误报',

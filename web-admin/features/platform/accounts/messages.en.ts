@@ -9,7 +9,7 @@ export const en: Record<keyof typeof zh, string> = {
   'account.notSeparatedHelp':
     'Founders have both for initial setup. Once other people’s operations accounts are confirmed, remove the extra roles from the founders.',
   'account.departments': 'Departments',
-  'account.departmentsHelp': 'Agents and supervisors see calls for these departments only',
+  'account.departmentsHelp': 'Agents, supervisors and clinicians see calls for these departments only',
   'account.disabled': 'Disabled',
   'account.enabled': 'Enabled',
   'account.twoFactor': '2FA',

@@ -7,7 +7,7 @@ export const zh = {
   'account.notSeparatedHelp':
     '初始管理员为完成初始化而兼有两类权限。其他人员的运维账号确认后，请移除初始管理员的多余角色（等级保护要求安全管理员专职）。',
   'account.departments': '科室',
-  'account.departmentsHelp': '坐席和主管只能查看所选科室的来电',
+  'account.departmentsHelp': '坐席、主管和医师只能查看所选科室的来电',
   'account.disabled': '停用',
   'account.enabled': '启用',
   'account.twoFactor': '双因素认证',

@@ -81,7 +81,7 @@ const CallHistoryView = frozen(
       Type.Object({
         triggerId: Type.String(),
         callId: Type.String(),
-        input: Type.String({ description: 'number, key, text, speech or hotKey' }),
+        input: Type.String({ description: 'number, key, text, speech, question or hotKey' }),
         word: Type.String({ description: 'The DTMF digit, number or keyword that matched.' }),
         source: Type.String({ description: 'The user or speech recogniser that supplied the input.' }),
         confidence: Type.Number({ description: '0 to 1' }),

@@ -54,6 +54,7 @@ export const en: Record<keyof typeof zh, string> = {
   'callback.givenUp': 'Dropped, callback failed',
 
   'complaint.emergency': '“{word}”: escalated to emergency. An emergency agent is ringing or has answered.',
+  'complaint.unsure': '“{word}”: this may be an emergency. Ask the caller, and escalate if it is.',
   'complaint.moved': '“{word}”: call moved to {department}',
   'complaint.callback': '“{word}”: callback scheduled',
   'complaint.notNow':
@@ -173,11 +174,13 @@ export const en: Record<keyof typeof zh, string> = {
   'triggerKind.text': 'Matched keyword',
   'triggerKind.speech': 'Caller said',
   'triggerKind.hotKey': 'Escalated by agent',
+  'triggerKind.question': 'Possible emergency, not denied when asked',
   'triggerKind.lost': 'Dropped emergency call',
   'triggerKind.transferFailed': 'Unanswered emergency transfer',
 
   'triggerOutcome.done': 'Applied',
   'triggerOutcome.alerted': 'Agent and supervisor alerted',
+  'triggerOutcome.unsure': 'Possible emergency: to be confirmed',
   'triggerOutcome.moved': 'Routed',
   'triggerOutcome.ended': 'Not applied: the call had ended',
   'triggerOutcome.already': 'Already an emergency call',

@@ -51,6 +51,7 @@ export const zh = {
   'callback.givenUp': '来电中断，回拨未接通',
 
   'complaint.emergency': '“{word}”：已转为急救，急救坐席已接听或正在振铃',
+  'complaint.unsure': '“{word}”：可能是急症，请向来电者确认，如属实请转为急救',
   'complaint.moved': '“{word}”：已转到{department}',
   'complaint.callback': '“{word}”：已登记回拨',
   'complaint.notNow': '“{word}”：无法自动转为急救，请立即转接急救坐席',
@@ -167,11 +168,13 @@ export const zh = {
   'triggerKind.text': '命中关键词',
   'triggerKind.speech': '语音识别到',
   'triggerKind.hotKey': '坐席转为急救',
+  'triggerKind.question': '疑似急症，询问后未否认',
   'triggerKind.lost': '急救通话中断',
   'triggerKind.transferFailed': '急救转接无人接听',
 
   'triggerOutcome.done': '已生效',
   'triggerOutcome.alerted': '已提醒坐席和主管',
+  'triggerOutcome.unsure': '疑似急症，待确认',
   'triggerOutcome.moved': '已按意图转接',
   'triggerOutcome.ended': '未执行：通话已结束',
   'triggerOutcome.already': '已是急救来电',

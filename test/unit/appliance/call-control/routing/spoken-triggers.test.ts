@@ -9,11 +9,17 @@ import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
+import { createClient } from '#cluster/base/contract.js';
+import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
 
 const MAIN = '01065129000';
 const IVR = '01065129100';
 const PATIENT = '13800138000';
 const PRIORITY_PATIENT = '13900139000';
+const LAY = '我爸怎么喊都不睁眼';
+const VAGUE = '我妈突然很难受';
+/** Only a model or an example can make anything of it. */
+const OPAQUE = '阿公今朝交关勿灵光';
 /** The length of each fake prompt. */
 const PROMPT_MS = 1000;
 
@@ -36,6 +42,12 @@ function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
     findActive: () => ({ flow: HOSPITAL_FLOW, revision: '1' }),
     findRevision: () => HOSPITAL_FLOW,
   };
+  const model = { ask: (): Promise<ModelOpinion | null> => Promise.resolve(null) };
+  const cases: unknown[] = [];
+  node.business = createClient((name, params) => {
+    if (name === 'addTriageCase') cases.push([params['kind'], params['sentences']]);
+    return name === 'triageOpinion' ? model.ask() : Promise.reject(new Error('the business process is down'));
+  });
   const published: string[] = [];
   events.on('stateChanged', ({ call }) => published.push(JSON.stringify(call)));
   const wait = (ms = 400): Promise<void> => clock.advance(ms);
@@ -56,6 +68,14 @@ function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
     clock,
     speech,
     published,
+    model,
+    cases,
+    type: (text: string) =>
+      control.triggers.submitText('a1', { kind: 'text', text, source: 'agent', confidence: 1 }),
+    hangUp: () => (
+      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, cause: 'hung up' }),
+      wait()
+    ),
     utteranceOf,
     wait,
     call,
@@ -159,10 +179,10 @@ spec('a spoken emergency phrase', (it) => {
   it('does not alert again for a dismissed phrase, but does for another one', async () => {
     const { node, converse, say, call } = openNode();
     await converse();
-    await say('去年中风');
+    await say('我爸中风了');
     const { triggerId } = call().keywords!.alert!;
     assert.ok(node.control.triggers.dismissAlert('a1', true));
-    await say('中风以后一直吃药');
+    await say('他中风了');
     assert.equal([call().keywords?.alert, node.undone], [undefined, [triggerId]]);
     await say('现在喘不上气');
     assert.ok(node.control.triggers.dismissAlert('a1', false));
@@ -289,5 +309,143 @@ spec('the IVR step that asks what the caller needs', (it) => {
     assert.is(node.played.at(-1), 'ivrSayNeed');
     await say('发烧');
     assert.is(queued(), 'fever-clinic');
+  });
+});
+
+spec('triage in a call', (it) => {
+  it('escalates a lay description, spoken or typed, even without an emergency rule', async () => {
+    for (const keywords of [routing.keywords, []])
+      for (const way of ['say', 'type'] as const) {
+        const one = openNode();
+        one.node.control.dialPlan.setRouting({ ...routing, keywords });
+        await one.dial(MAIN);
+        await one[way](LAY);
+        assert.match(one.queued(), /^(speech|text) /);
+        assert.not.match([...one.published, ...one.node.steps].join(), '睁眼');
+      }
+  });
+
+  it('asks when unsure, and escalates on yes, on silence and on anything but a denial', async () => {
+    for (const [answer, expected] of [
+      [({ press }: Node) => press('1'), 'key 1'],
+      [({ say }: Node) => say('是的'), 'question'],
+      [({ wait }: Node) => wait(8000), 'question'],
+      [({ say, wait }: Node) => say('不是，你听我说').then(() => wait(8000)), 'question'],
+      [({ press, wait }: Node) => press('7').then(() => wait(8000)), 'question'],
+      [({ hangUp }: Node) => hangUp(), 'lost'],
+    ] as const) {
+      const one = openNode();
+      await one.reachQuestion();
+      await one.say(VAGUE);
+      assert.equal([one.node.played.at(-1), one.queued()], ['ivrIsUrgent', '']);
+      await answer(one);
+      assert.is(one.queued(), expected);
+    }
+  });
+
+  it('resumes the step after a denial, and neither asks again nor calls back', async () => {
+    for (const deny of [({ press }: Node) => press('2'), ({ say }: Node) => say('不紧急。')]) {
+      const one = openNode();
+      await one.reachQuestion();
+      await one.wait(5000);
+      await one.say(VAGUE);
+      await deny(one);
+      await one.say(VAGUE);
+      assert.equal([one.node.played.at(-1), one.call().keywords?.alert], ['ivrMainMenu', undefined]);
+      await one.hangUp();
+      assert.is(one.queued(), '');
+    }
+  });
+
+  it('repeats the question after a takeover, and still escalates without an answer', async () => {
+    const first = openNode();
+    await first.reachQuestion();
+    await first.say(VAGUE);
+    const { node, wait, queued } = await takeOver(first);
+    assert.is(node.played.at(-1), 'ivrIsUrgent');
+    await wait(8000);
+    assert.is(queued(), 'question');
+  });
+
+  it('escalates a voicemail, or lets an unsure one finish and then calls back as an emergency', async () => {
+    const [sure, unsure] = [openNode(), openNode()];
+    for (const { reachQuestion, press, wait, call } of [sure, unsure]) {
+      await reachQuestion();
+      await press('5');
+      await wait(3000);
+      assert.is(call().voicemail?.isRecording, true);
+    }
+    await sure.say(LAY);
+    assert.match(sure.queued(), /^speech /);
+    await unsure.say(VAGUE);
+    assert.is(unsure.call().voicemail?.isRecording, true);
+    await unsure.hangUp();
+    assert.is(unsure.queued(), 'lost');
+  });
+
+  it('gives the agent a hint, which a sure sign replaces and one key escalates', async () => {
+    for (const way of ['say', 'type'] as const) {
+      const one = openNode();
+      await one.converse();
+      await one[way](VAGUE);
+      assert.equal([one.call().keywords?.alert?.isUnsure, one.queued()], [true, '']);
+      await one.say(LAY);
+      assert.is(one.call().keywords?.alert?.isUnsure, false);
+      one.node.control.triggers.hotKey('seat-8005');
+      assert.equal([one.queued(), one.cases], ['hotKey', []]);
+    }
+  });
+
+  it("acts on the model's opinion and on an approved example", async () => {
+    const [plain, modelled, taught] = [openNode(), openNode(), openNode()];
+    modelled.model.ask = () => Promise.resolve({ score: 1, category: 'other' });
+    taught.node.triageExamples.current = [{ text: OPAQUE, verdict: 'emergency' }];
+    for (const { dial, say } of [plain, modelled, taught]) await dial(MAIN).then(() => say(OPAQUE));
+    assert.equal(
+      [plain, modelled, taught].map(({ node }) => node.triggers),
+      [[], ['speech'], ['speech']],
+    );
+  });
+
+  for (const [state, ask] of Object.entries({
+    missing: () => Promise.resolve(null),
+    hung: () => new Promise<null>(() => undefined),
+    killed: () => Promise.reject(new Error('the connection was closed')),
+  }))
+    it(`keeps no caller waiting while the model is ${state}`, async () => {
+      const [urgent, asked, moved] = [openNode(), openNode(), openNode()];
+      for (const { model, reachQuestion } of [urgent, asked, moved]) {
+        model.ask = ask;
+        await reachQuestion();
+      }
+      // Each step takes 10 ms of virtual time, far less than the model's deadline.
+      await urgent.say(OPAQUE);
+      await urgent.say(LAY);
+      await asked.say(VAGUE);
+      assert.is(asked.node.played.at(-1), 'ivrIsUrgent');
+      await asked.press('1');
+      await moved.say('我要挂号');
+      assert.match(
+        [urgent, asked, moved].map(({ queued }) => queued()).join(),
+        /^speech .*,key 1,appointments$/,
+      );
+    });
+
+  it('reports a miss and a false alarm with the words that explain them, but not a wrong key', async () => {
+    const [missed, wrong, pressed] = [openNode(), openNode(), openNode()];
+    await missed.converse();
+    await missed.say('这句话没有录音');
+    await missed.type(OPAQUE);
+    missed.node.control.triggers.hotKey('seat-8005');
+    await wrong.dial(MAIN);
+    await wrong.say('把电视关了');
+    await wrong.say(LAY);
+    await pressed.dial(MAIN);
+    await pressed.press('1');
+    for (const { node } of [wrong, pressed]) assert.ok(node.control.triggers.undo('a1'));
+    assert.equal(
+      [missed.cases, wrong.cases, pressed.cases],
+      [[['miss', [OPAQUE]]], [['falseAlarm', [LAY]]], []],
+    );
   });
 });

@@ -3,8 +3,9 @@ import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { Alert, Button } from 'antd';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { ConversationSummary, InboxAgent } from '#appliance/business/channels/inbox/schemas.ts';
-import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -127,10 +128,25 @@ function EndDialog({ conversation: { conversationId }, close }: DialogProps): Re
 export function ConversationActions({ conversation }: Pick<DialogProps, 'conversation'>): ReactNode {
   const t = useTexts();
   const [dialog, setDialog] = useState<'transfer' | 'end'>();
-  const { conversationId, state, number, callback, disposition } = conversation;
+  const { conversationId, state, number, callback, disposition, isEmergency } = conversation;
+  const { isBusy, send } = useAction();
   const props = { conversation, close: () => setDialog(undefined) };
   return (
     <div className="conversation-actions">
+      {isEmergency || state === 'ended' ? null : (
+        <ShortcutButton
+          danger
+          size="small"
+          keys="F4"
+          label={t('keywordAlert.escalate')}
+          loading={isBusy}
+          onPress={() =>
+            send(() =>
+              callApi('POST /api/conversations/:conversationId/emergency', { params: { conversationId } }),
+            )
+          }
+        />
+      )}
       {number === '' && (callback === null || callback === 'offered') ? null : (
         <CallButton
           size="small"
@@ -158,17 +174,33 @@ export function ConversationActions({ conversation }: Pick<DialogProps, 'convers
   );
 }
 
-export function EmergencyNotice({
-  conversation: { callback },
-}: Pick<DialogProps, 'conversation'>): ReactNode {
+export function EmergencyNotice({ conversation }: Pick<DialogProps, 'conversation'>): ReactNode {
   const t = useTexts();
-  if (callback === null) return null;
+  const { isBusy, send } = useAction();
+  const { conversationId, callback, suspicion } = conversation;
+  if (callback === null && (suspicion === null || suspicion === 'cleared')) return null;
+  const report = (): void =>
+    send(
+      () => callApi('POST /api/conversations/:conversationId/false-alarm', { params: { conversationId } }),
+      t('keywordAlert.falseAlarmDone'),
+    );
   return (
     <Alert
-      type="error"
+      type={callback === null ? 'warning' : 'error'}
       showIcon
       className="conversation-alert"
-      title={codeText(t, 'emergencyCallback', callback)}
+      title={
+        callback === null
+          ? codeText(t, 'suspicion', suspicion ?? '')
+          : codeText(t, 'emergencyCallback', callback)
+      }
+      action={
+        suspicion !== 'cleared' && (
+          <SmallButton loading={isBusy} onClick={report}>
+            {t('keywordAlert.falseAlarm')}
+          </SmallButton>
+        )
+      }
     />
   );
 }

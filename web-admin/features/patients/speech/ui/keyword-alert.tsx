@@ -8,7 +8,7 @@ import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
@@ -65,7 +65,11 @@ export function KeywordAlert({ call, hasShortcuts = false }: KeywordAlertProps):
     <div className="keyword-alert">
       <WarningFilled aria-hidden="true" />
       <span className="keyword-alert-text" role="alert">
-        <b>{t('keywordAlert.heard', { phrase: alert.phrase })}</b>{' '}
+        <b>
+          {t(alert.isUnsure === true ? 'keywordAlert.unsure' : 'keywordAlert.heard', {
+            phrase: codeText(t, 'triageCategory', alert.phrase),
+          })}
+        </b>{' '}
         {timeText(alert.sinceWallMs, settings.zone)}
       </span>
       {(['escalate', 'handled', 'falseAlarm'] as const).map((choice) => (

@@ -101,7 +101,7 @@ function Quality({ total, days, places, phrases, routed }: KeywordQuality): Reac
           <div className="speech-cards">
             <FiguresTable
               title={t('speech.phrase')}
-              rows={phrases.map((row) => ({ ...row, name: row.phrase }))}
+              rows={phrases.map((row) => ({ ...row, name: codeText(t, 'triageCategory', row.phrase) }))}
             />
             <FiguresTable
               title={t('speech.place')}

@@ -54,7 +54,7 @@ export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedS
  */
 export function describeCause(trigger: string, { word }: Pick<Translator, 'word'>): string {
   const [kind = '', ...words] = trigger.split(' ');
-  return [word('triggerKind', kind), ...words].join(' ');
+  return `${word('triggerKind', kind)} ${word('triageCategory', words.join(' '))}`.trim();
 }
 
 export function describeTrigger(trigger: RecordedTrigger, translator: Translator): string {
@@ -77,6 +77,7 @@ export function describeTrigger(trigger: RecordedTrigger, translator: Translator
 const COMPLAINTS: Readonly<Record<string, TextKey>> = {
   'trigger.noKeyword': 'complaint.noKeyword',
   'trigger.denied': 'complaint.denied',
+  'unsure none': 'complaint.unsure',
   'done emergency': 'complaint.emergency',
   'done department': 'complaint.moved',
   'done callback': 'complaint.callback',
@@ -92,7 +93,7 @@ export function describeComplaint(
 ): { readonly text: string; readonly isDone: boolean } {
   const isDone = outcome === 'done' || outcome === 'already';
   const values = {
-    word: reason.values['word'] ?? '',
+    word: word('triageCategory', reason.values['word'] ?? ''),
     department: department((isDone ? departmentId : undefined) ?? action.departmentId ?? ''),
   };
   const key = COMPLAINTS[reason.key] ?? COMPLAINTS[`${outcome} ${action.kind}`];

@@ -16,6 +16,7 @@ import type {
   FlowTransition,
   Variables,
 } from '#firmware-config/flows/model/run-types.js';
+import type { Triage } from '#firmware-config/intent/model/triage-types.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
 import { findStep } from './edit-flow.js';
@@ -79,7 +80,7 @@ export function startCall(flow: Flow, scenario: Scenario): SimulatedCall {
   return apply(flow, { scenario, state: first.state, waitsFor: 'say', transcript: [], path: [] }, first);
 }
 
-export type UserEvent = Exclude<FlowEvent, { readonly kind: 'resumed' | 'spoken' }>;
+export type UserEvent = Extract<FlowEvent, { readonly kind: 'key' | 'finished' | 'answered' }>;
 
 function withEvent({ transcript, state }: SimulatedCall, event: UserEvent): readonly TranscriptLine[] {
   if (event.kind === 'finished') return [...transcript, { kind: 'silence' }];
@@ -97,23 +98,26 @@ export function continueCall(flow: Flow, call: SimulatedCall, event: UserEvent):
   return apply(flow, { ...call, transcript: withEvent(call, event) }, transition);
 }
 
-/** @param rule The keyword rule that the text matches. An emergency rule ends the flow, as it does in call control. */
+/** An emergency ends the flow, as it does in call control. */
 export function sayInCall(
   flow: Flow,
   call: SimulatedCall,
   text: string,
-  rule: Pick<Routing['keywords'][number], 'id' | 'action'> | undefined,
+  { verdict, intents }: Triage<Routing['keywords'][number]>,
 ): SimulatedCall {
   const said = { ...call, transcript: [...call.transcript, { kind: 'said', text } as const] };
-  const { id = '', action } = rule ?? {};
+  const { id = '', action } = intents[0]?.rule ?? {};
   const { state, scenario } = call;
-  if (action?.kind === 'emergency')
+  if (verdict === 'emergency' || action?.kind === 'emergency')
     return apply(flow, said, {
       state,
       entered: [],
       action: { kind: 'leave', to: { kind: 'emergency', key: '' } },
     });
-  const event = { kind: 'spoken', intent: action && { id, action } } as const;
+  const isAsked = verdict === 'unsure' && state.urgency === undefined;
+  const event: FlowEvent = isAsked
+    ? { kind: 'unsure' }
+    : { kind: 'spoken', intent: action && { id, action } };
   return apply(flow, said, nextFlowState(flow, state, event, contextOf(scenario)));
 }
 

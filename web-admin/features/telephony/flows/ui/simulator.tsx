@@ -3,7 +3,8 @@ import { PhoneOutlined, PoweroffOutlined } from '@ant-design/icons';
 import { Button, Form, Input, Switch } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FlowDestination, Variables } from '#firmware-config/flows/model/run-types.ts';
-import { classify } from '#firmware-config/intent/model/classify.ts';
+import type { Triage } from '#firmware-config/intent/model/triage-types.ts';
+import { triage } from '#firmware-config/intent/model/triage.ts';
 import { valueWords } from '#firmware-config/speech/model/value-words.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -140,7 +141,7 @@ function Keypad({ send }: { readonly send: (event: UserEvent) => void }): ReactN
 }
 
 /** Classifies what the user types with the active keyword rules. */
-function SayBox({ say }: { readonly say: (text: string, rule: KeywordRule | undefined) => void }): ReactNode {
+function SayBox({ say }: { readonly say: (text: string, found: Triage<KeywordRule>) => void }): ReactNode {
   const t = useTexts();
   const rules = useActiveRules();
   const readings = useReadings();
@@ -155,7 +156,7 @@ function SayBox({ say }: { readonly say: (text: string, rule: KeywordRule | unde
               enterButton={t('flowSim.say')}
               maxLength={200}
               onSearch={(text) => {
-                if (text.trim() !== '') say(text, classify(keywords, text, found).intents[0]?.rule);
+                if (text.trim() !== '') say(text, triage({ rules: keywords, readings: found }, text));
               }}
             />
           )}
@@ -269,8 +270,8 @@ export function Simulator(props: {
       {call?.waitsFor === 'listen' ? (
         <SayBox
           key={`say ${String(call.transcript.length)}`}
-          say={(text, rule) => {
-            show(sayInCall(flow, call, text, rule), call.transcript.length);
+          say={(text, found) => {
+            show(sayInCall(flow, call, text, found), call.transcript.length);
           }}
         />
       ) : null}

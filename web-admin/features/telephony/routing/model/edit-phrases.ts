@@ -1,7 +1,9 @@
 /** Edits and trials of the keyword rules in a routing draft. Pure. */
-import { classify, type Classification, type PhraseHit } from '#firmware-config/intent/model/classify.js';
+import type { PhraseHit } from '#firmware-config/intent/model/classify.js';
 import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { Triage } from '#firmware-config/intent/model/triage-types.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 
 export type KeywordRule = Routing['keywords'][number];
@@ -61,9 +63,9 @@ export function moveRuleUp(routing: Routing, at: number): Routing {
 
 export interface Trial {
   readonly text: string;
-  readonly result: Classification<KeywordRule>;
+  readonly result: Triage<KeywordRule>;
   /** The result with the active rules, if it is another intent or another action. */
-  readonly before: Classification<KeywordRule> | undefined;
+  readonly before: Triage<KeywordRule> | undefined;
 }
 
 export function trySentence(
@@ -72,10 +74,10 @@ export function trySentence(
   text: string,
   readings: Readings,
 ): Trial {
-  const result = classify(draft, text, readings);
-  const before = classify(active, text, readings);
-  const outcomeOf = ({ intent, isEmergency, departmentId }: Classification<KeywordRule>): string =>
-    [intent, isEmergency, departmentId].join();
+  const result = triage({ rules: draft, readings }, text);
+  const before = triage({ rules: active, readings }, text);
+  const outcomeOf = ({ intent, verdict, departmentId }: Triage<KeywordRule>): string =>
+    [intent, verdict, departmentId].join();
   return { text, result, before: outcomeOf(before) === outcomeOf(result) ? undefined : before };
 }
 

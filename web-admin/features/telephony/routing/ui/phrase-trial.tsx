@@ -1,7 +1,7 @@
 /** Tries sentences and the saved examples against the draft. It runs in the browser, so no sentence is sent or stored. */
 import { Alert, Card, Input, Tag } from 'antd';
 import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
-import type { Classification } from '#firmware-config/intent/model/classify.ts';
+import type { Triage } from '#firmware-config/intent/model/triage-types.ts';
 import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
 import type { Routing } from '#firmware-config/schema/routing.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
@@ -30,14 +30,23 @@ export function ActionTag(props: { readonly rule: KeywordRule; readonly routing:
   return <Tag color="blue">{department?.names[language] ?? action.departmentId}</Tag>;
 }
 
-function Outcome(props: {
-  readonly result: Classification<KeywordRule>;
-  readonly routing: Routing;
-}): ReactNode {
+function Outcome(props: { readonly result: Triage<KeywordRule>; readonly routing: Routing }): ReactNode {
   const { result, routing } = props;
   const { t } = useI18n();
   const nameOf = useRuleName();
   const [intent] = result.intents;
+  if (result.category !== undefined && (result.source !== 'phrase' || !result.isEmergency))
+    return (
+      <>
+        <Tag color={result.isEmergency ? 'red' : 'purple'}>
+          {t(result.isEmergency ? 'rule.emergency' : 'phrases.unsure')}
+        </Tag>{' '}
+        {t('phrases.byPhrase', {
+          rule: t(`triageCategory.${result.category}`),
+          phrase: result.words.join(' '),
+        })}
+      </>
+    );
   if (intent === undefined)
     return <Tag>{t(result.hits.length === 0 ? 'phrases.noIntent' : 'phrases.negated')}</Tag>;
   const values = { rule: nameOf(intent.rule), phrase: intent.phrase };

@@ -100,7 +100,7 @@ export function AgentTable(props: {
   readonly today: TodayView | undefined;
   readonly edit: (agent: Agent) => void;
 }): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, word } = useTranslator();
   const { account, directory } = useSite();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
   const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
@@ -131,7 +131,9 @@ export function AgentTable(props: {
         <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
           {call.emergency === null ? '' : `${t('common.emergency')} `}
           {findExternalNumber(call) ?? call.dialled}{' '}
-          {call.keywordAlert === undefined ? null : <Tag color="red">{call.keywordAlert.phrase}</Tag>}
+          {call.keywordAlert === undefined ? null : (
+            <Tag color="red">{word('triageCategory', call.keywordAlert.phrase)}</Tag>
+          )}
         </span>
       ),
     ),

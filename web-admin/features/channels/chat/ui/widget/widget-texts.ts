@@ -40,9 +40,9 @@ const en = {
     slowDown: 'It is busy. Your message will be sent in a moment.',
     invalid: 'Not sent. Please shorten the message.',
     ended: 'Not sent, because the chat has ended.',
-    disabled: 'Not sent. Online chat is closed; please call the hospital.',
-    full: 'Not sent. There are too many chats; please try later or call the hospital.',
-    tooLong: 'Not sent. This chat is too long; please end it and start a new one.',
+    disabled: 'Not sent. Online chat is closed; please call the hospital. In an emergency, call 120.',
+    full: 'Not sent. There are too many chats; please try later or call the hospital. In an emergency, call 120.',
+    tooLong: 'Not sent. This chat is too long; please end it and start a new one. In an emergency, call 120.',
   },
 };
 
@@ -80,9 +80,9 @@ const zh: typeof en = {
     slowDown: '当前繁忙，消息稍后自动发送。',
     invalid: '未发送，请缩短消息。',
     ended: '咨询已结束，消息未发送。',
-    disabled: '未发送。在线咨询已关闭，请致电医院。',
-    full: '未发送。咨询人数过多，请稍后再试或致电医院。',
-    tooLong: '未发送。本次咨询消息过多，请结束后重新开始。',
+    disabled: '未发送。在线咨询已关闭，请致电医院。急症请拨打 120。',
+    full: '未发送。咨询人数过多，请稍后再试或致电医院。急症请拨打 120。',
+    tooLong: '未发送。本次咨询消息过多，请结束后重新开始。急症请拨打 120。',
   },
 };
 

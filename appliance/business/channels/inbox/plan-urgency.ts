@@ -1,0 +1,74 @@
+/** Decides what a patient's message does to the urgency of a chat or an SMS conversation. Pure. */
+import type { Conversation, ConversationLanguage } from '#cluster/contracts/conversations.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
+import { findUrgencyAnswer, URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
+import { planAddMessage } from '../conversations/conversation-rows.js';
+import { planEmergency, type QueueContext } from './plan-queue.js';
+
+/** `wait`: the question is still unanswered. */
+type UrgencyStep = 'escalate' | 'ask' | 'wait' | 'clear' | 'hint' | 'none';
+
+export type Urgency = Pick<Conversation, 'state' | 'suspicion' | 'emergencyWallMs'>;
+
+/** The question names 120, because the patient may never read another message. */
+export const URGENCY_QUESTION: Readonly<Record<ConversationLanguage, Record<'text' | 'yes' | 'no', string>>> =
+  {
+    zh: { text: '请问现在情况紧急吗？紧急请立即拨打120并回复1，不紧急请回复2。', yes: '紧急', no: '不紧急' },
+    en: {
+      text: 'Is this an emergency? If it is, call 120 now and reply 1. If not, reply 2.',
+      yes: 'Yes',
+      no: 'No',
+    },
+  };
+
+const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
+const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
+const IS_UNASKED = `${IS_ORDINARY} AND answer_due_wall_ms IS NULL`;
+
+export function decideUrgency(
+  { state, suspicion, emergencyWallMs }: Urgency,
+  verdict: Verdict,
+  text: string,
+): UrgencyStep {
+  if (verdict === 'emergency') return 'escalate';
+  if (emergencyWallMs !== null) return 'none';
+  if (suspicion === 'asked') {
+    const answer = findUrgencyAnswer(text);
+    if (answer === undefined) return 'wait';
+    return answer === 'yes' ? 'escalate' : 'clear';
+  }
+  if (verdict === 'routine') return 'none';
+  return state === 'active' || suspicion !== null ? 'hint' : 'ask';
+}
+
+export function planClearSuspicion(id: string): Statement {
+  return ["UPDATE conversations SET suspicion = 'cleared' WHERE id = ?", id];
+}
+
+/** The statements are safe to repeat. */
+export function planUrgency(
+  context: QueueContext,
+  { id, channel, language }: Pick<Conversation, 'id' | 'channel' | 'language'>,
+  step: UrgencyStep,
+  text: string,
+): readonly Statement[] {
+  if (step === 'escalate') return planEmergency(context, id, text);
+  if (step === 'clear') return [planClearSuspicion(id)];
+  if (step === 'hint')
+    return [[`UPDATE conversations SET suspicion = 'hinted' WHERE id = ? AND ${IS_ORDINARY}`, id]];
+  if (step !== 'ask') return [];
+  const { dataKey, nowWallMs: wallMs } = context;
+  const question = URGENCY_QUESTION[language];
+  const choices = (['yes', 'no'] as const).map((answer) => ({
+    value: URGENCY_KEYS[answer],
+    label: question[answer],
+  }));
+  const sql = `UPDATE conversations SET suspicion = 'asked', answer_due_wall_ms = ? WHERE id = ? AND ${IS_UNASKED}`;
+  return [
+    planAddMessage(dataKey, id, { id: 'urgency', sender: 'bot', text: question.text, choices, wallMs }, [
+      IS_UNASKED,
+    ]),
+    [sql, wallMs + ANSWER_MS[channel], id],
+  ];
+}

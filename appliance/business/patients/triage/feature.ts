@@ -1,0 +1,43 @@
+/** Judges written text with the approved examples and the model, and stores the cases that call control reports. */
+import { DONE } from '#cluster/base/contract.js';
+import { TRIAGE_CASES_CONTRACT } from '#cluster/contracts/triage-cases.js';
+import type { Job } from '#cluster/jobs/job.js';
+import { ApprovedExamples } from '#cluster/store/approved-examples.js';
+import type { TriagePolicy, Verdict } from '#firmware-config/intent/model/triage-types.js';
+import { triageWithModel, type ModelAccess } from '#firmware-config/intent/triage-client.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
+import type { DataContext } from '../../base/context.js';
+import { serve, type Feature, type FeatureRpc } from '../../base/feature.js';
+import { planAddCase } from './cases.js';
+
+type Model = ModelAccess & Pick<TriagePolicy, 'readings'>;
+
+export class TriageFeature implements Feature {
+  readonly rpc: FeatureRpc;
+  readonly jobs: readonly Job[];
+  readonly #examples: ApprovedExamples;
+  readonly #model: Model;
+
+  constructor(context: DataContext, model: Model) {
+    this.#model = model;
+    this.#examples = new ApprovedExamples(context.store.port, context.dataKey);
+    this.jobs = [this.#examples.job];
+    this.rpc = {
+      calls: serve(TRIAGE_CASES_CONTRACT, {
+        addTriageCase: async (added) => {
+          await context.store.write([planAddCase(context, { ...added, channel: 'call' })]);
+          return DONE;
+        },
+      }),
+    };
+  }
+
+  policyOf({ keywords }: Routing): TriagePolicy<Routing['keywords'][number]> {
+    return { rules: keywords, examples: this.#examples.current, readings: this.#model.readings };
+  }
+
+  /** Never rejects. If the model is late, the rules decide. */
+  async judge(routing: Routing, text: string): Promise<Verdict> {
+    return (await triageWithModel(this.#model, this.policyOf(routing), text)).verdict;
+  }
+}

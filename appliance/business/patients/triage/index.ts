@@ -1,0 +1,3 @@
+/** The clinical review of triage, as admin uses it. */
+export { closeCase, listCases, planAddCase } from './cases.js';
+export { approveDraft, readApproval, readDraft, removeExample, saveExample } from './versions.js';

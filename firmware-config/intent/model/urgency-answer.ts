@@ -1,0 +1,19 @@
+/** Reads the answer to "Is this an emergency?", which the IVR, the chat and SMS ask when triage is unsure. Pure. */
+
+export const URGENCY_KEYS = { yes: '1', no: '2' } as const;
+
+const ANSWER_CHARACTERS_MAX = 30;
+const YES = /^(?:1|(?:[是对對嗯]的?|(?:很|非常|挺)?[紧緊]?急的?|yes|yeah|itis|urgent)+)$/u;
+const NO =
+  /^(?:2|(?:不是?很?太?[紧緊着著]?急|不是|否|[没沒]事了?|no|(?:itis|its)?not(?:urgent|anemergency))+)$/u;
+
+/** Returns undefined unless the whole text is an answer: 不是，他更难受了 denies nothing. */
+export function findUrgencyAnswer(text: string): keyof typeof URGENCY_KEYS | undefined {
+  if (text.length > ANSWER_CHARACTERS_MAX) return undefined;
+  const plain = text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[\s\p{P}啊呀]|谢谢|thanks/gu, '');
+  if (YES.test(plain)) return 'yes';
+  return NO.test(plain) ? 'no' : undefined;
+}
