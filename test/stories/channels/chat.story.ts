@@ -98,7 +98,7 @@ story(
     }
 
     const supervisor = await site.panel('supervisor');
-    const conversations = await supervisor.get<ConversationSummary[]>('conversations');
+    const { conversations } = await supervisor.get<{ conversations: ConversationSummary[] }>('conversations');
     for (const { conversationId } of conversations.filter(({ isEmergency }) => isEmergency))
       await supervisor.post(`conversations/${conversationId}/end`, { disposition: '1' });
   },

@@ -31,13 +31,12 @@ export function decideUrgency(
   verdict: Verdict,
   text: string,
 ): UrgencyStep {
-  if (verdict === 'emergency') return 'escalate';
+  const answer = suspicion === 'asked' ? findUrgencyAnswer(text) : undefined;
+  // A denial comes first, because "not an emergency" itself contains an alarming word.
+  if (answer === 'no') return 'clear';
+  if (answer === 'yes' || verdict === 'emergency') return 'escalate';
   if (emergencyWallMs !== null) return 'none';
-  if (suspicion === 'asked') {
-    const answer = findUrgencyAnswer(text);
-    if (answer === undefined) return 'wait';
-    return answer === 'yes' ? 'escalate' : 'clear';
-  }
+  if (suspicion === 'asked') return 'wait';
   if (verdict === 'routine') return 'none';
   return state === 'active' || suspicion !== null ? 'hint' : 'ask';
 }
