@@ -61,7 +61,7 @@ export const CONVERSATIONS_TABLES = defineTables({
   UPDATE conversations SET ${NEXT_REVISION}, changed_wall_ms = MAX(changed_wall_ms, new.wall_ms)
   WHERE id = new.conversation_id; END`,
     ],
-    44: [
+    45: [
       'ALTER TABLE conversations ADD COLUMN suspicion TEXT',
       'ALTER TABLE conversations ADD COLUMN answer_due_wall_ms INTEGER',
     ],

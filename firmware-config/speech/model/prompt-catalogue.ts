@@ -55,7 +55,7 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   },
   // Its echo must not sound like an emergency phrase or a denial.
   ivrIsUrgent: {
-    zh: '请问现在情况紧急吗？紧急请按一，继续办理其他业务请按二。',
+    zh: '请问现在情况紧急吗？如果是急症，请按一。继续办理其他业务请按二。',
     en: 'Is this an emergency? If it is, press one. To continue, press two.',
   },
   ivrEnterPhone: {
