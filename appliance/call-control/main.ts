@@ -89,6 +89,8 @@ import { RiskLists } from './risk/risk-lists.js';
 import { RiskSync } from './risk/risk-sync.js';
 import { DataKey } from '#cluster/store/data-key.js';
 
+/** Late enough not to delay the adoption of calls. */
+const TRIAGE_WARM_UP_MS = 5000;
 /**
  * Half the watchdog interval (firmware-config/services/plan-telephony.ts), so that a slow process is not treated as
  * dead.
@@ -584,6 +586,9 @@ async function main(): Promise<void> {
   const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
   const risk = openRiskSync(configs, riskLists, store, { clock, log });
   runtimeConfig.start(changes);
+  clock.schedule(TRIAGE_WARM_UP_MS, () => {
+    control.triggers.warmUp();
+  });
   for (const part of [enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk])
     void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });

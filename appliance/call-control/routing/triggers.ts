@@ -102,6 +102,11 @@ export class Triggers {
     return found.intents.some(({ phrase }) => phrase !== '') ? this.trigger(callId, input, found) : hint;
   }
 
+  /** V8 compiles the patterns during their first two uses, about 100 ms each. An idle node gets that out of the way. */
+  warmUp(): void {
+    if (this.#options.running().size === 0) for (const text of ['你好', '他喘不上气']) this.triage(text);
+  }
+
   /** Judges a text by the rules alone. */
   triage(text: string): Triage<KeywordRule> {
     return triage(this.#options.policy(), text);
