@@ -3,9 +3,9 @@ import { planAddCase, saveExample } from '#appliance/business/patients/triage/in
 import type { DemoContext } from './context.js';
 
 const CASES = [
-  ['miss', 'call', 'reception', '我家老头子刚才还好好的，这会儿筷子都捡不起来'],
+  ['miss', 'call', 'reception', '我家老头子连筷子都认不得了'],
   ['miss', 'sms', 'appointments', '明天的号不用留了，以后都用不着了'],
-  ['falseAlarm', 'chat', 'reception', '停车费贵得我要吐血'],
+  ['falseAlarm', 'chat', 'reception', '我的电脑中毒了，打不开报告'],
   ['falseAlarm', 'call', 'emergency', '救护车挡住我的车了'],
 ] as const;
 

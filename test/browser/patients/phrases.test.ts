@@ -90,6 +90,7 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
       await open('phrases', language);
       await pages.page.locator('#phrase-trial').fill(SENTENCES.join('\n'));
       await see(result);
+      await see(language === 'zh' ? '尚未经医师审定' : 'No clinician has approved');
       await inspect(name);
     }
     assert.equal(await pages.page.locator('.phrase-trials s').allTextContents(), ['胸痛']);
@@ -102,9 +103,12 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('shows what an edit loses, restores the recommended phrases, and saves a valid version', async () => {
+    // The built-in signs cover the symptoms, but not this word.
+    await pages.page.locator('#phrase-trial').fill('急救');
     await click('Edit Life-threatening symptoms');
     await inspect('phrases-rule');
     await pages.page.getByLabel('Phrases', { exact: true }).fill('昏迷，胸痛\n酮症');
+    await pages.page.getByLabel('Examples', { exact: true }).fill('急救');
     await click('Apply');
     await see('Active version:');
     await see('Should be: Life-threatening symptoms');

@@ -61,7 +61,7 @@ spec('spoken intents', { deadlineMs: 120_000 }, (it, before) => {
     const alertOn = (node: SiteNodeId, phrase: string): Promise<ControlCall> =>
       untilCall(node, caller, `${phrase} alerts on ${node}`, (call) => call.keywordAlert?.phrase === phrase);
     await site.untilReady('a', ({ streams }) => streams.caller === 1);
-    await funasr.say(lab.trunk, caller.id, '他爷爷去年中风');
+    await funasr.say(lab.trunk, caller.id, '他爷爷中风了');
     const { callId } = await alertOn('a', '中风');
     assert.equal(await asSupervisor(`calls/${callId}/keyword-alert/dismiss`, { isFalseAlarm: true }), {
       isDismissed: true,

@@ -34,7 +34,7 @@ const SAID = {
   greeting: `${NAME}您好`,
   fever: `${NAME}从昨晚开始发热`,
   paused: `${NAME}的卡号是六二二二`,
-  falseAlarm: `${NAME}去年昏迷住过院`,
+  falseAlarm: `${NAME}昏迷了`,
   afterTakeover: `${NAME}现在抽搐了`,
 };
 const ALL_VALUES = `local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do

@@ -256,7 +256,7 @@ spec('routing configuration', (it) => {
     await bench.versioned.poll();
     const keywords = given.keywords.map((rule) => ({
       ...rule,
-      keywords: rule.keywords.filter((word) => word !== '胸痛'),
+      keywords: rule.keywords.filter((word) => word !== '急救'),
     }));
     const { version } = await bench.versioned.propose({ ...given, keywords }, 'wang');
     const wallMs = bench.clock.wallMs();
@@ -265,7 +265,7 @@ spec('routing configuration', (it) => {
       callId: `c${String(index)}`,
       node: 'a',
       input: 'text',
-      word: index < 3 ? '胸痛' : '发热',
+      word: index < 3 ? '急救' : '发热',
       source: 'wang',
       confidence: 1,
       reason: 'rule',

@@ -41,7 +41,7 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['severe chest\npain', 'emergency', 'trigger.word'],
   ['no chest\npain', 'none', 'trigger.denied'],
   ['不，是胸痛', 'emergency', 'trigger.word'],
-  ['a pain in the chest', 'none', 'trigger.noKeyword'],
+  ['a pain in the chest', 'emergency', 'trigger.word'],
   ['keystroke', 'none', 'trigger.noKeyword'],
   ['feverish', 'none', 'trigger.noKeyword'],
   ['', 'none', 'trigger.noKeyword'],

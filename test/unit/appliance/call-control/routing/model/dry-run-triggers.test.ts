@@ -8,7 +8,15 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const CONFIG: RoutingConfig = parseRouting(exampleRouting);
+/** A hospital's own phrase, which no built-in sign covers. */
+const OWN = '蓝色代码';
+const EXAMPLE = parseRouting(exampleRouting);
+const CONFIG: RoutingConfig = {
+  ...EXAMPLE,
+  keywords: EXAMPLE.keywords.map((rule) =>
+    rule.action.kind === 'emergency' ? { ...rule, keywords: [...rule.keywords, OWN] } : rule,
+  ),
+};
 const AT = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 
 function typed(callId: string, word: string, changes: Partial<PastTrigger> = {}): PastTrigger {
@@ -38,38 +46,42 @@ function without(word: string): RoutingConfig {
 
 spec('trigger dry run', (it) => {
   it('reports no changes for the same configuration', () => {
-    const past = [typed('1', '胸痛'), typed('2', 'chest pain'), pressed('3', '2'), pressed('4', '9')];
+    const past = [typed('1', OWN), typed('2', 'chest pain'), pressed('3', '2'), pressed('4', '9')];
     const { triggers, same, moves } = dryRunTriggers(CONFIG, CONFIG, past);
     assert.equal([triggers, same, moves], [4, 4, []]);
   });
 
   it('reports the emergencies that a removed keyword would no longer raise', () => {
-    const past = [typed('1', '胸痛'), typed('1', '胸痛'), typed('2', '胸痛'), typed('3', '昏迷')];
-    const report = dryRunTriggers(CONFIG, without('胸痛'), past);
-    assert.equal(report.moves, [{ input: 'text', word: '胸痛', from: 'emergency', to: 'none', calls: 3 }]);
+    const past = [typed('1', OWN), typed('1', OWN), typed('2', OWN), typed('3', '昏迷')];
+    const report = dryRunTriggers(CONFIG, without(OWN), past);
+    assert.equal(report.moves, [{ input: 'text', word: OWN, from: 'emergency', to: 'none', calls: 3 }]);
     assert.equal([report.triggers, report.same, report.emergenciesLost], [4, 1, ['1', '2']]);
     const joined = joinTriggerReports(report, report);
     assert.equal([joined.triggers, joined.moves[0]?.calls, joined.emergenciesLost], [8, 6, ['1', '2']]);
   });
 
+  it('loses nothing with a keyword that a built-in sign covers', () => {
+    assert.equal(dryRunTriggers(CONFIG, without('胸痛'), [typed('1', '胸痛')]).emergenciesLost, []);
+  });
+
   it('ignores outcomes that the rules did not decide and emergencies that were undone', () => {
     const past = [
-      typed('taken back', '胸痛', { isUndone: true }),
-      typed('denied', '胸痛', { outcome: 'nothing' }),
-      typed('an emergency already', '胸痛', { outcome: 'already' }),
+      typed('taken back', OWN, { isUndone: true }),
+      typed('denied', OWN, { outcome: 'nothing' }),
+      typed('an emergency already', OWN, { outcome: 'already' }),
       typed('no word', '', { outcome: 'nothing' }),
       { ...typed('dialled', '120'), input: 'number' },
       { ...typed('hot key', ''), input: 'hotKey' },
     ];
-    const report = dryRunTriggers(CONFIG, without('胸痛'), past);
+    const report = dryRunTriggers(CONFIG, without(OWN), past);
     assert.equal([report.triggers, report.same, report.emergenciesLost], [1, 0, []]);
   });
 
   it('reports matches that a lower confidence threshold would accept', () => {
     const keywords = CONFIG.keywords.map((rule) => ({ ...rule, confidenceMin: 0.2 }));
-    const past = [typed('1', '胸痛', { confidence: 0.3, outcome: 'nothing' })];
+    const past = [typed('1', OWN, { confidence: 0.3, outcome: 'nothing' })];
     const { moves } = dryRunTriggers(CONFIG, { ...CONFIG, keywords }, past);
-    assert.equal(moves, [{ input: 'text', word: '胸痛', from: 'none', to: 'emergency', calls: 1 }]);
+    assert.equal(moves, [{ input: 'text', word: OWN, from: 'none', to: 'emergency', calls: 1 }]);
   });
 
   it('evaluates a DTMF digit in the queue where the call would wait', () => {
