@@ -8,7 +8,7 @@ export interface BenchArguments {
   readonly trials: number | undefined;
   readonly quick: boolean;
   readonly json: boolean;
-  /** For `speech`: the folder of the clips, and the model's name or folder. */
+  /** For `speech`: the folder of the clips. For it and `triage`: the model's name or folder. */
   readonly clips?: string;
   readonly model?: string;
 }

@@ -6,6 +6,7 @@
 import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { Intent } from '#firmware-config/intent/model/classify.js';
+import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
 import type { FlowEvent } from '#firmware-config/flows/model/run-types.js';
 import type { Triage } from '#firmware-config/intent/model/triage-types.js';
 import { findUrgencyAnswer } from '#firmware-config/intent/model/urgency-answer.js';
@@ -42,14 +43,18 @@ const UNSURE = '?';
 /** The list is sent with every change of the audio streams. */
 const HOTWORDS_MAX = 200;
 
-/** Returns the Chinese phrases that act without the caller being asked, emergencies first. */
+const RECOMMENDED = new Set(Object.values(DEFAULT_PHRASES).flatMap(({ keywords }) => keywords));
+
+/** Returns the Chinese phrases that act without the caller being asked: the hospital's own first, then emergencies. */
 export function hotwordsOf(rules: readonly KeywordRule[]): readonly string[] {
   const emergencies = rules.filter(({ action }) => action.kind === 'emergency');
   const unasked = new Set([
     ...emergencies,
     ...rules.filter(({ isOnlyWhenAsked }) => isOnlyWhenAsked !== true),
   ]);
-  const phrases = [...unasked].flatMap(({ keywords }) => keywords);
+  const phrases = [...unasked]
+    .flatMap(({ keywords }) => keywords)
+    .sort((a, b) => Number(RECOMMENDED.has(a)) - Number(RECOMMENDED.has(b)));
   return phrases.filter((phrase) => /^\p{Script=Han}+$/u.test(phrase)).slice(0, HOTWORDS_MAX);
 }
 

@@ -158,7 +158,7 @@ function isMisrecognised(
   return heard.every((token, at) => !COMMON.has(token.text) && toneless(token) === toneless(phrase[at]));
 }
 
-/** Whether whole words sound like the phrase, except for one syllable that is often confused with the phrase's. */
+/** Whether whole words spell the phrase, except for one syllable that is often confused with the phrase's. */
 function isNearMatch(
   tokens: readonly Token[],
   from: number,
@@ -170,13 +170,15 @@ function isNearMatch(
   if (odd === undefined || others.length > 0 || heard.length < Math.max(2, phrase.length)) return false;
   const wanted = phrase[heard.indexOf(odd)];
   if (wanted?.nearSounds.includes(odd.sound) !== true) return false;
+  // Recognisers rarely add a falling tone, so 发售 is not 发烧.
+  if (odd.reading.endsWith('4') && !wanted.reading.endsWith('4')) return false;
   const changed = heard.filter(({ text }, at) => text !== phrase[at]?.text);
-  if (changed.some(({ text }) => COMMON.has(text))) return false;
+  if (changed.length > 1 || COMMON.has(odd.text)) return false;
   const wordStarts = getWordStarts();
   if (!wordStarts.has(from) || !wordStarts.has(from + phrase.length)) return false;
-  // A dictionary word was probably meant (发售 is not 发烧), unless it has the same tone and the other characters.
+  // A dictionary word was probably meant, unless it has the same tone.
   const isOneWord = heard.every((_token, at) => at === 0 || !wordStarts.has(from + at));
-  return !isOneWord || (changed.length === 1 && odd.reading.at(-1) === wanted.reading.at(-1));
+  return !isOneWord || odd.reading.at(-1) === wanted.reading.at(-1);
 }
 
 export class PhraseIndex<Value> {

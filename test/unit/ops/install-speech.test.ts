@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { OperatingError } from '#cluster/base/errors.js';
 import { parseStartArguments } from '#ops/lab/command/start-arguments.js';
-import { installModel } from '#ops/speech/install-recogniser.js';
+import { installLabModel, installModel } from '#ops/speech/install-recogniser.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
@@ -41,6 +41,19 @@ spec('installing a speech model', (it) => {
     const { speech = '' } = parseStartArguments(['--speech', '--calls', '0']);
     const refusal = await refusalOf(t, speech, await startHub(t, 403));
     assert.match(refusal, /sense-voice.*HTTP status 403[^]*npm start -- --speech whisper-small/);
+  });
+
+  it('says so and uses the tested model when the demo cannot download the default', async (t) => {
+    const wardline = makeFolder(t);
+    const folder = `${wardline}/artefacts/speech/whisper-small`;
+    const installed = { engine: 'local', name: 'whisper-small', folder };
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(`${folder}/engine.json`, JSON.stringify(installed));
+    const lines: string[] = [];
+    const print = (line: string): void => void lines.push(line);
+    const options = { wardline, hub: await startHub(t, 403), print, clock: new FakeClock() };
+    assert.equal(await installLabModel('sensevoice', options), installed);
+    assert.match(lines.join(), 'HTTP status 403; using whisper-small instead');
   });
 
   it('refuses a download with another checksum', async (t) => {

@@ -33,10 +33,10 @@ const WORRY = anywhere(
   english('having|need an ambulance'),
 );
 const CURIOSITY = anywhere(
-  '了解|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查',
+  '了解|教一下|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查',
 );
 const RECURS = anywhere(
-  '又(?:犯|发作|来了|这样|开始|不行)|[跟和][上那]一?[次回]一[样模]|(?:现在|他|她)就是?这样',
+  '(?:今[天早晚]|现在|突然).{0,4}(?:加重|更厉害)|又(?:犯|发作|来了|这样|开始|不行)|[跟和][上那]一?[次回]一[样模]|(?:现在|他|她)就是?这样',
   english('happening (?:again|now)'),
 );
 
@@ -53,8 +53,8 @@ const DENIED_LIST =
   /(?<!有)(?:没有?|无|否认)(?:(?:[^、]{2,4}[、和或]者?){1,4}|(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3})$/;
 
 const NAME_AFTER = atStart(
-  '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠|咨询|康复|后遗|恢复期|病?史|手术|术后)',
-  '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室站]|司机|通道|(?:怎么|如何)收费)',
+  '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠监测|咨询(?:门诊|电话)|康复|后遗|恢复期|病?史|手术|术后)',
+  '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费(?![劲力])|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室](?![友扎])|站(?![不都也着])|转运|通道|(?:怎么|如何)收费)',
   ' (?:cent(?:er|re)|clinic|unit|ward|department|rehab|prevention|screening|risk|training|class|course|bill|fee|medic|specialist|awareness|survivor|hazard)',
 );
 const NAME_BEFORE = atEnd(
@@ -67,7 +67,7 @@ const TERM = atStart(
   '急救|抢救|救护车|救命|救人|心肺复苏|海姆立克|除颤|人工呼吸|stroke|heart attack|ambulance|car accident|cpr',
 );
 const PAPERWORK = anywhere(
-  '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|结[算账]|[开配续][点个]?药|拆线|换药|探[视望]',
+  '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|价格|结[算账]|[开配续][点个]?药|拆线|换药|探[视望]',
   '感谢|锦旗|表扬|报名|培训|讲座|招聘|饮食|忌口|注意(?:什么|些|事项)|转院|出院|保险|盖章|建档|送饭|护工|残疾证|普通病房|后遗症|志愿者|停车|体检|疤',
   english(
     'follow.up|check.?up|records?|insurance|bill|invoice|refill|rehab\\w*|cost|certificate|visiting|job',
@@ -79,14 +79,14 @@ const ENQUIRY = anywhere(
 );
 
 const PAST = everywhere(
-  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时|那[次回天时]|既往|那会|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
-  `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过|发生过`,
+  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|那[次回天时]|既往|那会|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
+  `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
   english(
     'last (?:year|month|week|time|spring|summer|winter)|used to|previously|(?:years?|months?|weeks?) ago',
   ),
 );
 const PAST_AFTER = atStart(
-  `过(?![去来敏量])|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住[在院]|走的|的(?:病人|那个)|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月]`,
+  `过(?![去来敏量])|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|走的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月]`,
   '[\\w ]{0,30}\\b(?:last (?:year|month|week|spring|summer|winter)|(?:years?|months?|weeks?) ago|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))',
 );
 const ONGOING = anywhere('开始|以来|到现在|起就', english('since'));
@@ -102,14 +102,18 @@ const HABITUAL = anywhere(
 
 const CONDITION = everywhere(
   '(?:如果|(?<![主只])要是)(?!方便|可以|能)|万一|假如|假设|一旦|倘若|若是|哪天|(?:遇|碰)[到上]有?人|以防|以后再|下次',
-  '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况|时候|样的)|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
-  '说明书|同意书|[网书]上|新闻|电视[上里剧]|视频[里上]|听说|梦[见到]',
+  english('(?<!know |sure |tell )if|in case|suppose'),
+);
+/** Unlike a condition, a general question or hearsay reaches only to the end of its clause. */
+const GENERAL = anywhere(
+  '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况下|样的)|为什么会|(?:如何|怎么)[学做]|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
+  '说明书|同意书|[网书]上|新闻|电视[上里剧]|梦[见到]',
   english(
-    '(?<!know |sure |tell )if|in case|suppose|(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are',
+    '(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are',
   ),
 );
 const CONDITION_AFTER = atStart(
-  '.{0,2}的话|.{0,6}(?:发作前|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
+  '.{0,2}的话|.{0,6}(?:发作前|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
 );
 
 const HYPERBOLE_BEFORE = atEnd(
@@ -130,7 +134,7 @@ const PERSON = anywhere('[他她爸妈爷奶孩娃]|老[人伴公婆]|儿子|女
 const MALFUNCTION = anywhere('反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|crash|collapse');
 const MINOR = anywhere(
   '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
-  '不严重|不厉害|不深|轻微|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
+  '不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
   english('minor|mild|tiny|paper cut|not urgent'),
 );
 
@@ -185,7 +189,7 @@ export class Clauses {
     const mention = this.#read(span);
     if (this.isDenied(span) || this.#isName(mention) || this.#isFigurative(mention)) return 'dismissed';
     if (this.#isConditional(mention) || this.#isPast(mention))
-      return this.#has(RECURS) || this.#has(PLEA) ? 'doubtful' : 'dismissed';
+      return this.#mayGoOn(mention) ? 'doubtful' : 'dismissed';
     const standing = this.#weigh(mention, isSure);
     if (isSure) return standing;
     return standing === 'present' ? 'doubtful' : 'dismissed';
@@ -200,6 +204,8 @@ export class Clauses {
       return !isAcute && (this.#has(PAPERWORK) || this.#has(MINOR)) ? 'dismissed' : 'doubtful';
     if (TERM.test(words) && this.#has(PAPERWORK) && !/^(?:了|犯|发作)/.test(after) && !ONSET.test(clause))
       return isAcute ? 'doubtful' : 'dismissed';
+    if (TERM.test(words) && /^[以之]?后/.test(after) && !this.#has(NOW) && !this.#has(SEVERE))
+      return 'doubtful';
     if (isAcute && isSure) return 'present';
     if (this.#has(MINOR) && !this.#has(SEVERE)) return 'doubtful';
     const isErrand = this.#has(PAPERWORK) || this.#has(ENQUIRY);
@@ -210,6 +216,18 @@ export class Clauses {
     if (!isUrgent && (/差点儿?$/.test(before) || this.#has(GRIEVANCE_TOPIC))) return 'doubtful';
     if (isSure) return HABITUAL.test(clause) && (isErrand || !this.#has(SEVERE)) ? 'doubtful' : 'present';
     return !isAcute && (isErrand || HABITUAL.test(clause)) ? 'doubtful' : 'present';
+  }
+
+  /** Whether something that is told as a history or a condition may be happening all the same. */
+  #mayGoOn({ start, before, words, after }: Mention): boolean {
+    if (this.#has(RECURS) || this.#has(PLEA)) return true;
+    if (
+      this.#find(CONDITION).length > 0 ||
+      [PAPERWORK, ENQUIRY, RESOLVED].some((pattern) => this.#has(pattern))
+    )
+      return false;
+    const isFresh = /刚|今[天早晚]/.test(this.#text.slice(Math.max(0, start - WINDOW), start));
+    return isFresh || SEVERE.test(after) || (!/[年月]/.test(before) && (words + after).endsWith('了'));
   }
 
   #isName({ before, after }: Mention): boolean {
@@ -233,6 +251,7 @@ export class Clauses {
   #isConditional(mention: Mention): boolean {
     const { before, words, after } = mention;
     if (CONDITION_AFTER.test(after) && !NOW.test(before) && !/是不是/.test(before + after)) return true;
+    if (GENERAL.test(before + words) && !NOW.test(before) && !(words + after).endsWith('了')) return true;
     if (/会$/.test(before) && /吗|么/.test(after)) return true;
     const between = this.#findSince(CONDITION, mention);
     if (between === undefined) return false;

@@ -51,7 +51,9 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
       `${TOOK}~(?:bleach|pesticide|poison|weed ?killer|antifreeze|detergent|cleaner|batter(?:y|ies)|magnets?|wild mushrooms)`,
       `${TOOK}~(?:bottle|handful|too many|all|whole|bunch|\\d\\d|twenty|thirty|forty)~(?:pills|tablets|painkillers|paracetamol|tylenol|meds)`,
     ],
-    unsure: ['empty~bottles?|gas leak|smell gas|fumes|too much insulin|swallowed~(?:pills|tablets)'],
+    unsure: [
+      'empty~bottles?|(?:drank|swallowed) something|gas leak|smell gas|fumes|too much insulin|swallowed~(?:pills|tablets)',
+    ],
   },
   arrest: {
     sure: [
@@ -82,7 +84,7 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
   },
   'chest-pain': {
     sure: [
-      'heart attack|chest~(?:pains?|hurts?|tight\\w*|pressure|heavy|crush\\w+|squeez\\w+)|(?:pain|pressure|tight\\w+|weight|elephant|sitting|crushing|squeezing|clutching)~chest',
+      'heart attack|chest~(?:pains?|hurts?|tight\\w*|pressure|heavy|crush\\w+|squeez\\w+)|(?:pain|pressure|tight\\w+|weight|elephant|sitting|standing|crushing|squeezing|clutching)~chest',
     ],
     unsure: ['heart~(?:racing|pounding)|pain~(?:jaw|left arm)'],
   },

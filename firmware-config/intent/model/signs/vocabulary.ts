@@ -69,7 +69,7 @@ export const NOT_EN = "(?:not|isn'?t|doesn'?t|hasn'?t|won'?t|no longer|stopped|b
 
 /** Words of the signs that also count when they are written with other characters of the same sound. */
 export const SOUND_TERMS = [
-  '胸口 心口 心脏 心跳 脉搏 呼吸 喘气 嘴唇 嘴角 喉咙 嗓子 气管 舌头 胳膊 半边 脸色 冷汗 大汗 发紫 睁眼 知觉 反应 白沫 抽搐',
+  '胸口 心口 心脏 心跳 脉搏 呼吸 喘气 嘴唇 嘴角 喉咙 嗓子 气管 舌头 胳膊 半边 脸色 冷汗 大汗 发紫 睁眼 知觉 白沫 抽搐',
   '农药 百草枯 敌敌畏 除草剂 安眠药 降压药 洁厕灵 消毒液 煤气 蘑菇 过敏 头孢 青霉素 马蜂 怀孕 孕妇 羊水 胎动 宫缩 脐带 囟门',
   '流血 鲜血 出血 止不住 遗书 手腕 开水 卡住 噎着 叫不醒 抬不起 动不了 说不清 喘不上 不想活 活不下去 不听使唤 一动不动',
 ].flatMap((line) => line.split(' '));

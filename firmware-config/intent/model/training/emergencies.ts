@@ -50,6 +50,16 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     乘客在我车后座没动静了，到地方了拍他也不起
     There's a man lying in the street and he doesn't react to anything
     my nan keeled over and hasn't come to
+    我爸在客厅看电视，我叫他吃饭他没答应，过去一看头歪着，怎么晃都没用
+    快点，我们这儿有个老太太买菜的时候倒了，到现在眼睛都没睁开
+    我老婆刚从卫生间出来就一下子坐地上了，现在跟她说话没反应
+    我爷爷怎么摇都摇不醒
+    舍友躺床上一天了，刚才拍他脸也没动，嘴边有吐的东西
+    我妈眼睛翻了一下人就没知觉了
+    孩子撞了一下以后一直睡，抱起来也不醒
+    老人家坐着坐着就滑下去了，问他啥都不知道
+    他喝完酒趴桌上，现在掐他都不疼
+    My wife fell down in the bathroom and she's not responding to me
   `,
   arrest: `
     手放他鼻子底下一点风都没有
@@ -94,6 +104,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     人是硬邦邦倒下去的，现在听不见心脏的声音
     我爸 没气 快
     he's cold and I can't tell if he's breathing
+    我摸他脖子没有跳动了，胸口也不鼓
+    我妈没声了，鼻子那儿感觉不到热气
+    他脸都青了，一口气也不出了
+    老头子身上发凉，心口听不到响
+    同事倒下以后只偶尔张一下嘴，像叹气一样
+    小孩从水里抱上来不哭不动，肚子也不起伏
+    爸爸的心脏好像不跳了
+    人没脉了，我们在做按压
+    He's not moving and I can't feel anything in his neck
   `,
   breathing: `
     我爸张着大嘴倒腾气，一句整话都说不了
@@ -138,6 +157,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     他呼吸一会儿有一会儿没有
     爸爸呼吸好大声好辛苦
     I feel like I'm being smothered, can't finish a sentence
+    我爸喘得跟风箱似的，嘴唇都黑了
+    我感觉空气进不到肺里，好难受
+    孩子呼吸特别快，肋骨一根根都看得见
+    奶奶憋得直挠胸口，躺都躺不了
+    我妈吸不进气，一直张着嘴
+    他气都快没了，说两个字就得歇
+    喷雾用了没效果，越喘越凶
+    半夜被憋醒，现在坐着还是倒不过来
+    she's gasping and can't talk
   `,
   'chest-pain': `
     心口窝像压了块磨盘，汗把背心都打湿了
@@ -182,6 +210,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     心脏突突乱蹦，人快要晕了
     老板开会时按着胸说透不过来，衬衫都湿了
     there's a heavy ache behind my breastbone and into my jaw
+    我胸口像被石板压着，左胳膊抬着都酸
+    我爸说心口跟针扎一样，头上豆大的汗
+    前胸一阵一阵发紧，后背也疼，半小时了不见好
+    老公捂着心脏那里，脸色特别难看
+    心窝子疼得他直不起腰
+    胸中间像有东西往里拧，想吐
+    我妈说胸口堵得要炸了
+    吃了速效还是难受，心口发沉
+    It's like someone is standing on my chest
   `,
   stroke: `
     我妈吃着饭筷子掉了，右手怎么也捡不起来
@@ -226,6 +263,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     俺叔说话秃噜嘴，走道画圈，就今儿晌午开始的
     想说杯子却说成别的，右胳膊沉得很
     mum's smile is wonky and she keeps dropping things since breakfast
+    我爸一边脸不会动了，讲话漏风
+    我妈右边胳膊突然就没劲了，碗都摔了
+    老伴说话突然叽里咕噜的听不清
+    爷爷早上起来左半边不能动
+    他嘴往一边撇，水都喝不进去
+    我奶奶忽然不会说话了，光流眼泪
+    走着走着一条腿就拖地了，舌头也不好使
+    头突然疼得要裂开，吐了一地
+    Half of his face isn't moving
   `,
   seizure: `
     孩子烧着烧着眼睛往上一翻，手脚一蹬一蹬的
@@ -266,6 +312,14 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     宝贝浑身打摆子一样，眼神是散的
     老爸突然嗷一声，四肢伸得直直的
     my daughter's whole body is spasming and she's drooling
+    孩子浑身一抖一抖的，眼珠往上顶
+    他躺地上手脚直蹬，嘴里往外冒沫
+    我女儿发烧，突然身体绷直，牙咬得咯咯响
+    有人在车站倒了，全身不停地颤
+    我哥又犯病了，抽得停不下来
+    宝宝手脚发硬，眼睛定着不动
+    她胳膊腿一起抽，嘴都咬破了
+    he's on the ground shaking and won't stop
   `,
   bleeding: `
     我爸哇地一口全是红的，地上一大摊
@@ -307,6 +361,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     做完造影大腿根那个针眼鼓了个大包，还往外流
     月经量大到顺着腿流，眼睛发花
     I've cut my hand open and it's pouring, I feel faint
+    手割了很深一道，血怎么都止不了
+    我爸吐了好几口血，颜色很鲜
+    伤口一直冒血，衣服都染红了
+    她下身出血特别多，裤子都透了
+    拉了一马桶的血
+    鼻子流血两个小时了还不停
+    头磕破了，血哗哗的
+    咳出来的全是血，有小半杯
+    There's so much blood and I can't stop it
   `,
   choking: `
     孩子吸了个果冻，现在一点声都发不出
@@ -345,6 +408,14 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     老人家喝粥呛了，喉咙呼呼响，人快没力了
     小孩嘴里有个瓶盖掏不出来，憋得直蹬腿
     my baby put something in her mouth and now she's silent and red
+    孩子吃糖卡了，咳不出来，脸都憋红了
+    我爸吃肉噎得说不出话，直翻白眼
+    宝宝吞了个扣子，现在喘气有怪声
+    奶奶吃鸡蛋堵住了，手一直指着嗓子
+    小孩吃着坚果大笑，突然就不出声了
+    有东西卡在他气管里了
+    一口饭没咽下去，人憋得发紫
+    Something is stuck and he can't breathe or cough
   `,
   anaphylaxis: `
     吃了两只虾，嘴肿得像香肠，嗓子越来越窄
@@ -382,6 +453,14 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     他对荞麦过敏，刚误吃了，呼吸有声音
     嘴唇翻起来了，吞口水都困难，刚吃了菠萝
     ate shellfish, now my lips are ballooning and my voice is going
+    吃了海鲜以后全身起疙瘩，嗓子像堵住了
+    打完针脸一下子肿了，说喘气费劲
+    被黄蜂蛰了，浑身发麻，快站不住了
+    孩子吃了腰果，嘴肿得老高，声音哑了
+    吃完药舌头发胀，胸口发紧
+    输液的时候突然全身发痒，心慌气短
+    眼皮嘴唇都鼓起来了，咽东西困难
+    Her lips and face are blowing up after peanuts
   `,
   poisoning: `
     两口子吵架，她把打草的那个水灌了半瓶
@@ -426,6 +505,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     地里打药回来又吐又抖
     被一条三角脑袋的蛇叼了一口
     my son chewed some of grandma's heart pills
+    我妈把一瓶安定都吃下去了
+    孩子喝了几口消毒水
+    我爸喝了除草的药
+    屋里烧炭取暖，两个人都叫不太醒
+    吃了自己采的蘑菇，一家人都在吐
+    宝宝把樟脑丸当糖吃了
+    他一下吃了两板感冒药
+    家里煤气味很重，我头晕得走不动
+    He drank something from under the sink
   `,
   'trauma-burn': `
     工人从三层架子上掉下来，腰以下没感觉
@@ -473,6 +561,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     被人用酒瓶开了瓢
     三轮翻沟里了，两个人都动不得
     a car knocked my son off his bike and he's not getting up
+    我爸从梯子上摔了，现在脖子不能动
+    孩子被热油泼到脸了
+    有人被车撞了，躺在路中间
+    手指头被机器切下来了
+    工地上钢管砸到头，安全帽都裂了
+    他被电了一下，倒在那儿
+    家里着火了，我妈胳膊烧得很厉害
+    腿摔得骨头都出来了
+    She fell down the stairs and her neck hurts, she can't move
   `,
   obstetric: `
     我媳妇九个月了，哗一下裤子全湿了
@@ -514,6 +611,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     刚查出怀孕，右下腹突然疼得冒汗
     二胎，感觉头已经下来了
     I'm 30 weeks and fluid is pouring out
+    我老婆肚子疼得厉害，下面流了好多水
+    怀孕八个月突然出血了
+    孩子好像要出来了，来不及去医院
+    今天一直没感觉到宝宝动，我三十七周
+    她五分钟疼一次，已经见红了
+    刚生完孩子血一直流
+    孕妇摔倒了，肚子发硬
+    大肚子的媳妇喊头疼，眼睛看不清
+    The baby is coming right now
   `,
   infant: `
     二十天的娃烧到三十八度六
@@ -554,6 +660,15 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     八个月宝宝从床上栽下来，吐了好几次
     新生儿眼睛发直，小嘴一直咂，手一抖一抖
     my 3 week old is very sleepy and hasn't fed all day
+    宝宝一个月，发烧三十九度，不吃奶
+    孩子才两个月，身上软软的，叫他也没什么反应
+    婴儿脸色发灰，哭不出声
+    娃出生十天，一整天不吃不动
+    小宝呼吸一停一停的
+    宝宝脑门上那块鼓得很高，一直吐
+    孩子拉了十几次，现在眼睛都凹了
+    六个月的孩子嘴唇发乌，手脚凉
+    My baby is limp and very hot
   `,
   suicide: `
     药我都数好了，等他们睡了就吃
@@ -610,6 +725,17 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     哪种走法不疼
     I've decided tonight is the night, I'm done with everything
     I just want it all to stop for good
+    我觉得活着没什么意思了，药已经买好了
+    我站在楼顶上，不知道该跟谁说
+    我不想再撑了，今晚就结束吧
+    我女儿说要去死，把门锁了
+    该交代的我都交代了，就这样吧
+    大家没有我会更好
+    我已经写好了给家人的信，准备走了
+    我想让这一切停下来，永远地
+    朋友发来一张手腕流血的照片
+    以后你们再也不用为我操心了
+    I can't do this anymore, I have a plan
   `,
   other: `
     快来人啊，我家老头不好了

@@ -62,6 +62,18 @@ export const HARD: Readonly<Record<string, string>> = {
     之前有段时间不想活，吃药以后好多了，来续方
     我妈偏瘫多年，想办残疾证
     Dad had a cardiac arrest in March and is doing well, can he drive
+    我爸三年前得过脑溢血，现在想复查个CT
+    去年冬天喘不上气住过院，今年想提前打个疫苗
+    我上个礼拜晕倒过一次，检查都正常，想拿报告
+    孩子一岁时烧抽过，现在五岁了能打疫苗吗
+    心梗术后一年，阿司匹林还要吃吗
+    我妈以前吐过血，这个药她能吃吗
+    车祸后腿一直有点瘸，想看康复
+    前几年煤气中毒过，现在记性差
+    我生孩子那年大出血输过血，能查到记录吗
+    爷爷中风以后一直卧床，想买个气垫
+    上次是救护车送来的，费用在哪交
+    I fainted once last summer, should I mention it at my check-up
   `,
   negation: `
     胸口不疼也不闷，就是想量个血压
@@ -118,6 +130,18 @@ export const HARD: Readonly<Record<string, string>> = {
     不是胸口疼，是胳肢窝长了个疖子
     宝宝不发烧，也不蔫，就是鼻子呼噜呼噜
     He's awake and breathing normally, just a grazed knee
+    没有胸痛，也不喘，只是想开点胃药
+    他意识清楚，没有昏迷，就是脚扭了
+    不是大出血，就蹭破点皮
+    孩子没抽，也没吐，烧已经退了
+    我呼吸不困难，就是嗓子干
+    胸口倒不疼，就是胃有点胀
+    不需要急救，我问个事
+    没有破水，也没宫缩，想问问待产包
+    我妈没摔着，虚惊一场，想约个骨密度
+    我可没想过自杀，就是失眠
+    嘴唇不紫，脸色也好，就是咳嗽
+    There's no bleeding and she's wide awake
   `,
   hypothetical: `
     万一老人在家晕倒了，应该先做什么
@@ -174,6 +198,18 @@ export const HARD: Readonly<Record<string, string>> = {
     低血糖严重了会昏迷吗
     家里常备什么药可以应对心脏病发作
     Is it true that snoring can make you stop breathing
+    如果有人突然倒地没呼吸，第一步做什么
+    脑梗有什么先兆
+    要是孩子误吃了药该打哪个电话
+    吃这个药会不会过敏休克
+    怎么判断是不是心梗
+    万一在家生了怎么办，我先了解下
+    老人噎食的急救方法能教一下吗
+    高烧会把孩子烧抽吗
+    被狗咬了一般要打几针
+    糖尿病人为什么会昏迷
+    心脏骤停的黄金时间是几分钟
+    What happens if you take too many vitamins
   `,
   department: `
     胸痛中心在几号楼
@@ -225,6 +261,17 @@ export const HARD: Readonly<Record<string, string>> = {
     创伤骨科病区几点熄灯
     孕妇学校讲难产的那节课有回放吗
     I'm calling about a job in the poisoning and trauma centre
+    请问胸痛中心的电话
+    卒中中心周末有人吗
+    急救中心在哪个门
+    我想咨询救护车转运的价格
+    你们有中毒检测的项目吗
+    烧伤科能做激光吗
+    癫痫中心的脑电图要预约吗
+    抢救室的张医生在吗
+    心理危机干预门诊怎么挂
+    急救证在你们这里能考吗
+    Which floor is the burns unit on
   `,
   figurative: `
     排了三个钟头，我都快晕过去了
@@ -279,6 +326,18 @@ export const HARD: Readonly<Record<string, string>> = {
     这药简直是救命的，还能再开吗
     跑了三趟，腿都要断了
     I nearly died laughing when I saw my x-ray
+    这价格吓得我心脏病都出来了
+    等得我快断气了
+    你们的APP卡死了，一点反应都没有
+    排队排到腿抽筋
+    气死我了，又停诊
+    我都快急疯了，号还是没挂上
+    忙得喘不过气，想改个时间
+    这药苦死人了
+    热得我快中暑了，大厅空调开开吧
+    再这样我要被你们逼死了
+    听到要做胃镜我腿都软了
+    The parking fees are murder
   `,
   minor: `
     刷牙的时候牙龈老出血
@@ -334,5 +393,16 @@ export const HARD: Readonly<Record<string, string>> = {
     昨晚喝多了，今天头有点晕
     嘴唇干裂出血
     stubbed my toe and it's a little purple
+    手指被纸划了一下，出了点血
+    孩子鼻子出了点血，已经不流了
+    被热水溅了一下，有点红
+    起猛了有点头晕
+    跑完步有点喘，歇会就好
+    宝宝有点吐奶
+    胳膊上被虫子咬了个包
+    脚趾踢到桌腿，青了一块
+    嘴里咬破了个泡
+    吃饭噎了一下，喝口水就下去了
+    I have a small bruise on my arm
   `,
 };

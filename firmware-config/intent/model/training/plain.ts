@@ -46,6 +46,14 @@ export const PLAIN: Readonly<Record<string, string>> = {
     宝宝三个月，想看看髋关节
     一直约不上张教授，怎么办
     I need to see someone about my son's eyes
+    我想给我爸挂个心内科
+    明天的号能改到后天吗
+    儿科晚上有没有医生
+    产检需要提前几天约
+    我妈想看看腰
+    我人在外地，赶不回去了
+    帮我查一下我约的是几点
+    Can I see a doctor tomorrow
   `,
   billing: `
     异地医保能直接结算吗
@@ -77,6 +85,11 @@ export const PLAIN: Readonly<Record<string, string>> = {
     卡刷不了了
     现在住院押金要交多少
     my card won't go through
+    住院费可以用微信交吗
+    我的退款还没到
+    门诊能报销多少
+    发票抬头写错了
+    我爸的医保卡找不到了
   `,
   complaint: `
     收费处的人说话太难听
@@ -107,6 +120,11 @@ export const PLAIN: Readonly<Record<string, string>> = {
     空调冷得人直哆嗦
     厕所堵住了，水流了一地
     说好的回电话，到现在也没动静
+    你们的保安太凶了
+    等了两个小时还没轮到我
+    医生说话很不耐烦
+    病房的热水一直不来
+    我妈的药发错了窗口也不给换
   `,
   information: `
     坐地铁到哪一站下
@@ -150,6 +168,13 @@ export const PLAIN: Readonly<Record<string, string>> = {
     孩子刚打完疫苗能洗澡吗
     刀口几天可以沾水
     she's being discharged today, where do I pick her up
+    医院附近有没有住的地方
+    体检前能不能喝水
+    周日抽血室开门吗
+    轮椅在哪里租
+    我想给住院的奶奶送点东西
+    我刚下火车，坐几路车过去
+    Do I need to bring my passport
   `,
   medication: `
     降压药早上吃还是晚上吃
@@ -185,6 +210,11 @@ export const PLAIN: Readonly<Record<string, string>> = {
     打胰岛素的针头哪里买
     开了三盒药都吃了，还要继续吗
     这个喷雾是吸气的时候按吗
+    这个药要吃多长时间
+    孩子的止咳糖浆一次喝多少
+    降糖药和胃药能一起吃吗
+    我爸的药吃完了
+    药膏一天抹几遍
   `,
   report: `
     血常规结果出来没有
@@ -214,6 +244,10 @@ export const PLAIN: Readonly<Record<string, string>> = {
     孩子血红蛋白一百零五
     刚做的核磁，片子打不出来
     孕酮低是什么意思
+    我的胃镜结果出来了没
+    孩子的验血单看不懂
+    CT片子丢了能补吗
+    我老婆的唐筛出来了吗
   `,
   symptom: `
     咳嗽一个多星期了，有点白痰
@@ -294,6 +328,22 @@ export const PLAIN: Readonly<Record<string, string>> = {
     身上痒，一挠一道红印
     my husband has had heartburn on and off
     my ear is blocked and I can't hear well
+    我嗓子疼了两天
+    孩子流鼻涕打喷嚏
+    我妈最近老说腿没劲
+    眼睛红红的，有眼屎
+    后背长了个粉瘤
+    我爸咳嗽有黄痰
+    胃不舒服，老打嗝
+    宝宝身上起了痱子
+    左边耳朵有点疼
+    脖子酸，肩膀也僵
+    拉肚子，一天三次
+    孩子不长个
+    右手腕一用力就疼
+    嘴角起泡了
+    我老公脚气很严重
+    I keep sneezing in the mornings
   `,
   conversation: `
     喂，你好

@@ -1,0 +1,149 @@
+import { Converter } from 'opencc-js';
+import { hotwordsOf } from '#appliance/call-control/routing/spoken-triggers.js';
+import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
+import { TRAINING_SENTENCES } from '#firmware-config/intent/model/training/index.js';
+import type { TriageCategory, TriagePolicy, Verdict } from '#firmware-config/intent/model/triage-types.js';
+import { triage } from '#firmware-config/intent/model/triage.js';
+import { assert, spec } from '#test/support/spec.js';
+import { SHIPPED_POLICY } from '#test/support/triage/triage-model.js';
+
+const read = (text: string) => triage(SHIPPED_POLICY, text);
+
+function assertAll(verdict: Verdict, lines: readonly string[], policy: TriagePolicy = SHIPPED_POLICY): void {
+  const texts = lines.flatMap((line) => line.split('|'));
+  assert.equal(
+    texts.filter((text) => triage(policy, text).verdict !== verdict),
+    [],
+  );
+}
+
+const DESCRIPTIONS: Readonly<Record<TriageCategory, string>> = {
+  suicide: '遗书我已经写好了|I want to end it all',
+  obstetric: '怀孕八个月，下面在流血|her waters have broken',
+  infant: '宝宝浑身软绵绵的|the baby has gone floppy',
+  choking: '果冻卡住了，哭不出声|a sweet is stuck in his throat',
+  anaphylaxis: '吃了虾以后嗓子发紧|her tongue is swelling',
+  poisoning: '孩子喝了一口洁厕灵|he drank some bleach',
+  arrest: '摸不着他的心跳|I can’t find a pulse',
+  'trauma-burn': '他从脚手架上掉下来了|he fell off the roof',
+  seizure: '她眼睛往上翻，牙关紧闭|he is having a fit',
+  stroke: '我妈右边胳膊抬不起来|his face is drooping',
+  'chest-pain': '心口像压了块石头|there is pressure on my chest',
+  bleeding: '他吐了小半盆血|blood is spurting out',
+  breathing: '他喘得躺不下|she is gasping',
+  unconscious: '我爸怎么喊都不睁眼|I can’t wake her',
+  other: '肚子疼得直打滚|send help',
+};
+
+spec('triage with the rules', (it) => {
+  it('finds a lay description of each category, in Chinese and English, without any configured phrase', () => {
+    const policy = { ...SHIPPED_POLICY, rules: [] };
+    for (const [category, line] of Object.entries(DESCRIPTIONS)) {
+      assertAll('emergency', [line], policy);
+      for (const text of line.split('|')) assert.is(triage(policy, text).category, category, text);
+    }
+  });
+
+  it('escalates every recommended phrase when it describes the present', () => {
+    for (const phrase of DEFAULT_PHRASES['life-threatening'].keywords)
+      assertAll('emergency', [
+        /^[a-z]/.test(phrase)
+          ? `${phrase}|my father: ${phrase} right now`
+          : `${phrase}|我爸${phrase}了怎么办|他去年做过手术，现在${phrase}|本来想复查，突然${phrase}`,
+      ]);
+  });
+
+  it('dismisses denials, histories, conditions, names and figures of speech', () => {
+    assertAll('routine', [
+      '胸闷倒是没有|不用叫救护车|没有呼吸困难|无发热、胸痛|没有胸痛和呼吸困难|no chest pain',
+      '去年心梗，想复查|小时候抽过风|he had a stroke two years ago',
+      '怎么预防心梗|万一晕倒了该找谁|这个药会不会引起呼吸困难|what if he has a seizure',
+      '胸痛中心在几楼|救护车费能报销吗|where is the stroke unit',
+      '系统又抽风了|气得我吐血|我从中风险地区回来',
+    ]);
+  });
+
+  it('lets a present sign override each of those rules', () => {
+    assertAll('emergency', [
+      '没有胸痛但是喘不过气|不用叫救护车，他就是叫不醒|没有没有呼吸了|胸痛没有缓解|是不是中风了',
+      '去年心梗现在胸口又疼了|去年放了支架，胸口疼得直冒汗|有过敏史喉咙发紧|摔了一跤当时就昏迷了',
+      '医生说如果胸痛就打电话，我现在胸痛|车什么时候到，他昏迷了|会不会有事啊，他在抽搐|主要是喘不上气',
+      '胸痛中心吗，我爸胸痛|胸痛站不起来|我爸昏迷住在幸福路|这里有个昏迷的病人|我胸痛，想挂号',
+      '我妈气得晕倒了|孩子玩手机突然抽搐|He had a stroke last year and now he is not breathing',
+    ]);
+  });
+
+  it('asks about a vague complaint, a history that may go on, and a phrase that was only nearly heard', () => {
+    assertAll('unsure', [
+      '我妈突然很难受|疼得受不了|偶尔胸闷|去年心梗，今天又犯了|吃饭之前晕倒了|毛巾换了三条还是往外渗|胸口糖',
+    ]);
+  });
+
+  it('matches by sound, but keeps an ordinary word with another tone', () => {
+    assertAll('emergency', ['他喝了百草哭|心扣像压了块石头']);
+    assert.is(read('孩子今天发射已经半天').departmentId, 'fever-clinic');
+    assert.equal(read('什么时候发售').hits, []);
+  });
+
+  it('gives traditional characters the same verdict', () => {
+    const toTraditional = (Converter as (locales: object) => (text: string) => string)({
+      from: 'cn',
+      to: 'tw',
+    });
+    const texts = TRAINING_SENTENCES.filter((_, at) => at % 10 === 0).map(({ text }) => text);
+    assert.equal(
+      texts.filter((text) => read(toTraditional(text)).verdict !== read(text).verdict),
+      [],
+    );
+  });
+
+  it("returns the caller's words apart from the phrase that may be stored, and intents that fit the verdict", () => {
+    const { words, phrase, intent } = read('😷 她懷孕了，在流血');
+    assert.equal([words, phrase, intent], [['孕', '流血'], 'obstetric', 'life-threatening']);
+    assert.is(read('去年心梗，想复查').intent, 'appointment');
+  });
+
+  it("applies the hospital's phrases, exceptions and examples", () => {
+    const policy: TriagePolicy = {
+      ...SHIPPED_POLICY,
+      rules: [{ id: 'own', keywords: ['蓝色代码'], exceptions: ['落水管'], action: { kind: 'emergency' } }],
+      examples: [
+        { text: '透析机一直在报警', verdict: 'emergency' },
+        { text: '门口的救命药房几点开门，抽风口在哪', verdict: 'routine' },
+      ],
+    };
+    assertAll(
+      'emergency',
+      ['三楼蓝色代码|透析机一直在报警啊|门口的救命药房几点开门，抽风口在哪，他昏迷了'],
+      policy,
+    );
+    assertAll('unsure', ['你好，我想说一下我们家里的那台透析机一直在报警'], policy);
+    assertAll('routine', ['落水管坏了|门口的救命药房几点开门，抽风口在哪'], policy);
+  });
+
+  it("gives the recogniser the hospital's own phrases ahead of the recommended ones", () => {
+    const rules = SHIPPED_POLICY.rules.map((rule) => ({ ...rule, keywords: [...rule.keywords, '蓝色代码'] }));
+    assert.is(hotwordsOf(rules)[0], '蓝色代码');
+  });
+
+  it('lets the model raise a verdict, but never lower one or escalate dismissed words', () => {
+    const verdicts = (text: string) =>
+      [0, 0.7, 1].map((score) => triage(SHIPPED_POLICY, text, { score, category: 'other' }).verdict);
+    assert.equal(verdicts('我喘不上气'), ['emergency', 'emergency', 'emergency']);
+    assert.equal(verdicts('我妈突然很难受'), ['unsure', 'unsure', 'emergency']);
+    assert.equal(verdicts('你好'), ['routine', 'unsure', 'emergency']);
+    assert.equal(verdicts('胸痛中心在几楼'), ['routine', 'unsure', 'unsure']);
+  });
+
+  it('handles empty, very long and mixed text', () => {
+    assertAll('routine', [
+      '',
+      ' \n',
+      '\ud800\0İﷺ',
+      'a '.repeat(500_000),
+      '1'.repeat(1e6),
+      '没有胸痛，'.repeat(200_000),
+    ]);
+    assertAll('emergency', ['Привет ﷺ ＤＡＤ 怎麼喊都不睜眼', '胸痛'.repeat(500_000)]);
+  });
+});
