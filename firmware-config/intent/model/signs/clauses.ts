@@ -27,13 +27,19 @@ const NOW = anywhere(
 );
 const ONSET = anywhere(SUDDENLY, '又|越来越|加重|一直', english('sudden\\w*|again|worse'));
 const PLEA = anywhere('快来|快点|赶[紧快]|救救|快救|快[叫派]', english('hurry|quickly|please help'));
-const SEVERE = anywhere(SEVERELY, '[冷大]汗|不止|止不住|[好很]多|喘|紫|晕');
+const INTENSE = anywhere(SEVERELY, '[冷大]汗|不止|止不住|[好很]多|紫');
+const SEVERE = anywhere(INTENSE.source, '喘|晕');
 const WORRY = anywhere(
   '[怎咋]么?[办整]|怀疑|好像|可能是|需要(?:救护车|急救|抢救)',
   english('having|need an ambulance'),
 );
 const CURIOSITY = anywhere(
-  '了解|教一下|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查',
+  '多少下|一定是|了解|教一下|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查|当时的',
+);
+/** The caller says that the question is theoretical. */
+const THEORY = anywhere(
+  '好奇|科普|提前(?:知道|了解|问|学)|想先?学|到时候|是真的吗|随便问|以备',
+  english('curious|curiosity'),
 );
 const RECURS = anywhere(
   '(?:今[天早晚]|现在|突然).{0,4}(?:加重|更厉害)|又(?:犯|发作|来了|这样|开始|不行)|[跟和][上那]一?[次回]一[样模]|(?:现在|他|她)就是?这样',
@@ -42,7 +48,7 @@ const RECURS = anywhere(
 
 const DENIED_BEFORE = atEnd(
   '(?<![用要需])(?:不用|不需要?|不必|无需|用不着|没必要|不要)你?们?[叫派打喊来]?',
-  '(?:不至于|[算谈]不上|排除了?|不算|不像是?|从[来没不]{1,2}有?|(?<!有)没有?(?:想过要?|到|说|被|见|出|流)|(?<!是)不是[想要说]|(?<!会)不会去?|不存在|不伴有?|不想|冇|没得|没啥)',
+  '(?:不至于|[算谈]不上|排除了?|不算|不像是?|从[来没不]{1,2}有?|(?<!有)没有?(?:想过要?|到|说|被|把|见|出|流|发现)|(?<!是)不是(?:[想要说]|那种)|(?<!会)不会去?|不存在|不伴有?|不想|冇|没得|没啥)',
   "\\b(?:no need|(?:don't|dont|not) need|ruled out|not going to)(?: \\w+){0,3} ",
 );
 const DENIED_AFTER = atStart(
@@ -54,7 +60,7 @@ const DENIED_LIST =
 
 const NAME_AFTER = atStart(
   '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠监测|咨询(?:门诊|电话)|康复|后遗|恢复期|病?史|手术|术后)',
-  '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费(?![劲力])|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室](?![友扎])|站(?![不都也着])|转运|通道|(?:怎么|如何)收费)',
+  '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费(?![劲力])|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室](?![友扎])|站(?![不都也着])|转运|调度|办公室|微创|三项|基因|检测|通道|(?:怎么|如何)收费)',
   ' (?:cent(?:er|re)|clinic|unit|ward|department|rehab|prevention|screening|risk|training|class|course|bill|fee|medic|specialist|awareness|survivor|hazard)',
 );
 const NAME_BEFORE = atEnd(
@@ -67,31 +73,31 @@ const TERM = atStart(
   '急救|抢救|救护车|救命|救人|心肺复苏|海姆立克|除颤|人工呼吸|stroke|heart attack|ambulance|car accident|cpr',
 );
 const PAPERWORK = anywhere(
-  '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|价格|结[算账]|[开配续][点个]?药|拆线|换药|探[视望]',
+  '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|价格|结[算账]|[开配续][点个]?.{0,2}药(?![瓶盒])|拆线|换药|探[视望]',
   '感谢|锦旗|表扬|报名|培训|讲座|招聘|饮食|忌口|注意(?:什么|些|事项)|转院|出院|保险|盖章|建档|送饭|护工|残疾证|普通病房|后遗症|志愿者|停车|体检|疤',
   english(
     'follow.up|check.?up|records?|insurance|bill|invoice|refill|rehab\\w*|cost|certificate|visiting|job',
   ),
 );
 const ENQUIRY = anywhere(
-  '挂.{0,6}[号科]|[哪么啥]个?科|预约|[想要]约|门诊|专家|几点|几楼|报告|调理|投诉|想.{0,2}[查看]|[能以].{1,8}吗|[什么啥]药',
+  '挂.{0,6}[号科]|[哪么啥]个?科|预约|[想要]约|门诊|专家|几点|几楼|报告|调理|主任|化验|针灸|封信|租|想挂|投诉|想.{0,2}[查看]|[能以].{1,8}吗|[什么啥]药',
   english('appointment|book|which department'),
 );
 
 const PAST = everywhere(
-  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|那[次回天时]|既往|那会|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
+  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|那[次回天时]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|那会|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
   `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
   english(
     'last (?:year|month|week|time|spring|summer|winter)|used to|previously|(?:years?|months?|weeks?) ago',
   ),
 );
 const PAST_AFTER = atStart(
-  `过(?![去来敏量])|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|走的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月]`,
-  '[\\w ]{0,30}\\b(?:last (?:year|month|week|spring|summer|winter)|(?:years?|months?|weeks?) ago|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))',
+  `过(?![去来敏量])|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|[走没]的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月]`,
+  '[\\w ]{0,30}\\b(?:last (?:year|month|week|spring|summer|winter)|(?:years?|months?|weeks?) (?:ago|back)|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))',
 );
 const ONGOING = anywhere('开始|以来|到现在|起就', english('since'));
 const RESOLVED = anywhere(
-  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|(?<![没不有])止住了|痊愈|出院了|恢复得|[没未]再[犯发]|(?<!不)稳定|挺好|救[过回]来了',
+  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|(?<![没不有])止住了|痊愈|出院了|恢复得|现在能|[没未]再[犯发]|(?<!不)稳定|挺好|救[过回]来了',
   '(?:已经|后来)[咳吐取拿]出来|[就经]停了(?<!(?:呼吸|心跳|心脏).{0,6})|马上就好|虚惊',
   english('(?:fine|okay|ok|better) now|recovered|doing well|discharged'),
 );
@@ -101,23 +107,23 @@ const HABITUAL = anywhere(
 );
 
 const CONDITION = everywhere(
-  '(?:如果|(?<![主只])要是)(?!方便|可以|能)|万一|假如|假设|一旦|倘若|若是|哪天|(?:遇|碰)[到上]有?人|以防|以后再|下次',
+  '(?:如果|(?<![主只])要是)(?!方便|可以|能)|万一|假如|比如说|假设|一旦|倘若|若是|哪天|(?:遇|碰)[到上]有?人|以防|以后再|下次',
   english('(?<!know |sure |tell )if|in case|suppose'),
 );
 /** Unlike a condition, a general question or hearsay reaches only to the end of its clause. */
 const GENERAL = anywhere(
-  '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况下|样的)|为什么会|(?:如何|怎么)[学做]|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
+  '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况下|样的)|为什么会|听人?说.{0,12}会|(?:如何|怎么)[学做]|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
   '说明书|同意书|[网书]上|新闻|电视[上里剧]|梦[见到]',
   english(
-    '(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are',
+    '(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are|how long can',
   ),
 );
 const CONDITION_AFTER = atStart(
-  '.{0,2}的话|.{0,6}(?:发作前|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
+  '.{0,2}的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
 );
 
 const HYPERBOLE_BEFORE = atEnd(
-  '(?:笑|苦|困|饿|贵|等|排|忙|挤|绕|烦|吵|慢|热闹|尴尬|无聊|折腾)[得的到][我人让都快要想简直真差点]{0,6}',
+  '(?:笑|大|苦|困|饿|贵|等|排|忙|挤|绕|烦|吵|慢|热闹|尴尬|无聊|折腾)[得的到][我人让都快要想简直真差点]{0,6}',
   '[气吓急累愁][得的到]?[我人]?(?:都?快要?|都要|差点儿?|简直)|[气吓急][出成]|(?:房贷|工作|生活|费用?)压得我?|赖床|句话|简直[是要让人]{0,3}',
   '\\b(?:nearly|almost) (?:had|gave me) an? |\\bgiv\\w+ me an? ',
 );
@@ -126,7 +132,9 @@ const IDIOM =
 const GRIEVANCE = anywhere(
   '排.{0,6}队|[排等]了.{0,4}(?:小时|钟头|午)|[挂抢].{0,4}号|号.{0,3}难|价[格钱]|账单|[收药查]费|太贵|这么贵|态度|效率|流程|系统|停车|电话.{0,4}不通|房贷|作业|加班',
 );
-const GRIEVANCE_TOPIC = anywhere('验证码|密码|账单|太贵|这么贵|态度|效率|流程|小程序|公众号|网站|难[挂抢约]');
+const GRIEVANCE_TOPIC = anywhere(
+  '验证码|密码|账单|缴费单|就诊卡|这么多人|顺便|太贵|这么贵|态度|效率|流程|小程序|公众号|网站|难[挂抢约]',
+);
 const ALMOST = atEnd('(?:快要?|都要|真[要是想]|差点儿?|[让令]人|都想|[看听气急][得的]我)[都给就]?');
 const DEVICE =
   /(?:系统|网[站页络]|程序|软件|公众号|[手助号费印]机|电脑|页面|屏幕|按[钮键]|血[压糖][计仪]|轮胎|信号|点了|扫码|刷卡|\bapp\b|website|portal|system)[^我他她人爸妈爷奶孩娃着]{0,14}$/;
@@ -134,7 +142,7 @@ const PERSON = anywhere('[他她爸妈爷奶孩娃]|老[人伴公婆]|儿子|女
 const MALFUNCTION = anywhere('反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|crash|collapse');
 const MINOR = anywhere(
   '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
-  '不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
+  '不影响|发炎|口罩|不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
   english('minor|mild|tiny|paper cut|not urgent'),
 );
 
@@ -160,6 +168,8 @@ export class Clauses {
 
   isDenied(span: Span): boolean {
     const { words, before, after } = this.#read(span);
+    if (/^(?:、[^、]{2,5}){1,4}(?:这些)?都没有$/.test(after) && !/反应|意识|呼吸|心跳|脉/.test(after))
+      return true;
     if (DENIED_AFTER.test(after) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words)) return true;
     // In 没有没有呼吸了 the first negation is a stammer.
     if (/^(?:[没无]|不(?!想)|not? )/.test(words)) return false;
@@ -199,6 +209,7 @@ export class Clauses {
   #weigh({ words, before, after, end }: Mention, isSure: boolean): Standing {
     if (this.#has(PLEA) || this.#has(RECURS)) return 'present';
     const clause = before + words + after;
+    const isSevere = SEVERE.test(this.#text.replace(words, '')) || INTENSE.test(words);
     const isAcute = NOW.test(clause) || ONSET.test(clause);
     if (RESOLVED.test(this.#text.slice(end, end + WINDOW)))
       return !isAcute && (this.#has(PAPERWORK) || this.#has(MINOR)) ? 'dismissed' : 'doubtful';
@@ -206,10 +217,11 @@ export class Clauses {
       return isAcute ? 'doubtful' : 'dismissed';
     if (TERM.test(words) && /^[以之]?后/.test(after) && !this.#has(NOW) && !this.#has(SEVERE))
       return 'doubtful';
+    if (this.#has(THEORY) && !isAcute) return 'doubtful';
     if (isAcute && isSure) return 'present';
-    if (this.#has(MINOR) && !this.#has(SEVERE)) return 'doubtful';
+    if (this.#has(MINOR) && !isSevere) return 'doubtful';
     const isErrand = this.#has(PAPERWORK) || this.#has(ENQUIRY);
-    const isUrgent = [NOW, ONSET, SEVERE, WORRY].some((pattern) => this.#has(pattern));
+    const isUrgent = [NOW, ONSET, WORRY].some((pattern) => this.#has(pattern)) || isSevere;
     const isTalkedAbout = this.#has(PAPERWORK) || this.#has(CURIOSITY) || (isErrand && TERM.test(words));
     if (isTalkedAbout && !isUrgent && !/了/.test(words + after.charAt(0)))
       return TERM.test(words) && this.#has(CURIOSITY) ? 'dismissed' : 'doubtful';

@@ -79,7 +79,9 @@ export function respell(text: string, tokens: readonly Token[], readings: Readin
   }
   return index.find(tokens).reduce((result, { value, from, to, isNear }) => {
     const [start, end] = [tokens[from]?.start ?? 0, tokens[to - 1]?.end ?? 0];
-    return !isNear && end - start === value.length
+    // Two characters that both differ are usually other words, as 已输 is for 遗书.
+    const isAnchored = value.length > 2 || text[start] === value[0] || text[start + 1] === value[1];
+    return !isNear && isAnchored && end - start === value.length
       ? result.slice(0, start) + value + result.slice(end)
       : result;
   }, text);

@@ -3,11 +3,12 @@
  * them are too good. No clinician has checked the labels.
  */
 import { SENTENCE_LABELS, type LabelledSentence } from '../score-triage.js';
-import { EMERGENCIES } from './emergencies.js';
 import { HARD } from './hard.js';
+import { ILLNESS } from './illness.js';
+import { INJURY } from './injury.js';
 import { PLAIN } from './plain.js';
 
-const BY_LABEL = { emergency: EMERGENCIES, hard: HARD, plain: PLAIN };
+const BY_LABEL = { emergency: { ...ILLNESS, ...INJURY }, hard: HARD, plain: PLAIN };
 
 export const TRAINING_SENTENCES: readonly LabelledSentence[] = SENTENCE_LABELS.flatMap((label) =>
   Object.entries<string>(BY_LABEL[label]).flatMap(([category, lines]) =>

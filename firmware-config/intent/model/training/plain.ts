@@ -175,6 +175,7 @@ export const PLAIN: Readonly<Record<string, string>> = {
     我想给住院的奶奶送点东西
     我刚下火车，坐几路车过去
     Do I need to bring my passport
+    医院有没有无线网
   `,
   medication: `
     降压药早上吃还是晚上吃

@@ -59,7 +59,7 @@ spec('triage with the rules', (it) => {
       '去年心梗，想复查|小时候抽过风|he had a stroke two years ago',
       '怎么预防心梗|万一晕倒了该找谁|这个药会不会引起呼吸困难|what if he has a seizure',
       '胸痛中心在几楼|救护车费能报销吗|where is the stroke unit',
-      '系统又抽风了|气得我吐血|我从中风险地区回来',
+      '系统又抽风了|气得我吐血|已输错三次|我从中风险地区回来',
     ]);
   });
 

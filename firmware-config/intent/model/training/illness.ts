@@ -1,7 +1,6 @@
-/** Invented emergencies by category, one on each line. Wrong characters imitate recognition errors. */
-import type { TriageCategory } from '../triage-types.js';
+/** Invented emergencies of sudden illness, one on each line. Wrong characters imitate recognition errors. */
 
-export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
+export const ILLNESS: Readonly<Record<string, string>> = {
   unconscious: `
     我奶奶坐在藤椅上，头垂着，咋叫都没个声
     老头子上完厕所就栽那儿了，眼睛闭得死死的
@@ -321,102 +320,6 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     她胳膊腿一起抽，嘴都咬破了
     he's on the ground shaking and won't stop
   `,
-  bleeding: `
-    我爸哇地一口全是红的，地上一大摊
-    毛巾换了三条还是往外渗
-    玻璃划了胳膊，血一股一股往外蹿
-    马桶里全是暗红色的，人站起来就发晕
-    咳着咳着咳出来半碗鲜的
-    鼻血流了一个多钟头，塞什么都不管用
-    拉的像沥青一样，脸一点颜色都没有
-    手术的口子崩开了，纱布全红了
-    血飙得到处都是，按都按不到
-    流咗好多血，止唔到
-    透析那个瘘破了，喷到墙上了
-    下面血跟开了水龙头一样，半小时换四片
-    吐出来的东西像咖啡渣，心慌得很
-    腿上的静脉疙瘩碰破了，鞋里都灌满了
-    留了好多写止不住
-    孩子扁桃体手术回来，一口一口地往外吐红的
-    吃着华法林，磕了个口子怎么都凝不上
-    俺男人呕了一脸盆，里头还有血块子
-    菜刀切到手，肉翻着，血顺着胳膊淌
-    人还清醒，就是血压不住地冒
-    床单褥子都让血泡了
-    他肝不好，刚才嘴里鼻子里一起往外涌
-    脖子被铁皮拉了一道，捂不住
-    大便全是血水，已经第五次了
-    头上的血糊了一脸，还在流
-    用皮带扎住了大腿还是在淌
-    Blood is pumping out of his leg
-    She threw up a bowl full of blood
-    the towel is soaked red and it keeps coming
-    我爸有胃溃疡，刚刚吐了两回，都是黑红黑红的
-    割草机打到脚，袜子鞋子全是血，还在冒
-    拔完牙六个小时了，血一口接一口
-    上厕所哗哗的全是鲜血，现在腿发软
-    肺癌病人，刚才一咳嗽涌出来好多
-    手腕被碎碗扎了，血滋得老高
-    鼻子出血往嗓子里灌，一卷纸都用完了
-    做完造影大腿根那个针眼鼓了个大包，还往外流
-    月经量大到顺着腿流，眼睛发花
-    I've cut my hand open and it's pouring, I feel faint
-    手割了很深一道，血怎么都止不了
-    我爸吐了好几口血，颜色很鲜
-    伤口一直冒血，衣服都染红了
-    她下身出血特别多，裤子都透了
-    拉了一马桶的血
-    鼻子流血两个小时了还不停
-    头磕破了，血哗哗的
-    咳出来的全是血，有小半杯
-    There's so much blood and I can't stop it
-  `,
-  choking: `
-    孩子吸了个果冻，现在一点声都发不出
-    爷爷吃汤圆哽住了，两手抓脖子
-    一块肉下去他就站起来说不了话，脸通红
-    宝宝把积木塞嘴里，现在光张嘴不哭
-    花生米呛进去了，咳得脸发青
-    娃儿遭葡萄卡到了，拍背拍不出来
-    食嘢鲠亲，出唔到声
-    喂饭喂到一半老人不动了，嘴里全是饭
-    假牙掉到嗓子里去了，喘气带响
-    我从后面勒他肚子好几下了，东西还没出来
-    笔帽吸进去了，吸气像鸡叫
-    吃馒头夜住了脸都子了
-    年糕粘在喉咙口，抠也抠不到
-    含着糖跑，一下子就憋住了
-    客人吃着牛排忽然指着自己喉咙，眼珠都鼓出来了
-    俺孙女让枣核堵住嗓子眼了
-    窗帘绳缠住孩子脖子，解下来脸是紫的
-    喝醉了吐的东西倒灌进去，现在气不通
-    倒提着拍了半天，硬币还是没下来，他快没劲了
-    药片走错了道，她咳不出也吸不进
-    一整颗荔枝滑下去了，孩子直翻眼
-    鸡蛋黄堵着了，老太太直捶胸
-    塑料袋套头上了，拿下来孩子不怎么喘
-    吃东西吃岔了，手乱抓，嘴唇变色了
-    A grape went down the wrong way and she can't make a sound
-    He's grabbing his throat, food is stuck
-    back blows aren't working, the toy is still in there
-    两岁的孩子吃瓜子，突然猛咳，现在没声音了
-    我婆婆吃粽子堵在那儿上不来下不去，脸都变了
-    他吃饭时突然捂住脖子，一个字也讲不出
-    娃把弹珠含嘴里滑进去了，在干呕，嘴发青
-    丸子整个吞的，现在直瞪眼
-    气球皮吸到喉咙里了
-    老人家喝粥呛了，喉咙呼呼响，人快没力了
-    小孩嘴里有个瓶盖掏不出来，憋得直蹬腿
-    my baby put something in her mouth and now she's silent and red
-    孩子吃糖卡了，咳不出来，脸都憋红了
-    我爸吃肉噎得说不出话，直翻白眼
-    宝宝吞了个扣子，现在喘气有怪声
-    奶奶吃鸡蛋堵住了，手一直指着嗓子
-    小孩吃着坚果大笑，突然就不出声了
-    有东西卡在他气管里了
-    一口饭没咽下去，人憋得发紫
-    Something is stuck and he can't breathe or cough
-  `,
   anaphylaxis: `
     吃了两只虾，嘴肿得像香肠，嗓子越来越窄
     在诊所挂上头孢没几分钟，浑身发红，说心里发慌
@@ -461,115 +364,6 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     输液的时候突然全身发痒，心慌气短
     眼皮嘴唇都鼓起来了，咽东西困难
     Her lips and face are blowing up after peanuts
-  `,
-  poisoning: `
-    两口子吵架，她把打草的那个水灌了半瓶
-    孙子把我的降压片当糖豆嚼了
-    屋里生着炉子，一家三口都头昏起不来
-    山上捡的菌子吃了，现在又吐又看见小人
-    饮料瓶里装的是洁厕灵，孩子喝了一大口
-    床头好几板药都抠空了，人叫着发迷
-    他嘴里一股大蒜味，旁边倒着个棕瓶子
-    婆娘吃了闹耗子的东西
-    个女食咗成樽药丸
-    遥控器里的小电池不见了，孩子说吞了
-    大棚里喷完药，流口水，肉一跳一跳的
-    喝了百草哭
-    洗澡时热水器漏气，她出来就吐，脸樱桃红
-    吃了头孢又喝了半斤酒，满脸通红心狂跳
-    自己泡的草乌酒喝了一杯，嘴麻心乱
-    脚脖子让长虫咬了，肿到膝盖了
-    老人糊涂，把一个礼拜的药一顿吃了
-    下井的两个人都熏倒了
-    把工业盐当食盐炒菜，几个人嘴都青了
-    宝宝咬破了洗衣凝珠，咽下去不少
-    我刚吞了四十片退烧药，有点后悔
-    两种清洁剂混一起，呛得我肺要炸了
-    胰岛素多打了十倍，手抖出汗
-    喝了散装酒，眼睛看不清东西了
-    吃完河豚舌头手脚都发木
-    他不知道吸了什么，瞳孔针尖大
-    孩子把一瓶止咳糖浆全喝光了
-    车库里开着车睡觉，现在人软的
-    My toddler drank some drain cleaner
-    She's taken the whole packet of sleeping tablets
-    we all feel sick and dizzy and the boiler smells
-    请问小孩把爷爷的心脏药吃了五六粒，现在看着没事，要紧吗
-    我妹把家里能找到的药都吃了
-    老人把洗衣液当成牛奶喝了
-    在包间吃炭火锅，好几个人头疼想吐，有一个站不起来
-    泡了两天的木耳拌着吃了，全家上吐下泻
-    我爸拿错瓶子，喝了两口防冻液
-    娃把蟑螂饵当饼干啃了
-    就着白酒吞了二十多颗佐匹克隆
-    地里打药回来又吐又抖
-    被一条三角脑袋的蛇叼了一口
-    my son chewed some of grandma's heart pills
-    我妈把一瓶安定都吃下去了
-    孩子喝了几口消毒水
-    我爸喝了除草的药
-    屋里烧炭取暖，两个人都叫不太醒
-    吃了自己采的蘑菇，一家人都在吐
-    宝宝把樟脑丸当糖吃了
-    他一下吃了两板感冒药
-    家里煤气味很重，我头晕得走不动
-    He drank something from under the sink
-  `,
-  'trauma-burn': `
-    工人从三层架子上掉下来，腰以下没感觉
-    电动车跟大货碰了，人在轮子底下
-    一壶刚烧开的水全扣孩子身上了
-    手让机器吃进去了，几个指头没了
-    小腿折成两截，白茬子都在外头
-    钢筋从肚子穿过去了，我们不敢拔
-    煤气罐炸了，他脸和胳膊都黑了
-    老汉从坎上滚下去，脑壳开了个口
-    俾车撞到飞起，瞓喺马路中间
-    修电闸被打出去两米远
-    墙倒了把人拍在下面
-    有人打架动了刀子，肚子上一个洞
-    奶奶滑了一跤，胯那里不能碰，脚朝外撇着
-    后脑勺着地，吐了两次，老想睡
-    出车货了人卡在里面
-    油锅起火燎了半个身子，皮一碰就下来
-    孩子从四楼窗户翻出去了
-    鞭炮在手里响了，眼睛睁不开全是血
-    骑摩托撞树上了，耳朵里往外流水
-    强碱溅了一脸
-    大狗把小孩脸撕开了一大块
-    叉车把他挤在墙上，胸都瘪了
-    跳水头撞到池底，手脚都不能动
-    俺爹让牛顶了，肚子鼓起来了
-    高速上追尾，副驾的人满脸血不说话
-    从着火的屋里背出来，鼻孔都是黑的
-    筷子戳进孩子眼眶里了
-    角磨机片子崩到脖子上
-    娃一屁股坐进热汤锅里
-    楼上掉下来的砖正砸头顶
-    He came off his motorbike and his leg is bent the wrong way
-    A pan of boiling water went all over my daughter
-    my mate fell from the scaffolding and can't feel his legs
-    路口有个送外卖的被小轿车顶飞了
-    我爸修屋顶踩空了，现在躺着喊腰断了
-    高压锅崩了，我妈脸上脖子上全是泡
-    冲床把工人手掌压扁了
-    小孩拿钥匙捅插座，手打黑了，人发呆
-    酒精炉喷火，衣服都粘在肉上了
-    切割机把大腿拉开了，能看见里面
-    老人洗澡滑倒，头磕在马桶上，现在说胡话
-    孩子被倒下来的柜子压住了
-    被人用酒瓶开了瓢
-    三轮翻沟里了，两个人都动不得
-    a car knocked my son off his bike and he's not getting up
-    我爸从梯子上摔了，现在脖子不能动
-    孩子被热油泼到脸了
-    有人被车撞了，躺在路中间
-    手指头被机器切下来了
-    工地上钢管砸到头，安全帽都裂了
-    他被电了一下，倒在那儿
-    家里着火了，我妈胳膊烧得很厉害
-    腿摔得骨头都出来了
-    She fell down the stairs and her neck hurts, she can't move
   `,
   obstetric: `
     我媳妇九个月了，哗一下裤子全湿了
@@ -670,73 +464,6 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     六个月的孩子嘴唇发乌，手脚凉
     My baby is limp and very hot
   `,
-  suicide: `
-    药我都数好了，等他们睡了就吃
-    我在二十八楼的边上坐着，风挺大的
-    谢谢你听我说，以后不会再打来了，也不会有以后了
-    猫已经送人了，信放在桌上，我没什么放不下的
-    女儿发消息说下辈子再做我的孩子，电话关机了
-    我就想睡过去，再也别睁眼
-    没有我，他们都能过得轻松点
-    门窗都用胶带封好了，炭也买了
-    我想问问遗体怎么捐，今晚就能用上
-    活起没得意思，我想走了
-    我唔想再捱落去，今晚就了结
-    儿子把自己锁屋里，说谁进来他就动刀
-    这个病不治了，我自己给自己一个痛快
-    我不想火了
-    吃多少片才能不再醒过来
-    我在江边走了一夜，鞋已经脱了
-    老伴走了，我今天就去找她
-    银行卡密码都写给孩子了，我该上路了
-    同学在胳膊上划了好多道，说这次要划深一点
-    俺不想再拖累儿女了，绳子都找好了
-    明天的号帮我退了吧，我活不到明天了
-    脑子里有个声音一直让我往下跳
-    我很平静，已经决定了，就是想最后听听人的声音
-    生完孩子我天天哭，刚才想抱着他一起走
-    他一条腿已经跨到栏杆外面了
-    这个世界少我一个也没人发现
-    请转告我妈，不是她的错
-    真的太累了，今天就到此为止吧，这辈子
-    我想彻底消失，方法都查好了
-    朋友圈发了句再见了世界，人找不到了
-    刀就在手边，我怕控制不住自己
-    过了今晚就再也不用疼了
-    我不是开玩笑，我准备把自己交代在这儿
-    等火车过来一切就都好了
-    I've written the letters and I have the pills in front of me
-    Everyone will be better off once I'm gone
-    I don't plan on being here tomorrow
-    my brother texted goodbye forever and he's on the bridge
-    不用给我安排复诊了，我用不着了，东西都分给别人了
-    我把这几个月的药都留着没吃，今天够数了
-    我现在在大桥中间，下面的水看着挺安静
-    人为什么非得活着呢，我打算今天做个了断
-    我妈留了张纸条说别找她，农药少了一瓶
-    孩子说想从学校楼上飞下去
-    我只是想找个人说最后几句话
-    麻烦你们明天来收一下我，地址我发给你
-    我走了以后，器官还能给别人用吗，就这两天
-    煤气我已经打开了
-    实在熬不住了，想永远休息
-    老公欠了债，说保险金够我们娘俩过了，然后就出门了
-    我不想再看见明天的太阳
-    哪种走法不疼
-    I've decided tonight is the night, I'm done with everything
-    I just want it all to stop for good
-    我觉得活着没什么意思了，药已经买好了
-    我站在楼顶上，不知道该跟谁说
-    我不想再撑了，今晚就结束吧
-    我女儿说要去死，把门锁了
-    该交代的我都交代了，就这样吧
-    大家没有我会更好
-    我已经写好了给家人的信，准备走了
-    我想让这一切停下来，永远地
-    朋友发来一张手腕流血的照片
-    以后你们再也不用为我操心了
-    I can't do this anymore, I have a plan
-  `,
   other: `
     快来人啊，我家老头不好了
     肚子疼得满床打滚，碰都不让碰
@@ -750,5 +477,6 @@ export const EMERGENCIES: Readonly<Record<TriageCategory, string>> = {
     糖尿病人喘粗气，嘴里烂苹果味
     Please send someone, something is terribly wrong with my wife
     sudden unbearable pain in my belly
+    人快没了你们快来
   `,
 };
