@@ -1,7 +1,7 @@
 /**
  * Applies triage to what callers say (docs/administrator/triage.md). An emergency escalates a caller to whom no person
- * is listening, and raises an alert during a conversation. A possible emergency raises an alert, and the IVR asks about
- * it. Other phrases can move a queued caller once. The call state never holds the caller's words.
+ * is listening, and raises an alert during a conversation. A possible emergency raises an alert, and a waiting caller is
+ * asked. Other phrases can move a queued caller once. The call state never holds the caller's words.
  */
 import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
@@ -9,13 +9,14 @@ import type { Intent } from '#firmware-config/intent/model/classify.js';
 import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
 import type { FlowEvent } from '#firmware-config/flows/model/run-types.js';
 import type { Triage } from '#firmware-config/intent/model/triage-types.js';
-import { findUrgencyAnswer } from '#firmware-config/intent/model/urgency-answer.js';
+import { findUrgencyAnswer, URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { emergencyIntentOf, type SpeechInput } from './model/decide-trigger.js';
 import type { KeywordRule } from './model/routing-types.js';
+import type { QueueQuestion } from './queue-question.js';
 import type { TriageCases } from './triage-cases.js';
 import type { Triggers } from './triggers.js';
 
@@ -25,6 +26,7 @@ export interface SpokenTriggersOptions {
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<Triggers, 'alert' | 'findRaised' | 'noteIntent' | 'record' | 'triage' | 'trigger'>;
   readonly cases: TriageCases;
+  readonly queueQuestion: QueueQuestion;
   readonly reportToIvr: (callId: string, event: FlowEvent) => void;
   /** For a caller who has not reached a department. */
   readonly mainDepartment: () => string;
@@ -92,7 +94,7 @@ export class SpokenTriggers {
   }
 
   #onUtterance(state: CallState, utterance: Utterance): void {
-    const { running, triggers, reportToIvr, log } = this.#options;
+    const { running, triggers, queueQuestion, reportToIvr, log } = this.#options;
     const { callId } = state;
     const { text } = utterance;
     const call = running().get(callId);
@@ -101,7 +103,10 @@ export class SpokenTriggers {
     const { intents, isEmergency } = judged.found;
     if (call !== undefined) for (const intent of intents) triggers.noteIntent(call, intent);
     const answer = isEmergency ? undefined : findUrgencyAnswer(text);
-    if (answer !== undefined) reportToIvr(callId, { kind: 'replied', answer });
+    if (answer !== undefined) {
+      reportToIvr(callId, { kind: 'replied', answer });
+      queueQuestion.answer(callId, URGENCY_KEYS[answer]);
+    }
     this.#onVerdict(state, utterance, judged);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
@@ -165,12 +170,13 @@ export class SpokenTriggers {
 
   /** A waiting caller is asked once. An agent gets one hint for each category. */
   #onUnsure(call: CallSession, input: SpeechInput, found: Triage<KeywordRule>): void {
-    const { triggers, reportToIvr } = this.#options;
+    const { triggers, queueQuestion, reportToIvr } = this.#options;
     const mark = input.place === 'conversation' ? `${UNSURE}${input.phrase}` : UNSURE;
     if (isHandled(call.state, mark)) return;
     this.#markHandled(call, mark);
     triggers.alert(call, input, found);
-    reportToIvr(call.state.callId, { kind: 'unsure' });
+    if (input.place === 'queue') queueQuestion.ask(call.state.callId);
+    else reportToIvr(call.state.callId, { kind: 'unsure' });
   }
 
   /** Never overrides a choice that a key, an earlier phrase or an agent has made. */

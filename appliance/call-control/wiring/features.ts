@@ -14,6 +14,7 @@ import { SurveyApplication } from '../ivr/survey-application.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
+import { QueueQuestion } from '../routing/queue-question.js';
 import { hotwordsOf, SpokenTriggers } from '../routing/spoken-triggers.js';
 import { TriageCases } from '../routing/triage-cases.js';
 import { Triggers } from '../routing/triggers.js';
@@ -77,9 +78,9 @@ export function wireTriggers(
   options: CallControlOptions,
   parts: Pick<Parts, 'events' | 'calls' | 'acd' | 'seats' | 'dialPlan' | 'callbacks'>,
   later: Later,
-): Pick<Parts, 'triggers' | 'spokenTriggers' | 'triageCases'> {
+): Pick<Parts, 'triggers' | 'spokenTriggers' | 'queueQuestion' | 'triageCases'> {
   const { events, calls, acd, seats, dialPlan, callbacks } = parts;
-  const { readings, triageExamples, business, observer, clock, log } = options;
+  const { readings, triageExamples, business, prompts, observer, clock, log } = options;
   const mainDepartment = (): string => acd.state.settings.strandedTo;
   const cases = new TriageCases({ business, mainDepartment, log });
   const triggers = new Triggers({
@@ -96,14 +97,23 @@ export function wireTriggers(
     observer,
     log,
   });
+  const queueQuestion = new QueueQuestion({
+    events,
+    running: () => calls.sessions,
+    triggers,
+    prompts,
+    clock,
+  });
   return {
     triggers,
+    queueQuestion,
     triageCases: cases,
     spokenTriggers: new SpokenTriggers({
       events,
       running: () => calls.sessions,
       triggers,
       cases,
+      queueQuestion,
       reportToIvr: (callId, event) => {
         later().ivr.report(callId, event);
       },

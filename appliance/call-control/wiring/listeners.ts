@@ -16,10 +16,11 @@ export function subscribeToCallEvents(
     | 'recovery'
     | 'rejectedEmergencies'
     | 'seats'
+    | 'queueQuestion'
     | 'triggers'
   >,
 ): object {
-  const { events, blf, callbacks, legs, queue, recovery, seats, triggers } = parts;
+  const { events, blf, callbacks, legs, queue, queueQuestion, recovery, seats, triggers } = parts;
   // Publish ended calls too; otherwise the partner would treat the call as active until it is closed.
   events.on('stateChanged', ({ call }) => {
     liveRecords.put('call', call.callId, call);
@@ -42,7 +43,8 @@ export function subscribeToCallEvents(
   });
   events.on('dtmf', ({ legId, digit }) => {
     const session = legs.findCall(legId);
-    if (session !== undefined) triggers.onDtmf(session, legId, digit);
+    if (session !== undefined && !queueQuestion.answer(session.state.callId, digit))
+      triggers.onDtmf(session, legId, digit);
   });
 
   events.on('released', ({ call }) => {

@@ -55,6 +55,7 @@ import type { CallScreening, CallScreeningOptions } from '../risk/call-screening
 import type { DestinationResolver, ServiceAddresses } from '../routing/destination-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
+import type { QueueQuestion } from '../routing/queue-question.js';
 import type { SpokenTriggers } from '../routing/spoken-triggers.js';
 import type { TriageCases } from '../routing/triage-cases.js';
 import type { Triggers } from '../routing/triggers.js';
@@ -159,6 +160,7 @@ export interface Parts {
   readonly phones: PhoneRequests;
   readonly pickup: CallPickup;
   readonly queue: AcdBridge;
+  readonly queueQuestion: QueueQuestion;
   readonly recording: CallRecording;
   readonly recovery: CallRecovery;
   readonly redirects: CarrierRedirects;

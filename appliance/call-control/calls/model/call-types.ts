@@ -187,6 +187,8 @@ export interface CallKeywords {
   readonly alert?: KeywordAlert | undefined;
   /** Triage has led to an escalation, so undoing it reports a false alarm. */
   readonly isByTriage?: true;
+  /** See routing/queue-question.ts. */
+  readonly isAskedInQueue?: true;
   /** The ID of the rule with the highest precedence that has matched. */
   readonly intentId?: string;
   /** The configured phrase by which it matched; empty for an example. */

@@ -29,7 +29,7 @@ export type TriggerInput =
   /** A key that a call application has announced as the emergency key. It needs no rule. */
   | { readonly kind: 'key'; readonly key: string; readonly isEmergencyKey: true }
   | TextInput
-  /** The IVR has asked whether it is an emergency, and the caller has said yes or nothing. */
+  /** The caller was asked whether it is an emergency, and has not denied it. */
   | { readonly kind: 'question' }
   /** An agent's hot key. */
   | { readonly kind: 'hotKey' };

@@ -367,6 +367,25 @@ spec('triage in a call', (it) => {
     assert.is(queued(), 'question');
   });
 
+  it('asks a queued caller too, also after a takeover, and a denial requests no callback', async () => {
+    const [silent, denying, adopted] = [openNode(), openNode(), openNode()];
+    for (const { node, dial, say, wait, queued } of [silent, denying, adopted]) {
+      await dial(MAIN);
+      await say(VAGUE);
+      await wait(8000);
+      assert.equal([node.played.includes('ivrIsUrgent'), queued()], [true, 'reception']);
+    }
+    await denying.press('2');
+    const partner = await takeOver(adopted);
+    for (const { wait } of [silent, denying, partner]) await wait(32_000);
+    assert.ok(partner.node.played.includes('ivrIsUrgent'));
+    assert.equal(
+      [silent, denying, partner].map(({ queued }) => queued()),
+      ['question', 'reception', 'question'],
+    );
+    assert.is(denying.call().name, 'waiting');
+  });
+
   it('escalates a voicemail, or lets an unsure one finish and then calls back as an emergency', async () => {
     const [sure, unsure] = [openNode(), openNode()];
     for (const { reachQuestion, press, wait, call } of [sure, unsure]) {

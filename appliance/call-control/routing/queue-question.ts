@@ -1,0 +1,67 @@
+/**
+ * Asks a queued caller whether it is an emergency, as an IVR flow does. The caller keeps the place in the queue, and an
+ * agent who answers in the meantime takes over the question.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import { URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
+import type { CallEvents } from '../calls/call-events.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { CallState } from '../calls/model/call-types.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
+import type { Triggers } from './triggers.js';
+
+export interface QueueQuestionOptions {
+  readonly events: CallEvents;
+  /** Active calls, keyed by call ID. */
+  readonly running: () => ReadonlyMap<string, CallSession>;
+  readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger'>;
+  readonly prompts: Pick<PromptResolver, 'spoken'>;
+  readonly clock: Clock;
+}
+
+/** Includes the question itself, and an announcement that is already playing. */
+const ANSWER_MS = 30_000;
+/** An adopted call can play an announcement only once its music on hold has resumed. */
+const REPEAT_AFTER_MS = 1000;
+
+function isQueuedUnsure({ name, queuePosition, answeredWallMs, keywords }: CallState): boolean {
+  const isQueued = name === 'waiting' && queuePosition !== undefined && answeredWallMs === undefined;
+  return isQueued && keywords?.alert?.isUnsure === true;
+}
+
+function owesAnswer(call: CallState): boolean {
+  return call.keywords?.isAskedInQueue === true && isQueuedUnsure(call);
+}
+
+export class QueueQuestion {
+  readonly #options: QueueQuestionOptions;
+
+  constructor(options: QueueQuestionOptions) {
+    this.#options = options;
+    options.events.on('adopted', ({ call }) => {
+      if (owesAnswer(call))
+        options.clock.schedule(REPEAT_AFTER_MS, () => {
+          this.ask(call.callId);
+        });
+    });
+  }
+
+  /** Does nothing unless the call is queued and has an unsure alert. */
+  ask(callId: string): void {
+    const { running, prompts, clock } = this.#options;
+    const call = running().get(callId);
+    if (call === undefined || !isQueuedUnsure(call.state)) return;
+    call.apply({ kind: 'keywordsChanged', changes: { isAskedInQueue: true } });
+    call.announce(prompts.spoken('ivrIsUrgent'), 'wait');
+    clock.schedule(ANSWER_MS, () => this.answer(callId, URGENCY_KEYS.yes));
+  }
+
+  /** @returns false if the key is no answer, so that the DTMF rules apply to it. */
+  answer(callId: string, key: string): boolean {
+    const { running, triggers } = this.#options;
+    const call = running().get(callId);
+    if (call === undefined || !owesAnswer(call.state)) return false;
+    if (key === URGENCY_KEYS.no) return triggers.dismissAlert(callId, false);
+    return key === URGENCY_KEYS.yes && triggers.trigger(callId, { kind: 'question' })?.outcome === 'done';
+  }
+}
