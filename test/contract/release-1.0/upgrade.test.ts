@@ -16,10 +16,8 @@ import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
-import type { Flows } from '#firmware-config/flows/model/flow-types.js';
 import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
 import { triage } from '#firmware-config/intent/model/triage.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
 import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -135,7 +133,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   });
 
   it("still escalates every emergency phrase of 1.0, and a hospital's own", () => {
-    const { keywords } = site.config.routing.accepted.status().config as Routing;
+    const { keywords } = site.config.routing.accepted.status().config;
     const rules = keywords
       .filter(({ action }) => action.kind === 'emergency')
       .map((rule) => ({ ...rule, keywords: [...rule.keywords, '绿色通道', 'code blue'] }));
@@ -152,7 +150,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   });
 
   it('asks the emergency question in the stored flows', () => {
-    const { flows } = site.config.flows.accepted.status().config as Flows;
+    const { flows } = site.config.flows.accepted.status().config;
     const context = { isOpen: () => true, canCallBack: () => true, canListen: () => true };
     assert.ok(flows.length > 0);
     for (const flow of flows) {

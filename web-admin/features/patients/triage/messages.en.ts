@@ -18,7 +18,7 @@ export const en: Record<keyof typeof zh, string> = {
   'triage.after': 'With the draft',
   'triage.scoreHelp':
     'Rules only. An emergency counts as found if it escalates or is asked about. The rules were made with these sentences, so real calls score lower. This is not clinical validation.',
-  'triage.lost': 'The draft no longer finds {count} emergencies, such as: {text}',
+  'triage.lost': 'The draft no longer finds {count} of the emergencies, such as: {text}',
   'triageSet.own': 'Our examples',
   'triageSet.builtIn': 'Built-in sentences',
   'triageFigure.recall': 'Emergencies found',

@@ -8,7 +8,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 /** Activating a routing version on the same page can end the approval. */
 const POLL_MS = 15_000;
 
-export function ApprovalNotice(): ReactNode {
+export function ApprovalNotice({ isBanner = false }: { readonly isBanner?: boolean }): ReactNode {
   const { t, dateTime } = useTranslator();
   const { data } = useApi('GET /api/triage/approval', { refetchInterval: POLL_MS });
   if (data === undefined) return null;
@@ -16,6 +16,7 @@ export function ApprovalNotice(): ReactNode {
   const values = latest === null ? {} : { ...latest, time: dateTime(latest.wallMs) };
   return (
     <Notice
+      banner={isBanner}
       type={state === 'approved' ? 'success' : 'warning'}
       title={t(`triageApproval.${state}`, values)}
     />
@@ -23,5 +24,5 @@ export function ApprovalNotice(): ReactNode {
 }
 
 export function ApprovalStrip({ route }: FrameProps): ReactNode {
-  return route === 'phrases' || route === 'speech' ? <ApprovalNotice /> : null;
+  return route === 'phrases' || route === 'speech' ? <ApprovalNotice isBanner /> : null;
 }

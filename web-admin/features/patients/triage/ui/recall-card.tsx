@@ -36,12 +36,12 @@ export function RecallCard(props: {
   const option = {
     animation: false,
     color: ['#7a8ff0', '#2fb3a3'],
-    grid: { left: 48, right: 12, top: 30, bottom: 36 },
+    grid: { left: 48, right: 12, top: 30, bottom: 44 },
     legend: { top: 0 },
     tooltip: { trigger: 'axis', renderMode: 'richText', valueFormatter: percent },
     xAxis: {
       type: 'category',
-      axisLabel: { interval: 0, fontSize: 11 },
+      axisLabel: { interval: 0, fontSize: 11, width: 70, overflow: 'break' },
       data: scores.after.categories.map(
         ({ category, total }) => `${word('triageCategory', category)}\n(${String(total)})`,
       ),
