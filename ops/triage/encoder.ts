@@ -9,7 +9,7 @@ export const ENCODER_FILES = ['encoder.onnx', 'pieces.json'];
 /** Returns an embedding of length 1. */
 export type Encoder = (text: string) => Promise<Float32Array>;
 
-/** Of a longer text the model reads the start and the end, which bounds its time. */
+/** The model reads only the start and the end of a longer text, which bounds its time. */
 const CHARACTERS_MAX = 200;
 
 export function shorten(text: string): string {
