@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { NewPart, PartWriter } from '#appliance/recorder/archive/archive-port.js';
 import { segmentsName } from '#appliance/recorder/archive/call-store.js';
 import { startArchive, type Archive } from '#appliance/recorder/archive/start-archive.js';
-import { RealClock } from '#cluster/base/clock.js';
+import { RealClock, type Timer } from '#cluster/base/clock.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Client, Contract } from '#cluster/base/contract.js';
@@ -44,9 +44,13 @@ class HurriedClock extends RealClock {
     return super.wallMs() + this.#offsetMs;
   }
 
+  override schedule(delayMs: number, action: () => void): Timer {
+    return super.schedule(Math.min(delayMs, SLEEP_MS_MAX), action);
+  }
+
   override sleep(delayMs: number, signal?: AbortSignal): Promise<void> {
     // The scrub's rest between passes lasts until the next jump of that length.
-    if (delayMs < 3_600_000) return super.sleep(Math.min(delayMs, SLEEP_MS_MAX), signal);
+    if (delayMs < 3_600_000) return super.sleep(delayMs, signal);
     const dueMs = this.monotonicMs() + delayMs;
     return (async () => {
       while (this.monotonicMs() < dueMs) await super.sleep(SLEEP_MS_MAX, signal);
