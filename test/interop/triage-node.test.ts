@@ -1,0 +1,47 @@
+/** The real triage model on a lab node: installed by root's command, and run by the business service's user. */
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { run } from '#ops/lab/shell.js';
+import type { ModelSetting } from '#ops/triage/open-model.js';
+import { clock, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { assert, spec } from '#test/support/spec.js';
+import { obtainTriageModel } from '#test/support/triage/triage-model.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+
+const ADDRESS = SERVICE_ADDRESSES.a;
+const NODE = { id: 'a', location: 'site', role: 'full', address: ADDRESS, serviceAddress: ADDRESS };
+
+spec('the triage model on a node', { deadlineMs: 280_000 }, (it) => {
+  it('is installed from a folder, returns after a crash of its host, and can be disabled', async (t) => {
+    const settingFile = await obtainTriageModel(undefined, () => undefined);
+    const { folder } = JSON.parse(readFileSync(settingFile, 'utf8')) as ModelSetting;
+    const site = { ...(exampleSite() as object), layout: 'single', nodes: [NODE], vaults: [] };
+    const { box } = makeTestBox({ site });
+    t.defer(() => box.stop());
+    await box.start();
+    const wardline = async (...args: string[]) =>
+      run([...(await box.wardlineCommand('a')), 'triage', ...args], { clock, deadlineMs: 200_000 });
+    const untilState = (wanted: string) =>
+      waitFor(
+        `the model is ${wanted}`,
+        async () => {
+          const state = await box.requestBusiness('a', 'triageModelState');
+          return state === wanted || notYet(state);
+        },
+        { deadlineMs: 60_000, intervalMs: 200 },
+      );
+    const ask = (text: string) => box.requestBusiness('a', 'triageOpinion', { text });
+
+    await wardline('install', join(dirname(settingFile), folder));
+    await untilState('ready');
+    await box.killService('a', 'business');
+    await untilState('ready');
+    const [urgent, routine] = [await ask('我爸怎么喊都不睁眼'), await ask('请问停车场怎么走')];
+    assert.ok(urgent!.score > 0.5 && routine!.score < 0.5);
+
+    await wardline('disable');
+    await untilState('notInstalled');
+    assert.is(await ask('我爸怎么喊都不睁眼'), null);
+  });
+});
