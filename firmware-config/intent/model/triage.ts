@@ -49,16 +49,16 @@ function findMentions(
     exceptions.some((phrase) =>
       text.slice(Math.max(0, end - phrase.length), start + phrase.length).includes(phrase),
     );
+  const denied = hits.filter((hit) => hit.isNegated && !clauses.isUnprecedented(hit));
   const phrases = hits
     .filter(({ isEmergency }) => isEmergency)
     .map((hit): Finding => ({
       start: hit.start,
       end: hit.end,
       hit,
-      standing: hit.isNegated ? 'dismissed' : clauses.judge(hit, hit.isNear !== true),
+      standing: denied.includes(hit) ? 'dismissed' : clauses.judge(hit, hit.isNear !== true),
     }));
   const respelt = respell(plain, tokens, readings);
-  const denied = hits.filter(({ isNegated }) => isNegated);
   const signs = [...new Set([plain, respelt])]
     .flatMap((spelling) => findSigns(spelling, (span) => !clauses.isDenied(span)))
     .filter(

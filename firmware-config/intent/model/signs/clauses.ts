@@ -55,6 +55,9 @@ const DENIED_AFTER = atStart(
   '(?:[、和]?[^没不了得]{2,4}?)??(?:倒是?|是|什么的|之类的|这些|的(?:情况|症状|感觉|想法|念头))[都也倒是]{0,2}(?:没有?|不会|不至于)[过的了啊]?$',
   '(?:[、和]?(?:气短|心慌|胸[闷痛]|头晕|呕吐|抽搐|出汗))*[都也]?没有$|[就是倒先]?不(?:用|需要|必)[了来派叫]|[谈算]不上|(?:已经)?排除',
 );
+/** "Never this bad" denies only the past. */
+const UNPRECEDENTED = anywhere('从来?[没未]有?(?:这么|这样)', '\\bnever\\b.{0,40}\\b(?:this bad|like this)');
+const VITAL = /反应|意识|呼吸(?!困难)|心跳|脉/;
 const DENIED_LIST =
   /(?<!有)(?:没有?|无|否认)(?:(?:[^、]{2,4}[、和或]者?){1,4}|(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3})$/;
 
@@ -113,17 +116,19 @@ const CONDITION = everywhere(
 /** Unlike a condition, a general question or hearsay reaches only to the end of its clause. */
 const GENERAL = anywhere(
   '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况下|样的)|为什么会|听人?说.{0,12}会|(?:如何|怎么)[学做]|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
-  '说明书|同意书|[网书]上|新闻|电视[上里剧]|梦[见到]',
+  '说明书|同意书|[网书]上(?![买购])|新闻|电视[上里剧]|梦[见到]',
   english(
     '(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are|how long can',
   ),
 );
+/** In speech without punctuation, these words show that the condition has ended. */
+const CONDITION_OVER = anywhere('[怎咋]么?办[啊呀]?[他她我]', '就.{1,8}(?:已经|正在)');
 const CONDITION_AFTER = atStart(
   '.{0,2}的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
 );
 
 const HYPERBOLE_BEFORE = atEnd(
-  '(?:笑|大|苦|困|饿|贵|等|排|忙|挤|绕|烦|吵|慢|热闹|尴尬|无聊|折腾)[得的到][我人让都快要想简直真差点]{0,6}',
+  '(?:笑|(?<![月岁天周]|肚子)大|苦|困|饿|贵|等|排|忙|挤|绕|烦|吵|慢|热闹|尴尬|无聊|折腾)[得的到][我人让都快要想简直真差点]{0,6}',
   '[气吓急累愁][得的到]?[我人]?(?:都?快要?|都要|差点儿?|简直)|[气吓急][出成]|(?:房贷|工作|生活|费用?)压得我?|赖床|句话|简直[是要让人]{0,3}',
   '\\b(?:nearly|almost) (?:had|gave me) an? |\\bgiv\\w+ me an? ',
 );
@@ -168,9 +173,10 @@ export class Clauses {
 
   isDenied(span: Span): boolean {
     const { words, before, after } = this.#read(span);
-    if (/^(?:、[^、]{2,5}){1,4}(?:这些)?都没有$/.test(after) && !/反应|意识|呼吸|心跳|脉/.test(after))
+    if (this.isUnprecedented(span)) return false;
+    const isDeniedAfter = /^(?:、[^、]{2,5}){1,4}(?:这些)?都没有$/.test(after) || DENIED_AFTER.test(after);
+    if ((isDeniedAfter && !VITAL.test(after)) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words))
       return true;
-    if (DENIED_AFTER.test(after) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words)) return true;
     // In 没有没有呼吸了 the first negation is a stammer.
     if (/^(?:[没无]|不(?!想)|not? )/.test(words)) return false;
     const from = this.#tokens.findIndex(({ end }) => end > span.start);
@@ -194,10 +200,20 @@ export class Clauses {
     );
   }
 
+  isUnprecedented(span: Span): boolean {
+    const { before, words, after } = this.#read(span);
+    return UNPRECEDENTED.test(before + words + after);
+  }
+
   /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
   judge(span: Span, isSure: boolean): Standing {
     const mention = this.#read(span);
-    if (this.isDenied(span) || this.#isName(mention) || this.#isFigurative(mention)) return 'dismissed';
+    if (this.isDenied(span) || this.#isName(mention)) return 'dismissed';
+    // People exaggerate about themselves; said of somebody else, the words may be literal.
+    if (this.#isFigurative(mention))
+      return isSure && PERSON.test(mention.before) && /[得的到]$/.test(mention.before)
+        ? 'doubtful'
+        : 'dismissed';
     if (this.#isConditional(mention) || this.#isPast(mention))
       return this.#mayGoOn(mention) ? 'doubtful' : 'dismissed';
     const standing = this.#weigh(mention, isSure);
@@ -231,13 +247,18 @@ export class Clauses {
   }
 
   /** Whether something that is told as a history or a condition may be happening all the same. */
-  #mayGoOn({ start, before, words, after }: Mention): boolean {
-    if (this.#has(RECURS) || this.#has(PLEA)) return true;
+  #mayGoOn(mention: Mention): boolean {
+    const { start, before, words, after } = mention;
+    if (this.#has(RECURS) || this.#has(PLEA) || this.isUnprecedented(mention)) return true;
     if (
       this.#find(CONDITION).length > 0 ||
       [PAPERWORK, ENQUIRY, RESOLVED].some((pattern) => this.#has(pattern))
     )
       return false;
+    // Without punctuation, a date may belong to another event, as in 上个月做的手术伤口大出血.
+    const between = this.#findSince(PAST, mention);
+    if (between !== undefined && !PAST_AFTER.test(after) && /[的过了]|^[\w ]+$/.test(between)) return true;
+    if (/\b(?:is|am|are) $/.test(before)) return true;
     const isFresh = /刚|今[天早晚]/.test(this.#text.slice(Math.max(0, start - WINDOW), start));
     return isFresh || SEVERE.test(after) || (!/[年月]/.test(before) && (words + after).endsWith('了'));
   }
@@ -245,7 +266,9 @@ export class Clauses {
   #isName({ before, after }: Mention): boolean {
     return (
       NAME_AFTER.test(after) ||
-      (NAME_BEFORE.test(before) && !/同学$|[放上]学$|showing/.test(before) && !after.startsWith('了'))
+      (NAME_BEFORE.test(before) &&
+        !/同学$|[放上]学$|showing/.test(before) &&
+        !/^(?:了|加重|越来越)/.test(after))
     );
   }
 
@@ -267,6 +290,7 @@ export class Clauses {
     if (/会$/.test(before) && /吗|么/.test(after)) return true;
     const between = this.#findSince(CONDITION, mention);
     if (between === undefined) return false;
+    if (CONDITION_OVER.test(between)) return false;
     // A later clause that names a relative reports a fact.
     const later = (between + words).split(CLAUSE_END).slice(1).join();
     return (

@@ -135,6 +135,20 @@ spec('triage with the rules', (it) => {
     assert.equal(verdicts('胸痛中心在几楼'), ['routine', 'unsure', 'unsure']);
   });
 
+  it('does not let a denial, history, condition, name or exaggeration swallow a sign beside it', () => {
+    const texts = [
+      '从来没这么胸痛过|never had chest pain this bad|他昏迷心跳什么的都没有',
+      '上个月做的手术伤口大出血|之前打过电话我爸昏迷|前年脑梗的老人昏迷不醒|我爸1950年的呼吸困难',
+      'stroke last year chest pain now|had surgery last week chest pain|he is unconscious he had surgery last week',
+      '要是再不来他就不行了已经昏迷|万一来不及怎么办他在抽搐|他在网上买的药吃完呼吸困难',
+      '我妈治疗呼吸困难加重|他忙到昏迷了|他被挤得呼吸困难|三个月大的抽搐了',
+    ].flatMap((line) => line.split('|'));
+    assert.equal(
+      texts.filter((text) => read(text).verdict === 'routine'),
+      [],
+    );
+  });
+
   it('handles empty, very long and mixed text', () => {
     assertAll('routine', [
       '',
