@@ -22,8 +22,8 @@ import { notYet, waitFor } from '#test/support/wait.js';
 
 const { WARDLINE_SPEECH_CLIPS: clipFolder, WARDLINE_SPEECH_MODEL: model } = process.env;
 const [COMA, CHEST_PAIN, FEVER] = ['爸爸突然昏迷怎么办', '孩子今天胸痛已经半天', '孩子今天发热已经半天'];
-/** Whisper does not understand 发热 in the voice of the prompts, so this synonym proves the path instead. */
-const FEVER_FOR_WHISPER = '孩子今天发烧已经半天';
+/** Whisper often mishears 发热 in the voice of the prompts, so the caller also says it in other words. */
+const FEVER_FOR_WHISPER = ['孩子今天发烧已经半天', '孩子发热，一直发热'];
 const [LAY, VAGUE] = ['我爸怎么喊都不睁眼', '我妈突然很难受'];
 const SELF_SERVICE_LINE = '01065129100';
 const SLOW = { deadlineMs: 40_000, intervalMs: 200 };
@@ -33,7 +33,7 @@ function toMuLaw(wav: Buffer | undefined): Uint8Array {
 }
 
 async function clipOf(text: string): Promise<Uint8Array> {
-  if (clipFolder === undefined || text === LAY || text === VAGUE)
+  if (clipFolder === undefined || ![COMA, CHEST_PAIN, FEVER].includes(text))
     return toMuLaw((await Voice.load(BUILT_IN_PROMPTS)).speak(await readChinese(text)));
   const clip = readClips(clipFolder).find((one) => one.text === text);
   if (clip === undefined) throw new Error(`${clipFolder} has no clip that says ${text}`);
@@ -45,8 +45,9 @@ spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, befor
   let site: SpeechSite;
 
   const reaches = async (caller: Caller, text: string, phone: Phone): Promise<void> => {
-    const isReplaced = text === FEVER && setting.engine === 'local' && setting.kind === 'whisper';
-    await site.say(caller, await clipOf(isReplaced ? FEVER_FOR_WHISPER : text));
+    const isRepeated = text === FEVER && setting.engine === 'local' && setting.kind === 'whisper';
+    const clips = await Promise.all([text, ...(isRepeated ? FEVER_FOR_WHISPER : [])].map(clipOf));
+    await site.say(caller, Buffer.concat(clips.flatMap((clip) => [clip, silence(1000)])));
     // A misheard description is unsure, and rings only after the question.
     await site.answer(phone, caller, await site.untilRinging(phone, caller, 60_000));
   };
@@ -75,12 +76,14 @@ spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, befor
     });
 
   it('asks a caller whose words are vague, and escalates without an answer', async () => {
+    const sql = "SELECT 1 FROM trigger_log WHERE input = 'question' AND outcome = 'done'";
+    // An earlier caller may have been misheard, and asked as well.
+    const earlier = (await site.lab.query(sql, 'a')).length;
     const caller = await site.dial(SELF_SERVICE_LINE);
     await reaches(caller, VAGUE, site.emergency);
-    const sql = "SELECT 1 FROM trigger_log WHERE input = 'question' AND outcome = 'done'";
     await waitFor(
       'the CDR has the question',
-      async () => (await site.lab.query(sql, 'a')).length === 1,
+      async () => (await site.lab.query(sql, 'a')).length === earlier + 1,
       SLOW,
     );
     await site.finish(site.emergency, caller);

@@ -56,7 +56,7 @@ spec('the Cryptography page', { deadlineMs: 120_000 }, (it) => {
     await page.getByRole('button', { name: 'OK' }).click();
     await page.getByText('The re-encryption starts within a minute').waitFor();
 
-    services.recordingProfile = 'sm';
+    dataKey.profile = services.recordingProfile = 'sm';
     await panel.archives.refresh();
     clock.jumpWall(31_000);
     await panel.tasks.find(({ name }) => name === 'reencryption')!.run();
