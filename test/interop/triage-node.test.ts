@@ -21,7 +21,7 @@ spec('the triage model on a node', { deadlineMs: 280_000 }, (it) => {
     t.defer(() => box.stop());
     await box.start();
     const wardline = async (...args: string[]) =>
-      run([...(await box.wardlineCommand('a')), 'triage', ...args], { clock, deadlineMs: 200_000 });
+      run(['env', ...(await box.wardlineCommand('a')), 'triage', ...args], { clock, deadlineMs: 200_000 });
     const untilState = (wanted: string) =>
       waitFor(
         `the model is ${wanted}`,
