@@ -176,13 +176,11 @@ function decideIntents<Rule extends IntentRule>(
   };
 }
 
-/** @param opinion The learned layer's opinion of the same text, if it has answered. */
-export function triage<Rule extends IntentRule>(
+function triagePart<Rule extends IntentRule>(
   policy: TriagePolicy<Rule>,
-  wholeText: string,
+  text: string,
   opinion?: ModelOpinion,
 ): Triage<Rule> {
-  const text = wholeText.slice(0, TEXT_CHARACTERS_MAX);
   const tokens = readTokens(text, policy.readings);
   const classification = classify(policy.rules, text, policy.readings);
   const { findings, cues } = findMentions(policy, text, tokens, classification.hits);
@@ -203,4 +201,19 @@ export function triage<Rule extends IntentRule>(
     phrase,
     source,
   };
+}
+
+/**
+ * Reads the start and the end of a long text, which bounds the time. The hits are those of the start.
+ * @param opinion The learned layer's opinion of the same text, if it has answered.
+ */
+export function triage<Rule extends IntentRule>(
+  policy: TriagePolicy<Rule>,
+  text: string,
+  opinion?: ModelOpinion,
+): Triage<Rule> {
+  const start = triagePart(policy, text.slice(0, TEXT_CHARACTERS_MAX), opinion);
+  if (start.isEmergency || text.length <= TEXT_CHARACTERS_MAX) return start;
+  const end = triagePart(policy, text.slice(-TEXT_CHARACTERS_MAX));
+  return end.verdict === 'routine' ? start : { ...end, hits: start.hits };
 }

@@ -6,6 +6,8 @@ const ANSWER_CHARACTERS_MAX = 30;
 const YES = /^(?:1|(?:[是对對嗯]的?|(?:很|非常|挺)?[紧緊]?急的?|yes|yeah|itis|urgent)+)$/u;
 const NO =
   /^(?:2|(?:不是?很?太?[紧緊着著]?急|不是|否|[没沒]事了?|no|(?:itis|its)?not(?:urgent|anemergency))+)$/u;
+/** 不，很急 says the opposite of 不很急, and a question denies nothing. */
+const NO_DENIAL = /[\s\p{P}啊呀][是很太紧緊着著]*急|[?？]/u;
 
 /** Returns undefined unless the whole text is an answer: 不是，他更难受了 denies nothing. */
 export function findUrgencyAnswer(text: string): keyof typeof URGENCY_KEYS | undefined {
@@ -15,5 +17,5 @@ export function findUrgencyAnswer(text: string): keyof typeof URGENCY_KEYS | und
     .toLowerCase()
     .replaceAll(/[\s\p{P}啊呀]|谢谢|thanks/gu, '');
   if (YES.test(plain)) return 'yes';
-  return NO.test(plain) ? 'no' : undefined;
+  return NO.test(plain) && !NO_DENIAL.test(text) ? 'no' : undefined;
 }

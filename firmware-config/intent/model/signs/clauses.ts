@@ -46,6 +46,23 @@ const RECURS = anywhere(
   english('happening (?:again|now)'),
 );
 
+const SOMEBODY =
+  '(?:[我他她爸妈爷奶娃]|[孩儿孙妻]子|小孩|宝宝|女儿|老[人伴公婆]|[父母]亲|丈夫|媳妇|有人|同[事学]|朋友|邻居)';
+/** Directly before a sign, these say who has it. */
+const SUBJECT = atEnd(
+  `${SOMEBODY}(?:${SUDDENLY}|一直|好像)?`,
+  "(?:\\b(?:is|am|has|have)|'[sm]) (?:having |signs of )?(?:an? )?",
+);
+/** After a condition or a general question, these show that it is complete and that a report follows. */
+const NEW_REPORT = atEnd(
+  `(?:[了啊呀吧吗呢,.!?]|的时候|(?:就|也得).{1,6})${SOMEBODY}{1,3}${SUDDENLY}?`,
+  "\\byou\\b.* (?:s?he|i|my \\w+)(?: is| am| has|'[sm]) (?:having )?(?:an? )?",
+);
+const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has)|'m) (?:having )?(?:an? )?");
+/** An event to which a date belongs, so that the date says nothing about a sign after it. */
+const DATED_EVENT = /(?:出的?院|手术|支架|搭桥|化疗|^出?生?的|好好的|没事|没有过|病人?|血压)(?!.*[时中后因])/;
+const SELF_HARM = /自杀|轻生|不想活|活不下去|跳[楼河江]|割腕|上吊|kill myself|end my life/;
+
 const DENIED_BEFORE = atEnd(
   '(?<![用要需])(?:不用|不需要?|不必|无需|用不着|没必要|不要)你?们?[叫派打喊来]?',
   '(?:不至于|[算谈]不上|排除了?|不算|不像是?|从[来没不]{1,2}有?|(?<!有)没有?(?:想过要?|到|说|被|把|见|出|流|发现)|(?<!是)不是(?:[想要说]|那种)|(?<!会)不会去?|不存在|不伴有?|不想|冇|没得|没啥)',
@@ -58,13 +75,15 @@ const DENIED_AFTER = atStart(
 /** "Never this bad" denies only the past. */
 const UNPRECEDENTED = anywhere('从来?[没未]有?(?:这么|这样)', '\\bnever\\b.{0,40}\\b(?:this bad|like this)');
 const VITAL = /反应|意识|呼吸(?!困难)|心跳|脉/;
-const DENIED_LIST =
-  /(?<!有)(?:没有?|无|否认)(?:(?:[^、]{2,4}[、和或]者?){1,4}|(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3})$/;
+const DENIED_LIST = /(?<!有)(?:没有?|无|否认)(?:[^、]{2,4}[、和或]者?){1,4}$/;
+/** Without punctuation, 没有发烧胸痛 may deny one sign or both. */
+const DENIED_RUN =
+  /(?<!有)(?:没有?|无|否认)(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3}$/;
 
 const NAME_AFTER = atStart(
   '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠监测|咨询(?:门诊|电话)|康复|后遗|恢复期|病?史|手术|术后)',
   '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费(?![劲力])|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室](?![友扎])|站(?![不都也着])|转运|调度|办公室|微创|三项|基因|检测|通道|(?:怎么|如何)收费)',
-  ' (?:cent(?:er|re)|clinic|unit|ward|department|rehab|prevention|screening|risk|training|class|course|bill|fee|medic|specialist|awareness|survivor|hazard)',
+  ' (?:cent(?:er|re)|clinic|unit|ward|department|rehab|prevention|screening|risk|training|class|course|bill|fees?\\b|medic|specialist|awareness|survivor|hazard)',
 );
 const NAME_BEFORE = atEnd(
   '(?:预防|防止|避免|防|治疗?|筛查|学习?|关于|了解|擅长|抗)(?:一下|老人|小儿|孩子)?',
@@ -77,7 +96,7 @@ const TERM = atStart(
 );
 const PAPERWORK = anywhere(
   '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|价格|结[算账]|[开配续][点个]?.{0,2}药(?![瓶盒])|拆线|换药|探[视望]',
-  '感谢|锦旗|表扬|报名|培训|讲座|招聘|饮食|忌口|注意(?:什么|些|事项)|转院|出院|保险|盖章|建档|送饭|护工|残疾证|普通病房|后遗症|志愿者|停车|体检|疤',
+  '感谢|锦旗|表扬|报名|培训|讲座|招聘|饮食|忌口|注意(?:什么|些|事项)|转院|出院|保险|盖章|建档|送饭|护工|残疾证|普通病房|后遗症|志愿者|停车(?!场)|(?<!在.{0,4})体检|疤',
   english(
     'follow.up|check.?up|records?|insurance|bill|invoice|refill|rehab\\w*|cost|certificate|visiting|job',
   ),
@@ -88,30 +107,30 @@ const ENQUIRY = anywhere(
 );
 
 const PAST = everywhere(
-  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|那[次回天时]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|那会|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
+  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|(?<!刚才?)那[次回天时会]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
   `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
   english(
     'last (?:year|month|week|time|spring|summer|winter)|used to|previously|(?:years?|months?|weeks?) ago',
   ),
 );
 const PAST_AFTER = atStart(
-  `过(?![去来敏量])|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|[走没]的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月]`,
+  `过(?![去来敏量]|了?${NUMBER}个?(?:分钟|小时|会))|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|[走没]的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月](?!大|的[宝孩婴娃])`,
   '[\\w ]{0,30}\\b(?:last (?:year|month|week|spring|summer|winter)|(?:years?|months?|weeks?) (?:ago|back)|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))',
 );
 const ONGOING = anywhere('开始|以来|到现在|起就', english('since'));
 const RESOLVED = anywhere(
-  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|(?<![没不有])止住了|痊愈|出院了|恢复得|现在能|[没未]再[犯发]|(?<!不)稳定|挺好|救[过回]来了',
+  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|(?<![没不有])止住了|痊愈|出院了|恢复得|现在能|[没未]再[犯发]|(?<!不)稳定|(?<!还)挺好|救[过回]来了',
   '(?:已经|后来)[咳吐取拿]出来|[就经]停了(?<!(?:呼吸|心跳|心脏).{0,6})|马上就好|虚惊',
   english('(?:fine|okay|ok|better) now|recovered|doing well|discharged'),
 );
 const HABITUAL = anywhere(
-  `偶尔|有时|平时|经常|时不时|每次|容易|老毛病|这[几半两一]个?[年月]|最近[老总]|(?<![孕怀].{0,2})${NUMBER}个?多?[年月]多?了|[爬上]楼`,
+  `偶尔|有时|平时(?!身体|没|[很挺都]好)|经常|时不时|每次|容易|老毛病|这[几半两一]个?[年月]|最近[老总]|(?<![孕怀].{0,2})${NUMBER}个?多?[年月]多?了|[爬上]楼`,
   english('sometimes|occasional\\w*|for (?:\\w+ )?(?:months|years)'),
 );
 
 const CONDITION = everywhere(
   '(?:如果|(?<![主只])要是)(?!方便|可以|能)|万一|假如|比如说|假设|一旦|倘若|若是|哪天|(?:遇|碰)[到上]有?人|以防|以后再|下次',
-  english('(?<!know |sure |tell )if|in case|suppose'),
+  english('(?<!know |wonder |sure |tell )if|in case|suppose'),
 );
 /** Unlike a condition, a general question or hearsay reaches only to the end of its clause. */
 const GENERAL = anywhere(
@@ -124,7 +143,7 @@ const GENERAL = anywhere(
 /** In speech without punctuation, these words show that the condition has ended. */
 const CONDITION_OVER = anywhere('[怎咋]么?办[啊呀]?[他她我]', '就.{1,8}(?:已经|正在)');
 const CONDITION_AFTER = atStart(
-  '.{0,2}的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时)',
+  '.{0,2}(?<![说讲])的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时(?!身体|没|[很挺都]好))',
 );
 
 const HYPERBOLE_BEFORE = atEnd(
@@ -143,7 +162,10 @@ const GRIEVANCE_TOPIC = anywhere(
 const ALMOST = atEnd('(?:快要?|都要|真[要是想]|差点儿?|[让令]人|都想|[看听气急][得的]我)[都给就]?');
 const DEVICE =
   /(?:系统|网[站页络]|程序|软件|公众号|[手助号费印]机|电脑|页面|屏幕|按[钮键]|血[压糖][计仪]|轮胎|信号|点了|扫码|刷卡|\bapp\b|website|portal|system)[^我他她人爸妈爷奶孩娃着]{0,14}$/;
-const PERSON = anywhere('[他她爸妈爷奶孩娃]|老[人伴公婆]|儿子|女儿|同[事学]|[玩看]', english('he|she'));
+const PERSON = anywhere(
+  '[他她爸妈爷奶孩娃]|老[人伴公婆]|儿子|女儿|同[事学]|邻居|朋友|[玩看]',
+  english('he|she'),
+);
 const MALFUNCTION = anywhere('反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|crash|collapse');
 const MINOR = anywhere(
   '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
@@ -181,7 +203,12 @@ export class Clauses {
     if (/^(?:[没无]|不(?!想)|not? )/.test(words)) return false;
     const from = this.#tokens.findIndex(({ end }) => end > span.start);
     const to = this.#tokens.findLastIndex(({ start }) => start < span.end) + 1;
-    const isListed = DENIED_LIST.test(before) && !/力|劲|精神|反应/.test(before);
+    const isInRun =
+      DENIED_RUN.test(before) &&
+      !/没[^有]{2}$/.test(before) &&
+      !/^[了得]/.test(after) &&
+      !words.endsWith('了');
+    const isListed = (isInRun || DENIED_LIST.test(before)) && !/力|劲|精神|反应/.test(before);
     return (
       isListed || (DENIED_BEFORE.test(before) && !/[吧吗]/.test(after)) || isNegated(this.#tokens, from, to)
     );
@@ -208,22 +235,19 @@ export class Clauses {
   /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
   judge(span: Span, isSure: boolean): Standing {
     const mention = this.#read(span);
-    if (this.isDenied(span) || this.#isName(mention)) return 'dismissed';
-    // People exaggerate about themselves; said of somebody else, the words may be literal.
-    if (this.#isFigurative(mention))
-      return isSure && PERSON.test(mention.before) && /[得的到]$/.test(mention.before)
-        ? 'doubtful'
-        : 'dismissed';
+    if (this.isDenied(span)) return 'dismissed';
+    const mayBeReport = isSure && this.#mayBeReport(mention);
+    if (this.#isName(mention) || this.#isFigurative(mention)) return mayBeReport ? 'doubtful' : 'dismissed';
     if (this.#isConditional(mention) || this.#isPast(mention))
-      return this.#mayGoOn(mention) ? 'doubtful' : 'dismissed';
+      return mayBeReport || this.#mayGoOn(mention) ? 'doubtful' : 'dismissed';
     const standing = this.#weigh(mention, isSure);
-    if (isSure) return standing;
+    if (isSure) return standing === 'dismissed' && mayBeReport ? 'doubtful' : standing;
     return standing === 'present' ? 'doubtful' : 'dismissed';
   }
 
   /** Weighs a mention that may be of the present against the rest of the text. */
   #weigh({ words, before, after, end }: Mention, isSure: boolean): Standing {
-    if (this.#has(PLEA) || this.#has(RECURS)) return 'present';
+    if (this.#has(PLEA) || this.#has(RECURS) || /(?:is|am|'[sm]) having an? $/.test(before)) return 'present';
     const clause = before + words + after;
     const isSevere = SEVERE.test(this.#text.replace(words, '')) || INTENSE.test(words);
     const isAcute = NOW.test(clause) || ONSET.test(clause);
@@ -244,6 +268,22 @@ export class Clauses {
     if (!isUrgent && (/差点儿?$/.test(before) || this.#has(GRIEVANCE_TOPIC))) return 'doubtful';
     if (isSure) return HABITUAL.test(clause) && (isErrand || !this.#has(SEVERE)) ? 'doubtful' : 'present';
     return !isAcute && (isErrand || HABITUAL.test(clause)) ? 'doubtful' : 'present';
+  }
+
+  /** Whether words that a rule would dismiss can also be read as a report, so that the caller must be asked. */
+  #mayBeReport(mention: Mention): boolean {
+    const { before, words, after } = mention;
+    if (this.#has(RESOLVED)) return false;
+    // A threat is often conditional, or sounds like an exaggeration.
+    if (SELF_HARM.test(words) && /[我想就要]|\bi\b/.test(before + words) && !this.#isName(mention))
+      return true;
+    // People exaggerate about themselves; said of somebody else, or as a fact, the words may be literal.
+    if (this.#isFigurative(mention))
+      return /[得的到]$/.test(before) && (PERSON.test(before) || (words + after.charAt(0)).includes('了'));
+    if (this.#findSince(CONDITION, mention) !== undefined) return false;
+    const sinceDate = this.#findSince(PAST, mention);
+    if (sinceDate !== undefined) return DATED_EVENT.test(sinceDate) && !this.#isName(mention);
+    return SUBJECT.test(before) && !/^(?:过|[以之]?后|康复|恢复|病?史|去世|.{0,4}[年月疤])/.test(after);
   }
 
   /** Whether something that is told as a history or a condition may be happening all the same. */
@@ -286,11 +326,13 @@ export class Clauses {
   #isConditional(mention: Mention): boolean {
     const { before, words, after } = mention;
     if (CONDITION_AFTER.test(after) && !NOW.test(before) && !/是不是/.test(before + after)) return true;
-    if (GENERAL.test(before + words) && !NOW.test(before) && !(words + after).endsWith('了')) return true;
+    const isFact = NOW.test(before) || NEW_REPORT.test(before) || (words + after).endsWith('了');
+    if (GENERAL.test(before + words) && !isFact) return true;
     if (/会$/.test(before) && /吗|么/.test(after)) return true;
     const between = this.#findSince(CONDITION, mention);
     if (between === undefined) return false;
     if (CONDITION_OVER.test(between)) return false;
+    if (NEW_REPORT.test(between) && /了|[a-z]/.test(words + after.charAt(0))) return false;
     // A later clause that names a relative reports a fact.
     const later = (between + words).split(CLAUSE_END).slice(1).join();
     return (
@@ -300,9 +342,12 @@ export class Clauses {
 
   #isPast(mention: Mention): boolean {
     const { before, words, after } = mention;
+    if (PRESENT_TENSE.test(before) || this.isUnprecedented(mention)) return false;
     if (PAST_AFTER.test(after) && !NOW.test(before) && !ONGOING.test(after)) return true;
     const between = this.#findSince(PAST, mention);
     if (between === undefined || NOW.test(between + words) || ONGOING.test(between + after)) return false;
+    const isNew = (words + after.charAt(0)).includes('了') || ONSET.test(between + words);
+    if (DATED_EVENT.test(between) && isNew && !this.#has(RESOLVED)) return false;
     const isNear = !CLAUSE_END.test(between) && between.replaceAll(/\w+ ?/g, 'w').length <= MARKER_REACH;
     if (isNear) return !between.includes('又');
     return (

@@ -4,6 +4,7 @@ import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.j
 import { TRAINING_SENTENCES } from '#firmware-config/intent/model/training/index.js';
 import type { TriageCategory, TriagePolicy, Verdict } from '#firmware-config/intent/model/triage-types.js';
 import { triage } from '#firmware-config/intent/model/triage.js';
+import { findUrgencyAnswer } from '#firmware-config/intent/model/urgency-answer.js';
 import { assert, spec } from '#test/support/spec.js';
 import { SHIPPED_POLICY } from '#test/support/triage/triage-model.js';
 
@@ -71,6 +72,47 @@ spec('triage with the rules', (it) => {
       '胸痛中心吗，我爸胸痛|胸痛站不起来|我爸昏迷住在幸福路|这里有个昏迷的病人|我胸痛，想挂号',
       '我妈气得晕倒了|孩子玩手机突然抽搐|He had a stroke last year and now he is not breathing',
     ]);
+  });
+
+  it('keeps a denial, history or condition to its own clause when the punctuation is missing', () => {
+    const lines = [
+      '没发烧X|没有发烧X了|从来没有这样X过|以前好好的突然X了|去年放了支架X了|我爸1950年生的X了|我爸X过了十分钟了|孩子X三个月大',
+      '医生说如果不舒服就打电话他X了|下次再说，孩子X了|我在网上查了我爸X|会不会死啊他X|我爸X平时身体很好|我爸X说的话听不懂',
+      '我爸X在停车场|在体检中心有人X|他X刚才还挺好|刚才那会X|如果没床位也得收他X了|手机没电了，邻居X',
+    ];
+    for (const sign of ['胸痛', '昏迷', '呼吸困难', '抽搐', '大出血'])
+      assertAll(
+        'emergency',
+        lines.map((line) => line.replaceAll('X', sign)),
+      );
+    assertAll('emergency', [
+      'he is unconscious he had surgery last week|he had surgery last week and is unconscious|chest pain feels crushing',
+      'if you can hear me he is not breathing|what are you waiting for he is choking|he has chest pain like last year',
+      'I wonder if he is having a stroke|he is having a stroke do you take insurance',
+    ]);
+  });
+
+  it('at least asks where the words may be a report about a person, or a threat of suicide', () => {
+    const texts = [
+      '我爸昏迷病房没人|有人抽搐门诊大厅|我妈大出血术后第三天|我爸胸痛有什么方法|我爸中风出院才两天|上周出院的病人呼吸困难',
+      '他饿得昏迷了|排队等得晕倒了|我爸中风要带医保卡吗|he has signs of a stroke|he has chest pain medicine is not helping',
+      '如果没人管我就自杀|工作压得我不想活了|烦得我想自杀|房贷太多真想跳楼|我以前就想自杀',
+    ].flatMap((line) => line.split('|'));
+    assert.equal(
+      texts.filter((text) => read(text).verdict === 'routine'),
+      [],
+    );
+  });
+
+  it('finds an emergency at the end of a long message', () => {
+    assertAll('emergency', [`${'我想问一下。'.repeat(400)}我爸叫不醒了`]);
+  });
+
+  it('does not join "no" and "urgent" into a denial across a pause', () => {
+    for (const text of ['不，很急', '不是，很紧急！', '不 紧急', '不是啊很急', '不紧急？'])
+      assert.is(findUrgencyAnswer(text), undefined, text);
+    for (const text of ['不是很急', '不是，不急，谢谢', "No, it's not urgent.", '２。'])
+      assert.is(findUrgencyAnswer(text), 'no', text);
   });
 
   it('asks about a vague complaint, a history that may go on, and a phrase that was only nearly heard', () => {
