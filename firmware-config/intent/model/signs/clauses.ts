@@ -60,7 +60,8 @@ const NEW_REPORT = atEnd(
 );
 const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has)|'m) (?:having )?(?:an? )?");
 /** An event to which a date belongs, so that the date says nothing about a sign after it. */
-const DATED_EVENT = /(?:出的?院|手术|支架|搭桥|化疗|^出?生?的|好好的|没事|没有过|病人?|血压)(?!.*[时中后因])/;
+const DATED_EVENT =
+  /(?:出的?院|手术|支架|搭桥|化疗|^出?生?的|好好的|没事|没.{0,2}过|病人?|血压)(?!.*[时中后因])/;
 const SELF_HARM = /自杀|轻生|不想活|活不下去|跳[楼河江]|割腕|上吊|kill myself|end my life/;
 
 const DENIED_BEFORE = atEnd(
@@ -73,7 +74,15 @@ const DENIED_AFTER = atStart(
   '(?:[、和]?(?:气短|心慌|胸[闷痛]|头晕|呕吐|抽搐|出汗))*[都也]?没有$|[就是倒先]?不(?:用|需要|必)[了来派叫]|[谈算]不上|(?:已经)?排除',
 );
 /** "Never this bad" denies only the past. */
-const UNPRECEDENTED = anywhere('从来?[没未]有?(?:这么|这样)', '\\bnever\\b.{0,40}\\b(?:this bad|like this)');
+const UNPRECEDENTED = anywhere(
+  '从来?[没未]有?(?:这么|这样)',
+  `没.{0,2}过${SUDDENLY}`,
+  '\\bnever\\b.{0,40}\\b(?:this bad|like this)',
+);
+/** After a sign, a denial of something that is not one, as in 胸痛家里倒是没有. */
+const DENIES_OTHER = /^(?!什么的|之类的|这些|[的、和倒是都也])[^没不痛闷晕吐慌短抽汗烧热血迷难咳]{2,4}倒是没/;
+/** The caller ends by asking what to do. */
+const AT_A_LOSS = /,[该这可]?[怎咋]么?办[啊呀呢?!.]*$/;
 const VITAL = /反应|意识|呼吸(?!困难)|心跳|脉/;
 const DENIED_LIST = /(?<!有)(?:没有?|无|否认)(?:[^、]{2,4}[、和或]者?){1,4}$/;
 /** Without punctuation, 没有发烧胸痛 may deny one sign or both. */
@@ -235,7 +244,7 @@ export class Clauses {
   /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
   judge(span: Span, isSure: boolean): Standing {
     const mention = this.#read(span);
-    if (this.isDenied(span)) return 'dismissed';
+    if (this.isDenied(span)) return isSure && DENIES_OTHER.test(mention.after) ? 'doubtful' : 'dismissed';
     const mayBeReport = isSure && this.#mayBeReport(mention);
     if (this.#isName(mention) || this.#isFigurative(mention)) return mayBeReport ? 'doubtful' : 'dismissed';
     if (this.#isConditional(mention) || this.#isPast(mention))
@@ -282,6 +291,10 @@ export class Clauses {
       return /[得的到]$/.test(before) && (PERSON.test(before) || (words + after.charAt(0)).includes('了'));
     if (this.#findSince(CONDITION, mention) !== undefined) return false;
     const sinceDate = this.#findSince(PAST, mention);
+    if (before === '' && after === '' && this.#has(AT_A_LOSS)) return true;
+    // A name belongs to an errand. Without one, a clause that tells of a change may be two clauses.
+    const isErrand = this.#has(PAPERWORK) || this.#has(ENQUIRY) || sinceDate !== undefined;
+    if (NAME_AFTER.test(after) && after.endsWith('了') && !isErrand && !TERM.test(words)) return true;
     if (sinceDate !== undefined) return DATED_EVENT.test(sinceDate) && !this.#isName(mention);
     return SUBJECT.test(before) && !/^(?:过|[以之]?后|康复|恢复|病?史|去世|.{0,4}[年月疤])/.test(after);
   }

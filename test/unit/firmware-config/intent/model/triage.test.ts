@@ -96,6 +96,7 @@ spec('triage with the rules', (it) => {
     const texts = [
       '我爸昏迷病房没人|有人抽搐门诊大厅|我妈大出血术后第三天|我爸胸痛有什么方法|我爸中风出院才两天|上周出院的病人呼吸困难',
       '他饿得昏迷了|排队等得晕倒了|我爸中风要带医保卡吗|he has signs of a stroke|he has chest pain medicine is not helping',
+      '以前没有过突然胸痛|以前没犯过突然抽搐|前天出院，中风，怎么办|上周复查的，心梗，咋办啊|我爸胸痛家里倒是没有|他昏迷外伤倒是没有|大出血手术伤口裂了|昏迷病房护士走了',
       '如果没人管我就自杀|工作压得我不想活了|烦得我想自杀|房贷太多真想跳楼|我以前就想自杀',
     ].flatMap((line) => line.split('|'));
     assert.equal(
