@@ -65,7 +65,7 @@ spec('the demo data', { deadlineMs: 90_000 }, (it, before) => {
     const { alarms } = await panel.call<SiteSnapshot>('dutyManager', 'live');
     // The test has no carrier and no phones, and the lab's disk and vault are not set up as in production.
     assert.equal(
-      alarms.filter(({ code }) => !/^(trunk|emergencyUnstaffed|vault|backup)/.test(code)),
+      alarms.filter(({ code }) => !/^(trunk|allTrunksDown|emergencyUnstaffed|vault|backup)/.test(code)),
       [],
     );
     assert.equal(warnings, []);
