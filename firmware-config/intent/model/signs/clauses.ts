@@ -48,11 +48,6 @@ const RECURS = anywhere(
 
 const SOMEBODY =
   '(?:[我他她爸妈爷奶娃]|[孩儿孙妻]子|小孩|宝宝|女儿|老[人伴公婆]|[父母]亲|丈夫|媳妇|有人|同[事学]|朋友|邻居)';
-/** Directly before a sign, these say who has it. */
-const SUBJECT = atEnd(
-  `${SOMEBODY}(?:${SUDDENLY}|一直|好像)?`,
-  "(?:\\b(?:is|am|has|have)|'[sm]) (?:having |signs of )?(?:an? )?",
-);
 /** After a condition or a general question, these show that it is complete and that a report follows. */
 const NEW_REPORT = atEnd(
   `(?:[了啊呀吧吗呢,.!?]|的时候|(?:就|也得).{1,6})${SOMEBODY}{1,3}${SUDDENLY}?`,
@@ -69,9 +64,12 @@ const DENIED_BEFORE = atEnd(
   '(?:不至于|[算谈]不上|排除了?|不算|不像是?|从[来没不]{1,2}有?|(?<!有)没有?(?:想过要?|到|说|被|把|见|出|流|发现)|(?<!是)不是(?:[想要说]|那种)|(?<!会)不会去?|不存在|不伴有?|不想|冇|没得|没啥)',
   "\\b(?:no need|(?:don't|dont|not) need|ruled out|not going to)(?: \\w+){0,3} ",
 );
+/** Only these may stand between a sign and its denial: in 抽搐退烧药倒是没有 the denial is of something else. */
+const SYMPTOM =
+  '(?:[头胸腹][痛疼闷晕]|发[烧热]|气[短喘]|心[慌悸]|恶心|呕吐|抽搐|出[汗血]|咳嗽|嘴歪|说话不清|昏迷|晕倒|呼吸困难)';
 const DENIED_AFTER = atStart(
-  '(?:[、和]?[^没不了得]{2,4}?)??(?:倒是?|是|什么的|之类的|这些|的(?:情况|症状|感觉|想法|念头))[都也倒是]{0,2}(?:没有?|不会|不至于)[过的了啊]?$',
-  '(?:[、和]?(?:气短|心慌|胸[闷痛]|头晕|呕吐|抽搐|出汗))*[都也]?没有$|[就是倒先]?不(?:用|需要|必)[了来派叫]|[谈算]不上|(?:已经)?排除',
+  `(?:[、和]?${SYMPTOM})*(?:什么的|之类的|这些|的(?:情况|症状|感觉|想法|念头))?[都也倒是]{0,3}(?:没有|(?<=[都也倒是])(?:没|不会)|不至于)[过的了啊]?$`,
+  '[就是倒先]?不(?:用|需要|必)[来派叫]?了?(?:$|谢|我们?自己)|[谈算]不上(?:$|[就只])|(?:已经)?排除了?$',
 );
 /** "Never this bad" denies only the past. */
 const UNPRECEDENTED = anywhere(
@@ -79,12 +77,7 @@ const UNPRECEDENTED = anywhere(
   `没.{0,2}过${SUDDENLY}`,
   '\\bnever\\b.{0,40}\\b(?:this bad|like this)',
 );
-/** After a sign, a denial of something that is not one, as in 胸痛家里倒是没有. */
-const DENIES_OTHER = /^(?!什么的|之类的|这些|[的、和倒是都也])[^没不痛闷晕吐慌短抽汗烧热血迷难咳]{2,4}倒是没/;
-/** The caller ends by asking what to do. */
-const AT_A_LOSS = /,[该这可]?[怎咋]么?办[啊呀呢?!.]*$/;
-const VITAL = /反应|意识|呼吸(?!困难)|心跳|脉/;
-const DENIED_LIST = /(?<!有)(?:没有?|无|否认)(?:[^、]{2,4}[、和或]者?){1,4}$/;
+const DENIED_LIST = new RegExp(`(?<!有)(?:没有?|无|否认)(?:${SYMPTOM}[、和或]者?){1,4}$`);
 /** Without punctuation, 没有发烧胸痛 may deny one sign or both. */
 const DENIED_RUN =
   /(?<!有)(?:没有?|无|否认)(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3}$/;
@@ -182,6 +175,49 @@ const MINOR = anywhere(
   english('minor|mild|tiny|paper cut|not urgent'),
 );
 
+const PATIENT = atEnd(SOMEBODY, '[人者位床客婆公哥姐弟妹叔姨]');
+const FILLER = `(?:${SOMEBODY}|${SUDDENLY}|家里?|人|病人|半夜|晚上|夜里|在家|以后|再次?|[出发][现生]|[遇碰][到上]|急性|严重|高热|过敏性?|煤气|脑|是不是|[得犯有]过?|了|一次|因为?|的?时候|[春夏秋冬]天)*`;
+const FILLER_EN =
+  '(?: (?:s?he|i|you|my \\w+|some\\w+|an?|the|has|have|had|having|is|gets?|starts?|becomes?|ever))* ';
+const PLAIN_CONDITION = atEnd(
+  `(?:如果|(?<![主只])要是|万一|假如|假设|一旦|哪天|以防|下次|引起|导致|造成|诱发|会不会|可能会|情况下才?需?要?叫?|预防|防止|避免|识别|判断|梦[见到])${FILLER}`,
+  `\\b(?:if|in case|cause|prevent|avoid|recogni[sz]e|spot|risk of)${FILLER_EN}`,
+);
+const PLAIN_HISTORY = atEnd(
+  `(?:[去前那]年|年[初前]|上个?(?:月|星期|礼拜)|上[周次回]|以前|曾经|小时候|年轻的?时|(?:年|月|周|星期)[以之]?前|月份|前几年|上一胎|[得有犯患]过)${FILLER}`,
+  `\\b(?:history of|used to|ago|last (?:year|month))${FILLER_EN}`,
+);
+const PLAIN_HISTORY_AFTER = atStart(
+  `(?:发作|住院?|抢救)?过(?:$|院|${NUMBER}[次回])|后遗症|恢复期|去世|多年|[走没]的$|治好|史$|是[去前]年|那[次回年]|(?:已经|都|有)?${NUMBER}多?年多?了|是${NUMBER}年前`,
+  ' (?:last (?:year|month|spring|summer|winter)|(?:\\w+ ){1,2}(?:years?|months?) ago|in (?:19|20)\\d\\d|as a child)',
+);
+const PLAIN_THEORY_AFTER = atStart(
+  '的(?:[几概]率|黄金时间|区别)|是什么感觉|到什么程度|和.{2,4}(?:是一回事|有什么区别)',
+);
+/** Names that hospitals really use, unlike 吐血门诊. */
+const PLAIN_NAME = atStart(
+  '(?:胸痛|脑?卒中|急救|中毒|晕厥|癫痫|烧伤|自杀)(?:中心(?![小医广路])|门诊|科|筛查|干预|调度|包)|.{2,5}(?:培训|讲座|宣传)',
+);
+/** Nobody follows a report of an emergency with one of these. */
+const LATER_ERRAND = anywhere(
+  ',.*(?:发票|证明|复[印查诊]|鉴定|理赔|锦旗|建档|体检|拆线|饮食|想[做办查配约借])',
+);
+/** After a history or a condition, these may bring it into the present. */
+const STILL = anywhere(
+  '(?:现在|今[天早晚])(?![想要来能]|在.{0,3}康复)|这[会次回]|刚|至今|还[没在]|一直(?!在?[吃用])|又|越来越',
+  english('now|today|tonight|still|again'),
+);
+/** What precedes the topic of a question: the start of the clause, or a word that takes a noun. */
+const TOPIC_START = atEnd(
+  '^ ?|你好|问问?|一下|咨询|你们的?|医院的?|院的|有没有|[们院]有|[挂找转约]个?|[想要][做学买看]个?|参加|报名|关于|擅长|那个|^(?:治疗?|看|做|小儿|儿童|脑)',
+  '\\b(?:the|your|for|about|signs of)(?: an?)? ',
+);
+const REQUEST = anywhere(
+  '[吗?]|(?:[什怎]么|哪)(?!.{0,3}[都也])|几[点楼号层]|周几|多[少久]|如何|有没有|能不能|[想要请][问挂约做学买查开找]|预约|报[名销]|复[查诊印]|咨询|发票|感谢',
+  english('where|when|what|how|which|do you|can i|book|appointment|like to'),
+);
+const TROUBLE = anywhere('没人|不在|没开|[下关][班门]了|不管用|不行|来不及|不[止住了]|急诊|马上|厉害');
+
 /** A mention with the text around it. */
 interface Mention extends Span {
   readonly words: string;
@@ -205,9 +241,7 @@ export class Clauses {
   isDenied(span: Span): boolean {
     const { words, before, after } = this.#read(span);
     if (this.isUnprecedented(span)) return false;
-    const isDeniedAfter = /^(?:、[^、]{2,5}){1,4}(?:这些)?都没有$/.test(after) || DENIED_AFTER.test(after);
-    if ((isDeniedAfter && !VITAL.test(after)) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words))
-      return true;
+    if (DENIED_AFTER.test(after) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words)) return true;
     // In 没有没有呼吸了 the first negation is a stammer.
     if (/^(?:[没无]|不(?!想)|not? )/.test(words)) return false;
     const from = this.#tokens.findIndex(({ end }) => end > span.start);
@@ -244,13 +278,13 @@ export class Clauses {
   /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
   judge(span: Span, isSure: boolean): Standing {
     const mention = this.#read(span);
-    if (this.isDenied(span)) return isSure && DENIES_OTHER.test(mention.after) ? 'doubtful' : 'dismissed';
-    const mayBeReport = isSure && this.#mayBeReport(mention);
-    if (this.#isName(mention) || this.#isFigurative(mention)) return mayBeReport ? 'doubtful' : 'dismissed';
+    if (this.isDenied(span)) return 'dismissed';
+    const dismissal = !isSure || this.#isPlainlyHarmless(mention) ? 'dismissed' : 'doubtful';
+    if (this.#isName(mention) || this.#isFigurative(mention)) return dismissal;
     if (this.#isConditional(mention) || this.#isPast(mention))
-      return mayBeReport || this.#mayGoOn(mention) ? 'doubtful' : 'dismissed';
+      return this.#mayGoOn(mention) ? 'doubtful' : dismissal;
     const standing = this.#weigh(mention, isSure);
-    if (isSure) return standing === 'dismissed' && mayBeReport ? 'doubtful' : standing;
+    if (isSure) return standing === 'dismissed' ? dismissal : standing;
     return standing === 'present' ? 'doubtful' : 'dismissed';
   }
 
@@ -279,24 +313,32 @@ export class Clauses {
     return !isAcute && (isErrand || HABITUAL.test(clause)) ? 'doubtful' : 'present';
   }
 
-  /** Whether words that a rule would dismiss can also be read as a report, so that the caller must be asked. */
-  #mayBeReport(mention: Mention): boolean {
-    const { before, words, after } = mention;
-    if (this.#has(RESOLVED)) return false;
+  /**
+   * Whether a sure sign stands in one of the few forms that cannot be read as a report. The rules that dismiss it look
+   * for markers nearby, which may belong to another clause; here every word between marker and sign must be known.
+   */
+  #isPlainlyHarmless(mention: Mention): boolean {
+    const { before, words, after, end } = mention;
+    if (this.#has(PLEA) || this.#has(RECURS)) return false;
+    const rest = this.#text.slice(end, end + WINDOW);
+    const isOver = RESOLVED.test(rest);
     // A threat is often conditional, or sounds like an exaggeration.
-    if (SELF_HARM.test(words) && /[我想就要]|\bi\b/.test(before + words) && !this.#isName(mention))
-      return true;
+    if (SELF_HARM.test(words) && !isOver && !this.#isName(mention)) return false;
     // People exaggerate about themselves; said of somebody else, or as a fact, the words may be literal.
-    if (this.#isFigurative(mention))
-      return /[得的到]$/.test(before) && (PERSON.test(before) || (words + after.charAt(0)).includes('了'));
-    if (this.#findSince(CONDITION, mention) !== undefined) return false;
-    const sinceDate = this.#findSince(PAST, mention);
-    if (before === '' && after === '' && this.#has(AT_A_LOSS)) return true;
-    // A name belongs to an errand. Without one, a clause that tells of a change may be two clauses.
-    const isErrand = this.#has(PAPERWORK) || this.#has(ENQUIRY) || sinceDate !== undefined;
-    if (NAME_AFTER.test(after) && after.endsWith('了') && !isErrand && !TERM.test(words)) return true;
-    if (sinceDate !== undefined) return DATED_EVENT.test(sinceDate) && !this.#isName(mention);
-    return SUBJECT.test(before) && !/^(?:过|[以之]?后|康复|恢复|病?史|去世|.{0,4}[年月疤])/.test(after);
+    if (this.#isFigurative(mention)) return !PERSON.test(before) && !/[得的到成出]$/.test(before);
+    if (PLAIN_NAME.test(words + after) && !PATIENT.test(before) && this.#isCalm()) return true;
+    if (PLAIN_THEORY_AFTER.test(after) && !PATIENT.test(before) && this.#isCalm()) return true;
+    if (/(?<![不这那开])会$/.test(before) && after === '吗') return !STILL.test(rest);
+    if (PLAIN_CONDITION.test(before)) return !STILL.test(rest);
+    if (PLAIN_HISTORY.test(before) || PLAIN_HISTORY_AFTER.test(after)) return isOver || !STILL.test(rest);
+    if (this.#isPast(mention) && (isOver || (LATER_ERRAND.test(rest) && !PATIENT.test(before))))
+      return !STILL.test(rest.replace(RESOLVED, ''));
+    // Anything else must be the topic of a calm question or errand, and not be said of anybody.
+    return this.#isCalm() && TOPIC_START.test(before) && this.#has(REQUEST) && !after.startsWith('了');
+  }
+
+  #isCalm(): boolean {
+    return ![NOW, ONSET, WORRY, TROUBLE].some((pattern) => this.#has(pattern));
   }
 
   /** Whether something that is told as a history or a condition may be happening all the same. */

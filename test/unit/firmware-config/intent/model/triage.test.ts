@@ -105,6 +105,29 @@ spec('triage with the rules', (it) => {
     );
   });
 
+  it('never calls a present phrase routine because of the clause before or after it', () => {
+    const leads = [
+      '|孩子|我婆婆|病人|隔壁床|去年查过没问题|上个月来复查的那位|之前挂过号|正做治疗|看电视里的球赛|吃了说明书上的量',
+      '如果有医生在请接电话|万一听不清我再说一遍|等得|不知道有哪些原因|感冒已经好了|年轻人|没有别人|三年前搬来的租客',
+    ].flatMap((line) => line.split('|'));
+    const tails = [
+      '|退烧药倒是没有|门诊已经下班了|门诊没开门|病房里没人|病史不清楚|术后第二天|医保卡没带|家属都没有|一般的药不管用',
+      '什么方法都试过|专家不在|中心小学门口|出院才一天|六个月|不用了解那么多|外科大楼下面|当时的医生不在|车是没有的',
+    ].flatMap((line) => line.split('|'));
+    const phrases = '昏迷|叫不醒|胸痛|心梗|呼吸困难|抽搐|吐血|中风|中毒|救命'.split('|');
+    const texts = phrases.flatMap((phrase, at) => [
+      ...leads.map((lead) => lead + phrase),
+      ...tails.flatMap((tail, index) => [
+        phrase + tail,
+        `${leads[(at + index) % leads.length]}${phrase}${tail}`,
+      ]),
+    ]);
+    assert.equal(
+      texts.filter((text) => read(text).verdict === 'routine'),
+      [],
+    );
+  });
+
   it('finds an emergency at the end of a long message', () => {
     assertAll('emergency', [`${'我想问一下。'.repeat(400)}我爸叫不醒了`]);
   });
