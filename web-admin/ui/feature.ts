@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { EntryName } from './entries.ts';
 import type { FeatureMessages, TextKey } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
 
@@ -18,21 +19,9 @@ export interface FrameProps {
   readonly route: string;
 }
 
-/** The menu's groups, in order. */
-export const GROUPS = [
-  'workspace',
-  'supervision',
-  'outreach',
-  'reports',
-  'configuration',
-  'system',
-  'compliance',
-] as const;
-
 export interface Page {
   readonly route: string;
   readonly title: TextKey;
-  readonly icon: ComponentType;
   /** Wrap it in `lazyPage`, because everything that a manifest imports is loaded at the start. */
   readonly component: ComponentType;
   /** Roles that may open the page; undefined for all roles. */
@@ -41,10 +30,11 @@ export interface Page {
   readonly isLive?: true;
   /** Roles whose menu lists the page. Other roles can still follow a link to it, for example from an alarm. */
   readonly menuRoles?: readonly string[];
-  readonly group: (typeof GROUPS)[number];
-  /** The place in the group, lowest first. Positions go in tens, which leaves room for new pages. */
+  /** The menu entry that has this page as a tab. */
+  readonly entry: EntryName;
+  /** The place among the tabs, lowest first. Positions go in tens, which leaves room for new pages. */
   readonly position: number;
-  /** Shown after the title in the menu. */
+  /** Shown on the tab and on its menu entry. */
   readonly badge?: ComponentType<FrameProps>;
   /** A condition for opening the page, in addition to `roles`. */
   readonly isAvailable?: (site: SiteContext) => boolean;

@@ -1,25 +1,27 @@
 /** The application shell: navigation, site status and the logged-in user. */
 import { LogoutOutlined, MoonOutlined, SunOutlined } from '@ant-design/icons';
-import { Button, Layout, Menu, Spin, Tooltip } from 'antd';
-import { Suspense, useEffect, useState, type ReactNode } from 'react';
+import { Button, Layout, Spin, Tooltip } from 'antd';
+import { Suspense, useEffect, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
-import { useI18n, useTexts } from './i18n.tsx';
+import { useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
 import { useLive, useLivePart } from './live.ts';
 import { PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
 import { StaleOverlay } from './stale-overlay.tsx';
-import { GROUPS, type Page } from './feature.ts';
+import type { Page } from './feature.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
 import { useLogOut } from '../features/platform/login/ui/use-log-out.ts';
 import { WallPage } from '../features/console/overview/ui/wall-page.tsx';
 import { getInstalled } from './installed-features.ts';
+import { MenuButton, PageTabs, SideMenu } from './navigation.tsx';
+import { useAllowedPages } from './use-pages.ts';
 
 /**
  * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error
@@ -86,79 +88,53 @@ function Clock(): ReactNode {
   );
 }
 
-function Header({ isDark, setDark }: GateProps): ReactNode {
+function UserControls({ isDark, setDark }: GateProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const node = useLivePart(({ snapshot }) => snapshot?.node);
   const logOut = useLogOut();
   return (
+    <span className="user-controls">
+      <LanguageButton />
+      <Tooltip title={t(isDark ? 'head.light' : 'head.dark')}>
+        <Button
+          type="text"
+          aria-label={t(isDark ? 'head.light' : 'head.dark')}
+          icon={isDark ? <SunOutlined /> : <MoonOutlined />}
+          onClick={() => setDark(!isDark)}
+        />
+      </Tooltip>
+      <span className="who">{account.displayName}</span>
+      <Tooltip title={t('head.logout')}>
+        <Button type="text" aria-label={t('head.logout')} icon={<LogoutOutlined />} onClick={logOut} />
+      </Tooltip>
+    </span>
+  );
+}
+
+function Header({ page, ...theme }: GateProps & { readonly page: Page }): ReactNode {
+  const t = useTexts();
+  const node = useLivePart(({ snapshot }) => snapshot?.node);
+  return (
     <Layout.Header className="head">
+      <MenuButton current={page}>
+        <UserControls {...theme} />
+      </MenuButton>
       <SiteLight />
       <span className="head-rest">
         <span className="served">
           {node === undefined ? '' : t('head.servedBy', { node: node.toUpperCase() })}
         </span>
         <Clock />
-        <LanguageButton />
-        <Tooltip title={t(isDark ? 'head.light' : 'head.dark')}>
-          <Button
-            type="text"
-            aria-label={t(isDark ? 'head.light' : 'head.dark')}
-            icon={isDark ? <SunOutlined /> : <MoonOutlined />}
-            onClick={() => {
-              setDark(!isDark);
-            }}
-          />
-        </Tooltip>
-        <span className="who">{account.displayName}</span>
-        <Tooltip title={t('head.logout')}>
-          <Button type="text" aria-label={t('head.logout')} icon={<LogoutOutlined />} onClick={logOut} />
-        </Tooltip>
+        <UserControls {...theme} />
       </span>
     </Layout.Header>
   );
 }
 
-interface NavigationProps {
-  readonly pages: readonly Page[];
-  /** The route of the current page. */
-  readonly route: string;
-  readonly isDark: boolean;
-}
-
-function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
+export function Frame({ isDark, setDark }: GateProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const itemOf = ({ route: key, title, icon: Icon, badge: PageBadge }: Page) => ({
-    key,
-    icon: <Icon />,
-    label: (
-      <a href={`#/${key}`}>
-        {t(title)} {PageBadge && <PageBadge route={route} />}
-      </a>
-    ),
-  });
-  const listed = pages.filter(({ menuRoles }) => menuRoles === undefined || hasRole(account, ...menuRoles));
-  const groups = GROUPS.map((group) => ({
-    type: 'group' as const,
-    key: group,
-    label: t(`nav.${group}`),
-    children: listed.filter((page) => page.group === group).map(itemOf),
-  }));
-  const items = groups.filter(({ children }) => children.length > 0);
-  return (
-    <nav aria-label={t('nav.label')}>
-      <Menu mode="inline" theme={isDark ? 'dark' : 'light'} selectedKeys={[route]} items={items} />
-    </nav>
-  );
-}
-
-export function Frame({ isDark, setDark }: GateProps): ReactNode {
-  const { t, language } = useI18n();
-  const site = useSite();
-  const { account, directory } = site;
-  const { pages, strips } = getInstalled();
-  const hospital = directory.hospital?.[language];
+  const { strips } = getInstalled();
   const [location, navigate] = useLocation();
   const [, name = ''] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
@@ -170,11 +146,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
   useEffect(() => {
     if (isLanding) navigate('/seat', { replace: true });
   }, [isLanding, navigate]);
-  const [isNarrow, setNarrow] = useState(false);
-  const allowed = pages.filter(
-    ({ roles, isAvailable }) =>
-      (roles === undefined || hasRole(account, ...roles)) && isAvailable?.(site) !== false,
-  );
+  const allowed = useAllowedPages();
   const findPage = (route: string): Page | undefined => allowed.find((one) => one.route === route);
   const page = findPage(isLanding ? 'seat' : name) ?? findPage('overview');
   if (page === undefined) throw new Error('no feature declares the overview page');
@@ -191,32 +163,17 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
     );
   const CurrentPage = page.component;
   return (
-    <Layout className="frame">
-      <Layout.Sider
-        theme={isDark ? 'dark' : 'light'}
-        width={208}
-        breakpoint="lg"
-        onBreakpoint={setNarrow}
-        collapsed={isNarrow || page.route === 'seat'}
-        collapsedWidth={56}
-        className="side"
-      >
-        <div className="brand">
-          <span className="brand-mark" aria-hidden="true" />{' '}
-          <span className="brand-name" title={hospital}>
-            {hospital ?? 'Wardline'}
-          </span>
-        </div>
-        <Navigation pages={allowed} route={page.route} isDark={isDark} />
-      </Layout.Sider>
+    <Layout hasSider className="frame">
+      <SideMenu current={page} />
       <Layout>
-        <Header isDark={isDark} setDark={setDark} />
+        <Header page={page} isDark={isDark} setDark={setDark} />
         <EmergencyAnnouncer />
         <LinkStrip />
         <ReadOnlyStrip />
         {strips.map((Strip, index) => (
           <Strip key={index} route={page.route} />
         ))}
+        <PageTabs current={page} />
         <Layout.Content className="content" role="main">
           <PageGuard key={page.route}>
             <Suspense fallback={<Spin />}>

@@ -13,6 +13,7 @@ import * as features from './features.ts';
 import { Gate } from './gate.tsx';
 import { installFeatures } from './installed-features.ts';
 import './panel.css';
+import './navigation.css';
 
 /** Reads a display preference from local storage. */
 function readPreference<T extends string>(name: string, values: readonly T[], otherwise: T): T {
@@ -81,18 +82,9 @@ function Root(): ReactNode {
       algorithm: isDark ? theme.darkAlgorithm : theme.defaultAlgorithm,
       token: { ...(isDark ? DARK : LIGHT), fontFamily: FONT, motion: !prefersReducedMotion },
       components: {
-        Layout: { siderBg: sideColour, headerBg: sideColour },
+        Layout: { headerBg: sideColour },
         Button: isDark ? { defaultHoverColor: '#5fd0c3', defaultActiveColor: '#5fd0c3' } : {},
         Tabs: isDark ? { itemSelectedColor: '#5fd0c3', itemHoverColor: '#5fd0c3' } : {},
-        Menu: {
-          itemHeight: 32,
-          itemMarginBlock: 2,
-          groupTitleFontSize: 12,
-          ...(isDark ? {} : { itemSelectedBg: '#d9f0ec', itemSelectedColor: '#0b5c55' }),
-          darkItemBg: DARK_SIDE,
-          darkItemSelectedBg: '#17453f',
-          darkItemSelectedColor: '#d8fff8',
-        },
       },
     }),
     [isDark, sideColour],

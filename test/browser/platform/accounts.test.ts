@@ -217,22 +217,22 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     await askFor(first(), '调取三月录音');
     const [own, other] = [cardOf(first(), '调取三月录音'), cardOf(second(), '调取三月录音')];
     await other.waitFor({ timeout: AT_ONCE_MS });
-    await second().page.locator('a[href="#/approvals"] .ant-badge-count').waitFor();
+    await second().page.locator('.menu a[title=合规] .ant-badge-count').waitFor();
     assert.is(await own.getByRole('button', { name: /同\s*意/ }).count(), 0);
     assert.match(await own.innerText(), /需由其他用户审批/);
     await second().screenshot('approval-asked');
     await other.getByRole('button', { name: /同\s*意/ }).click();
     await own.getByText('审批人：王磊', { exact: false }).waitFor({ timeout: AT_ONCE_MS });
     assert.match(await own.innerText(), /已同意/);
-    // On other pages, a badge on the Approvals menu item signals the decision.
+    // On other pages, a badge on the Compliance menu entry signals the decision.
     await askFor(first(), '调取四月录音');
     await first().goTo('overview');
     await cardOf(second(), '调取四月录音')
       .getByRole('button', { name: /同\s*意/ })
       .click({ timeout: AT_ONCE_MS });
-    await first().page.locator('a[href="#/approvals"] .ant-badge-count').waitFor({ timeout: AT_ONCE_MS });
+    await first().page.locator('.menu a[title=合规] .ant-badge-count').waitFor({ timeout: AT_ONCE_MS });
     await first().goTo('approvals');
-    await first().page.locator('a[href="#/approvals"] .ant-badge-count').waitFor({ state: 'detached' });
+    await first().page.locator('.menu a[title=合规] .ant-badge-count').waitFor({ state: 'detached' });
     isClean(first(), second());
   });
 

@@ -64,7 +64,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
 
   it('plays a call after four clicks and one approval on the other node', async () => {
     const { page } = officer;
-    await page.getByRole('link', { name: '录音', exact: true }).click();
+    await page.getByRole('link', { name: '合规', exact: true }).click();
     await waitFor(
       'the recording is listed',
       async () => {
@@ -80,6 +80,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await check(officer, 'recording-request-zh');
     await button(officer, '提交').click();
 
+    await approver.page.getByRole('link', { name: /合规\s*1/ }).click();
     await approver.page.getByRole('link', { name: /审批\s*1/ }).click();
     await button(approver, '签名并同意').waitFor();
     await check(approver, 'recording-inbox-zh');

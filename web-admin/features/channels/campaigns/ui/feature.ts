@@ -1,4 +1,3 @@
-import { CalendarOutlined, NotificationOutlined, OrderedListOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -12,28 +11,25 @@ export const campaigns: UiFeature = {
   pages: [
     {
       route: 'call-lists',
-      group: 'workspace',
-      position: 50,
+      entry: 'workspace',
+      position: 40,
       title: 'nav.callLists',
-      icon: OrderedListOutlined,
       component: lazyPage(() => import('./call-lists-page.tsx')),
       roles: AGENT_ROLES,
     },
     {
       route: 'reminders',
-      group: 'outreach',
+      entry: 'outreach',
       position: 10,
       title: 'nav.reminders',
-      icon: CalendarOutlined,
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
     },
     {
       route: 'broadcasts',
-      group: 'outreach',
+      entry: 'outreach',
       position: 20,
       title: 'nav.broadcasts',
-      icon: NotificationOutlined,
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
     },

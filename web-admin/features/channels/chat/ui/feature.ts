@@ -1,4 +1,3 @@
-import { WechatOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const chat: UiFeature = {
   pages: [
     {
       route: 'web-chat',
-      group: 'configuration',
-      position: 80,
+      entry: 'connections',
+      position: 50,
       title: 'nav.webChat',
-      icon: WechatOutlined,
       component: lazyPage(() => import('./chat-page.tsx')),
       roles: CHAT_VIEWERS,
     },

@@ -1,4 +1,3 @@
-import { InteractionOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -9,10 +8,9 @@ export const inbox: UiFeature = {
   pages: [
     {
       route: 'conversations',
-      group: 'supervision',
-      position: 40,
+      entry: 'live',
+      position: 20,
       title: 'nav.conversations',
-      icon: InteractionOutlined,
       component: lazyPage(() => import('./conversations-page.tsx')),
       roles: SUPERVISOR_ROLES,
     },

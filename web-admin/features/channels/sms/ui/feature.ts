@@ -1,4 +1,3 @@
-import { MessageOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const sms: UiFeature = {
   pages: [
     {
       route: 'sms',
-      group: 'configuration',
-      position: 90,
+      entry: 'connections',
+      position: 40,
       title: 'nav.sms',
-      icon: MessageOutlined,
       component: lazyPage(() => import('./sms-page.tsx')),
       roles: SMS_VIEWERS,
     },

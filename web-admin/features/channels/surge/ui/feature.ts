@@ -1,4 +1,3 @@
-import { RiseOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const surge: UiFeature = {
   pages: [
     {
       route: 'surge',
-      group: 'supervision',
-      position: 60,
+      entry: 'live',
+      position: 30,
       title: 'nav.surge',
-      icon: RiseOutlined,
       component: lazyPage(() => import('./surge-page.tsx')),
       roles: SURGE_MANAGERS,
     },

@@ -1,4 +1,3 @@
-import { SmileOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const surveys: UiFeature = {
   pages: [
     {
       route: 'surveys',
-      group: 'outreach',
+      entry: 'outreach',
       position: 30,
       title: 'nav.surveys',
-      icon: SmileOutlined,
       component: lazyPage(() => import('./surveys-page.tsx')),
       roles: SURVEY_VIEWERS,
     },

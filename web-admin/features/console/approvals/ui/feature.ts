@@ -1,4 +1,3 @@
-import { AuditOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -10,10 +9,9 @@ export const approvals: UiFeature = {
   pages: [
     {
       route: 'approvals',
-      group: 'compliance',
+      entry: 'compliance',
       position: 20,
       title: 'nav.approvals',
-      icon: AuditOutlined,
       component: lazyPage(() => import('./approvals-page.tsx')),
       roles: APPROVAL_READERS,
       badge: ApprovalsBadge,

@@ -1,4 +1,3 @@
-import { DashboardOutlined } from '@ant-design/icons';
 import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
 import { messages } from '../messages.ts';
 import { OverviewBadge } from './menu-badge.tsx';
@@ -9,11 +8,10 @@ export const overview: UiFeature = {
   pages: [
     {
       route: 'overview',
-      group: 'supervision',
+      entry: 'overview',
       position: 10,
       menuRoles: SITE_STAFF,
       title: 'nav.overview',
-      icon: DashboardOutlined,
       component: OverviewPage,
       isLive: true,
       badge: OverviewBadge,

@@ -1,4 +1,3 @@
-import { SettingOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,10 +7,9 @@ export const settings: UiFeature = {
   pages: [
     {
       route: 'settings',
-      group: 'system',
-      position: 90,
+      entry: 'system',
+      position: 80,
       title: 'nav.settings',
-      icon: SettingOutlined,
       component: lazyPage(() => import('./settings-page.tsx')),
     },
   ],

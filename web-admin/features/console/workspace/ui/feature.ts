@@ -1,4 +1,3 @@
-import { AudioOutlined } from '@ant-design/icons';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
@@ -9,10 +8,9 @@ export const workspace: UiFeature = {
   pages: [
     {
       route: 'seat',
-      group: 'workspace',
+      entry: 'workspace',
       position: 10,
       title: 'nav.seat',
-      icon: AudioOutlined,
       component: lazyPage(() => import('./seat-page.tsx')),
       roles: AGENT_ROLES,
       isLive: true,

@@ -1,4 +1,3 @@
-import { EyeOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -9,10 +8,9 @@ export const accessReport: UiFeature = {
   pages: [
     {
       route: 'access-report',
-      group: 'compliance',
-      position: 50,
+      entry: 'compliance',
+      position: 40,
       title: 'accessReport.title',
-      icon: EyeOutlined,
       component: lazyPage(() => import('./access-report-page.tsx')),
       roles: AUDIT_READERS,
     },

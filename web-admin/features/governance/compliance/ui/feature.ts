@@ -1,4 +1,3 @@
-import { FileDoneOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const compliance: UiFeature = {
   pages: [
     {
       route: 'compliance',
-      group: 'compliance',
-      position: 90,
+      entry: 'compliance',
+      position: 100,
       title: 'compliance.title',
-      icon: FileDoneOutlined,
       component: lazyPage(() => import('./compliance-page.tsx')),
       roles: COMPLIANCE_READERS,
     },

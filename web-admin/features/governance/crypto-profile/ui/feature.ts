@@ -1,4 +1,3 @@
-import { LockOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -9,10 +8,9 @@ export const cryptoProfile: UiFeature = {
   pages: [
     {
       route: 'cryptography',
-      group: 'compliance',
-      position: 130,
+      entry: 'compliance',
+      position: 70,
       title: 'nav.cryptoProfile',
-      icon: LockOutlined,
       component: lazyPage(() => import('./profile-page.tsx')),
       roles: KEY_READER_ROLES,
     },

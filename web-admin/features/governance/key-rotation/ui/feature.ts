@@ -1,4 +1,3 @@
-import { SyncOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const keyRotation: UiFeature = {
   pages: [
     {
       route: 'site-keys',
-      group: 'compliance',
-      position: 120,
+      entry: 'system',
+      position: 60,
       title: 'nav.siteKeys',
-      icon: SyncOutlined,
       component: lazyPage(() => import('./site-keys-page.tsx')),
       roles: ROTATION_ROLES,
     },

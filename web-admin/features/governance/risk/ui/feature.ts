@@ -1,4 +1,3 @@
-import { AlertOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const risk: UiFeature = {
   pages: [
     {
       route: 'risk',
-      group: 'compliance',
-      position: 70,
+      entry: 'compliance',
+      position: 90,
       title: 'nav.risk',
-      icon: AlertOutlined,
       component: lazyPage(() => import('./risk-page.tsx')),
       roles: RISK_VIEWERS,
     },

@@ -1,4 +1,3 @@
-import { ShareAltOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const sharing: UiFeature = {
   pages: [
     {
       route: 'sharing',
-      group: 'compliance',
-      position: 60,
+      entry: 'compliance',
+      position: 80,
       title: 'nav.sharing',
-      icon: ShareAltOutlined,
       component: lazyPage(() => import('./sharing-page.tsx')),
       roles: SHARING_READERS,
     },

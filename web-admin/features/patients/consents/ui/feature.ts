@@ -1,4 +1,3 @@
-import { SignatureOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const consents: UiFeature = {
   pages: [
     {
       route: 'consents',
-      group: 'compliance',
-      position: 10,
+      entry: 'outreach',
+      position: 40,
       title: 'nav.consents',
-      icon: SignatureOutlined,
       component: lazyPage(() => import('./consents-page.tsx')),
       roles: CONSENT_VIEWERS,
     },

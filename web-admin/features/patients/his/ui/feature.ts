@@ -1,4 +1,3 @@
-import { MedicineBoxOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const his: UiFeature = {
   pages: [
     {
       route: 'interfaces',
-      group: 'configuration',
-      position: 70,
+      entry: 'connections',
+      position: 30,
       title: 'nav.interfaces',
-      icon: MedicineBoxOutlined,
       component: lazyPage(() => import('./interfaces-page.tsx')),
       roles: INTERFACE_VIEWERS,
     },

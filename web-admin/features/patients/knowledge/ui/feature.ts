@@ -1,4 +1,3 @@
-import { ReadOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const knowledge: UiFeature = {
   pages: [
     {
       route: 'knowledge',
-      group: 'workspace',
-      position: 60,
+      entry: 'knowledge',
+      position: 10,
       title: 'nav.knowledge',
-      icon: ReadOutlined,
       component: lazyPage(() => import('./knowledge-page.tsx')),
       roles: ARTICLE_READERS,
     },

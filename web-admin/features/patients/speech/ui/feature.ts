@@ -1,4 +1,3 @@
-import { CommentOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const speech: UiFeature = {
   pages: [
     {
       route: 'speech',
-      group: 'reports',
+      entry: 'reports',
       position: 20,
       title: 'nav.speech',
-      icon: CommentOutlined,
       component: lazyPage(() => import('./speech-page.tsx')),
       roles: SPEECH_VIEWERS,
     },

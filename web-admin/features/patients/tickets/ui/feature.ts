@@ -1,4 +1,3 @@
-import { ProfileOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const tickets: UiFeature = {
   pages: [
     {
       route: 'tickets',
-      group: 'workspace',
-      position: 20,
+      entry: 'tickets',
+      position: 10,
       title: 'nav.tickets',
-      icon: ProfileOutlined,
       component: lazyPage(() => import('./tickets-page.tsx')),
       roles: TICKET_READERS,
     },

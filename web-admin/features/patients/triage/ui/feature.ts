@@ -1,4 +1,3 @@
-import { MedicineBoxOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const triage: UiFeature = {
   pages: [
     {
       route: 'triage',
-      group: 'configuration',
-      position: 25,
+      entry: 'callHandling',
+      position: 40,
       title: 'nav.triage',
-      icon: MedicineBoxOutlined,
       component: lazyPage(() => import('./triage-page.tsx')),
       roles: ['clinician'],
     },

@@ -1,4 +1,3 @@
-import { InboxOutlined, RollbackOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,19 +8,17 @@ export const voicemail: UiFeature = {
   pages: [
     {
       route: 'voicemail',
-      group: 'workspace',
-      position: 30,
+      entry: 'workspace',
+      position: 20,
       title: 'nav.voicemail',
-      icon: InboxOutlined,
       component: lazyPage(() => import('./voicemail-page.tsx')),
       roles: VOICEMAIL_VIEWERS,
     },
     {
       route: 'missed-calls',
-      group: 'workspace',
-      position: 40,
+      entry: 'workspace',
+      position: 30,
       title: 'nav.missedCalls',
-      icon: RollbackOutlined,
       component: lazyPage(() => import('./missed-calls-page.tsx')),
       roles: VOICEMAIL_VIEWERS,
     },

@@ -1,4 +1,3 @@
-import { TeamOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const accounts: UiFeature = {
   pages: [
     {
       route: 'accounts',
-      group: 'system',
-      position: 80,
+      entry: 'system',
+      position: 50,
       title: 'nav.accounts',
-      icon: TeamOutlined,
       component: lazyPage(() => import('./accounts-page.tsx')),
       roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
     },

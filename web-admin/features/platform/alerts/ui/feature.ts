@@ -1,4 +1,3 @@
-import { BellOutlined } from '@ant-design/icons';
 import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,11 +7,10 @@ export const alerts: UiFeature = {
   pages: [
     {
       route: 'alerts',
-      group: 'system',
+      entry: 'system',
       position: 20,
       menuRoles: SITE_STAFF,
       title: 'nav.alerts',
-      icon: BellOutlined,
       component: lazyPage(() => import('./alerts-page.tsx')),
     },
   ],

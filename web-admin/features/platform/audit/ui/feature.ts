@@ -1,4 +1,3 @@
-import { FileProtectOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -9,10 +8,9 @@ export const audit: UiFeature = {
   pages: [
     {
       route: 'audit',
-      group: 'compliance',
-      position: 40,
+      entry: 'compliance',
+      position: 30,
       title: 'auditPage.title',
-      icon: FileProtectOutlined,
       component: lazyPage(() => import('./audit-page.tsx')),
       roles: AUDIT_READERS,
     },

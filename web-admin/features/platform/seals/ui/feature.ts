@@ -1,4 +1,3 @@
-import { SecurityScanOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const seals: UiFeature = {
   pages: [
     {
       route: 'integrity',
-      group: 'compliance',
-      position: 100,
+      entry: 'system',
+      position: 70,
       title: 'nav.seals',
-      icon: SecurityScanOutlined,
       component: lazyPage(() => import('./seals-page.tsx')),
       roles: SEAL_READERS,
     },

@@ -1,4 +1,3 @@
-import { DatabaseOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const recordingStorage: UiFeature = {
   pages: [
     {
       route: 'recording-storage',
-      group: 'compliance',
-      position: 140,
+      entry: 'system',
+      position: 40,
       title: 'nav.recordingStorage',
-      icon: DatabaseOutlined,
       component: lazyPage(() => import('./storage-page.tsx')),
       roles: STORAGE_VIEWERS,
     },

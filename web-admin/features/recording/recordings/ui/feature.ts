@@ -1,4 +1,3 @@
-import { PlayCircleOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -10,10 +9,9 @@ export const recordings: UiFeature = {
   pages: [
     {
       route: 'recordings',
-      group: 'compliance',
-      position: 30,
+      entry: 'compliance',
+      position: 10,
       title: 'nav.recordings',
-      icon: PlayCircleOutlined,
       component: lazyPage(() => import('./recordings-page.tsx')),
       roles: REQUESTER_ROLES,
       badge: RecordingsBadge,

@@ -1,4 +1,3 @@
-import { HourglassOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -11,10 +10,9 @@ export const retention: UiFeature = {
   pages: [
     {
       route: 'retention',
-      group: 'compliance',
-      position: 80,
+      entry: 'compliance',
+      position: 50,
       title: 'nav.retention',
-      icon: HourglassOutlined,
       component: lazyPage(() => import('./retention-page.tsx')),
       roles: RETENTION_READER_ROLES,
     },

@@ -1,4 +1,3 @@
-import { SaveOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
@@ -11,10 +10,9 @@ export const backups: UiFeature = {
   pages: [
     {
       route: 'backups',
-      group: 'system',
-      position: 60,
+      entry: 'recovery',
+      position: 40,
       title: 'nav.backups',
-      icon: SaveOutlined,
       component: lazyPage(() => import('./backups-page.tsx')),
       roles: OPERATION_READERS,
     },

@@ -1,4 +1,3 @@
-import { CloudSyncOutlined } from '@ant-design/icons';
 import { type UiFeature, SITE_OPERATORS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,11 +7,10 @@ export const drStatus: UiFeature = {
   pages: [
     {
       route: 'dr-status',
-      group: 'system',
-      position: 40,
+      entry: 'recovery',
+      position: 10,
       menuRoles: SITE_OPERATORS,
       title: 'nav.drStatus',
-      icon: CloudSyncOutlined,
       component: lazyPage(() => import('./dr-status-page.tsx')),
     },
   ],

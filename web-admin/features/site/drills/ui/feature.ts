@@ -1,4 +1,3 @@
-import { ExperimentOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
@@ -9,10 +8,9 @@ export const drills: UiFeature = {
   pages: [
     {
       route: 'drills',
-      group: 'system',
-      position: 30,
+      entry: 'recovery',
+      position: 20,
       title: 'nav.drills',
-      icon: ExperimentOutlined,
       component: lazyPage(() => import('./drills-page.tsx')),
       roles: OPERATION_READERS,
     },

@@ -1,4 +1,3 @@
-import { ClusterOutlined } from '@ant-design/icons';
 import { type UiFeature, SITE_OPERATORS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -10,11 +9,10 @@ export const nodes: UiFeature = {
   pages: [
     {
       route: 'nodes',
-      group: 'system',
+      entry: 'system',
       position: 10,
       menuRoles: SITE_OPERATORS,
       title: 'nav.nodes',
-      icon: ClusterOutlined,
       component: lazyPage(() => import('./nodes-page.tsx')),
       isLive: true,
     },

@@ -1,4 +1,3 @@
-import { SwapOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
@@ -11,10 +10,9 @@ export const promotion: UiFeature = {
   pages: [
     {
       route: 'promotion',
-      group: 'system',
-      position: 50,
+      entry: 'recovery',
+      position: 30,
       title: 'nav.promotion',
-      icon: SwapOutlined,
       component: lazyPage(() => import('./promotion-page.tsx')),
       roles: OPERATION_READERS,
     },

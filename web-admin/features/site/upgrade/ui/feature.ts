@@ -1,4 +1,3 @@
-import { CloudUploadOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -11,10 +10,9 @@ export const upgrade: UiFeature = {
   pages: [
     {
       route: 'upgrade',
-      group: 'system',
-      position: 70,
+      entry: 'system',
+      position: 30,
       title: 'nav.upgrade',
-      icon: CloudUploadOutlined,
       component: lazyPage(() => import('./upgrade-page.tsx')),
       roles: OPERATOR_ROLES,
     },

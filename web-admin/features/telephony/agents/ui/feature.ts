@@ -1,4 +1,3 @@
-import { CustomerServiceOutlined } from '@ant-design/icons';
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,11 +7,10 @@ export const agents: UiFeature = {
   pages: [
     {
       route: 'agents',
-      group: 'supervision',
-      position: 50,
+      entry: 'team',
+      position: 10,
       menuRoles: CALL_MANAGERS,
       title: 'nav.staff',
-      icon: CustomerServiceOutlined,
       component: lazyPage(() => import('./agents-page.tsx')),
       isLive: true,
     },

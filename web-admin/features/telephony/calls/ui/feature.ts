@@ -1,4 +1,3 @@
-import { PhoneOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,10 +7,9 @@ export const calls: UiFeature = {
   pages: [
     {
       route: 'calls',
-      group: 'supervision',
-      position: 30,
+      entry: 'contacts',
+      position: 20,
       title: 'nav.calls',
-      icon: PhoneOutlined,
       component: lazyPage(() => import('./calls-page.tsx')),
       roles: ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'],
       isLive: true,

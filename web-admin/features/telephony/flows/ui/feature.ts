@@ -1,4 +1,3 @@
-import { ApartmentOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const flows: UiFeature = {
   pages: [
     {
       route: 'flows',
-      group: 'configuration',
-      position: 30,
+      entry: 'callHandling',
+      position: 20,
       title: 'nav.flows',
-      icon: ApartmentOutlined,
       component: lazyPage(() => import('./flows-page.tsx')),
       roles: FLOW_READERS,
     },

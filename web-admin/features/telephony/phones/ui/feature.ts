@@ -1,4 +1,3 @@
-import { MobileOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const phones: UiFeature = {
   pages: [
     {
       route: 'phones',
-      group: 'configuration',
-      position: 50,
+      entry: 'connections',
+      position: 10,
       title: 'nav.phones',
-      icon: MobileOutlined,
       component: lazyPage(() => import('./phones-page.tsx')),
       roles: DEVICE_READERS,
     },

@@ -1,4 +1,3 @@
-import { SoundOutlined } from '@ant-design/icons';
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,11 +7,10 @@ export const prompts: UiFeature = {
   pages: [
     {
       route: 'prompts',
-      group: 'configuration',
-      position: 40,
+      entry: 'callHandling',
+      position: 50,
       menuRoles: CALL_MANAGERS,
       title: 'nav.prompts',
-      icon: SoundOutlined,
       component: lazyPage(() => import('./prompts-page.tsx')),
     },
   ],

@@ -1,4 +1,3 @@
-import { ApiOutlined } from '@ant-design/icons';
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -8,11 +7,10 @@ export const trunks: UiFeature = {
   pages: [
     {
       route: 'trunks',
-      group: 'configuration',
-      position: 60,
+      entry: 'connections',
+      position: 20,
       menuRoles: CALL_MANAGERS,
       title: 'nav.trunks',
-      icon: ApiOutlined,
       component: lazyPage(() => import('./trunks-page.tsx')),
       isLive: true,
     },

@@ -1,4 +1,3 @@
-import { IdcardOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -10,10 +9,9 @@ export const qualifications: UiFeature = {
   pages: [
     {
       route: 'qualifications',
-      group: 'supervision',
-      position: 80,
+      entry: 'team',
+      position: 30,
       title: 'nav.qualifications',
-      icon: IdcardOutlined,
       component: lazyPage(() => import('./qualifications-page.tsx')),
       roles: QUALIFICATION_READERS,
     },

@@ -1,4 +1,3 @@
-import { StarOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const quality: UiFeature = {
   pages: [
     {
       route: 'quality',
-      group: 'supervision',
-      position: 90,
+      entry: 'team',
+      position: 40,
       title: 'nav.quality',
-      icon: StarOutlined,
       component: lazyPage(() => import('./quality-page.tsx')),
       roles: REVIEW_READERS,
     },

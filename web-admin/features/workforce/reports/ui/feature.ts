@@ -1,4 +1,3 @@
-import { BarChartOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
@@ -9,10 +8,9 @@ export const reports: UiFeature = {
   pages: [
     {
       route: 'reports',
-      group: 'reports',
+      entry: 'reports',
       position: 10,
       title: 'nav.contactReports',
-      icon: BarChartOutlined,
       component: lazyPage(() => import('./reports-page.tsx')),
       roles: REPORT_READERS,
     },

@@ -1,4 +1,3 @@
-import { FundViewOutlined } from '@ant-design/icons';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
@@ -11,10 +10,9 @@ export const supervision: UiFeature = {
   pages: [
     {
       route: 'supervisor',
-      group: 'supervision',
-      position: 20,
+      entry: 'live',
+      position: 10,
       title: 'nav.supervisor',
-      icon: FundViewOutlined,
       component: lazyPage(() => import('./console-page.tsx')),
       roles: SUPERVISOR_ROLES,
       isLive: true,
