@@ -14,7 +14,8 @@ import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { RedisContinuity } from '#cluster/live-state/redis-continuity.js';
 import { RedisOwnershipRecords } from '#cluster/live-state/redis-ownership-records.js';
 import type { ContinuityConfig, EngineConfig } from './config/engine-config.js';
-import { engineHelp, parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
+import { engineHelp } from './config/parse-command-line.js';
+import { parseEngineArguments, wantsHelp } from './config/parse-engine-arguments.js';
 import { RunningEngine, type EngineParts } from './running-engine.js';
 
 /** One hour: the longest that a drain waits for calls to end. */

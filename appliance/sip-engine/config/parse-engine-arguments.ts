@@ -10,8 +10,6 @@ import { parseCommandLine } from './parse-command-line.js';
 import { resolveConfig, type ValidConfig } from './resolve-config.js';
 import { showValue, validateConfig, type JsonObject } from './validate-config.js';
 
-export { engineHelp } from './parse-command-line.js';
-
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** @throws The system error if the file cannot be read. */

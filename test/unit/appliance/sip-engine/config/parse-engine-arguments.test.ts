@@ -2,11 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { EngineConfig } from '#appliance/sip-engine/config/engine-config.js';
-import {
-  engineHelp,
-  parseEngineArguments,
-  wantsHelp,
-} from '#appliance/sip-engine/config/parse-engine-arguments.js';
+import { engineHelp } from '#appliance/sip-engine/config/parse-command-line.js';
+import { parseEngineArguments, wantsHelp } from '#appliance/sip-engine/config/parse-engine-arguments.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { PRECOMPILED_FILE, precompileConfigSchema } from '#test/support/sip/precompile-config.js';
 import { assert, spec } from '#test/support/spec.js';
