@@ -202,6 +202,8 @@ export const en: Record<keyof typeof zh, string> = {
   'error.CALLS_BAD_COMMAND': AS_SAID,
   'error.CALLS_TEST_IN_PROGRESS': AS_SAID,
   'error.CALLS_NO_SUCH_CALL': AS_SAID,
+  'error.BUSINESS_BAD_PARAM': AS_SAID,
+  'error.BUSINESS_NO_ROUTING': AS_SAID,
   'error.RPC_TIMEOUT': AS_SAID,
   'error.PROMPT_BAD_WAV': AS_SAID,
   'error.INTERNAL': AS_SAID,

@@ -177,6 +177,8 @@ export const zh = {
   'error.CALLS_BAD_COMMAND': '呼叫控制服务拒绝了该操作，未做任何更改。请刷新页面后重试。',
   'error.CALLS_TEST_IN_PROGRESS': '已有拨测正在进行，请 10 秒后重试。',
   'error.CALLS_NO_SUCH_CALL': '该通话已结束或已切换到另一节点，请查看最新的通话列表。',
+  'error.BUSINESS_BAD_PARAM': '请求参数无效（{message}）。请更正后重试。',
+  'error.BUSINESS_NO_ROUTING': '路由配置尚未就绪。请等待呼叫控制启动后重试。',
   'error.RPC_TIMEOUT': '该节点的服务响应超时。请查看“节点”页，稍后重试。',
   'error.PROMPT_BAD_WAV': '录音无效：没有声音、过长或格式不支持，请重新上传。原提示音未更改。',
   'error.INTERNAL': '节点服务内部错误，通话不受影响。请重试，如仍失败请查看该服务的日志。',

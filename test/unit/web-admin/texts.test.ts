@@ -8,7 +8,7 @@ import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { TextKey } from '#web-admin/ui/messages.js';
-import { projectRoot } from '#test/support/project-files.js';
+import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { en, zh } from '#test/support/panel/panel-texts.js';
 import { APPROVAL_KINDS } from '#web-admin/manifests.js';
@@ -19,6 +19,10 @@ const TEXTS = [zh, en];
 /** Error codes that occur only at start-up or internally and never reach a page. */
 const NOT_AT_A_PAGE =
   /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|DISCARDS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
+
+/** Feature errors that no request of a page fails with. `CsvProblems` has its own text for RISK_BAD_CSV. */
+const NEEDS_NO_TEXT =
+  /^(PARTNER_\w+|CHAT_UNAVAILABLE|HIS_OVERLOADED|RETENTION_BLOCKED|RISK_BAD_CSV|SURVEY_SERVICE_FAILED)$/;
 
 /** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {
@@ -50,6 +54,19 @@ spec('UI text', (it) => {
     const codes = catalogues.flatMap((catalogue) => Object.keys(catalogue));
     // Also a recording upload error, and the code for unexpected failures in another process (local-rpc.ts).
     hasTexts('error', [...codes.filter((code) => !NOT_AT_A_PAGE.test(code)), 'PROMPT_BAD_WAV', 'INTERNAL']);
+  });
+
+  it('exists for the errors of every feature', () => {
+    const codes = [...readProjectFiles()]
+      .filter(
+        ([path, text]) =>
+          /^(appliance\/business|web-admin\/features)\//.test(path) && text.includes('defineErrors('),
+      )
+      .flatMap(([, text]) => text.match(/(?<=^ {2})[A-Z][A-Z\d_]+(?=: )/gm) ?? []);
+    hasTexts(
+      'error',
+      codes.filter((code) => !NEEDS_NO_TEXT.test(code)),
+    );
   });
 
   it('exists for every approval action', () => {

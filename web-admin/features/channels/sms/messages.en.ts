@@ -112,6 +112,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.business.smsGatewayDown': 'Node {node} cannot use the SMS gateway',
   'alarm.business.smsGatewayDown.next':
     'Messages wait until they expire. Open “SMS” for the cause, and send a test message.',
+  'error.SMS_INVALID': '{message}. {action}',
   'error.SMS_DISABLED': 'SMS is not enabled. Ask an operator to enable it on the SMS page.',
   'error.SMS_SETTINGS_CHANGED':
     'Another user has changed the SMS settings. Reload the page and make your change again.',
