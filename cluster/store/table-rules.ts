@@ -122,9 +122,12 @@ export interface HashRule<Field> {
 /** SQL statements by the number of their migration (migrations.ts). */
 type Migrations = Readonly<Record<number, readonly string[]>>;
 
+type Before<Text, End extends string> = Text extends `${infer Start}${End}${string}` ? Start : Text;
+type TableName<Sql> = Before<Before<Sql extends `IF NOT EXISTS ${infer Rest}` ? Rest : Sql, ' '>, '('>;
+
 /** The names of the tables that a list of statements creates. */
 type Created<List extends readonly string[]> = {
-  [At in keyof List]: List[At] extends `CREATE TABLE ${infer Name} ${string}` ? Name : never;
+  [At in keyof List]: List[At] extends `${string}CREATE TABLE ${infer Rest}` ? TableName<Rest> : never;
 }[number];
 
 /** Declares a feature's tables. The call does not compile if a migration creates a table that has no rules. */

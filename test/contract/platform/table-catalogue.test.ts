@@ -19,6 +19,13 @@ const ERASURES = new Set(['expired_recordings', 'his_removals']);
 
 // @ts-expect-error A table without rules must not compile.
 defineTables({ migrations: { 1: ['CREATE TABLE notes (id TEXT)', ...BEFORE_RESTORE] }, tables: {} });
+// @ts-expect-error Nor if its statement starts on a new line.
+defineTables({ migrations: { 1: ['\n  CREATE TABLE notes (id TEXT)'] }, tables: {} });
+// The name is also found in this spelling.
+defineTables({
+  migrations: { 1: ['CREATE TABLE IF NOT EXISTS notes(id TEXT)'] },
+  tables: { notes: TABLES[0]! },
+});
 
 const query = (store: StorePort, ...statement: Statement) => store.query(statement, 'weak', DEADLINE_MS);
 const run = (store: StorePort, sqls: readonly string[]) =>

@@ -29,6 +29,21 @@ spec('feature manifests', (it) => {
     );
   });
 
+  for (const [folder, list, part] of [
+    ['cluster/store/tables/', 'index.ts', /\bdefineTables\(/],
+    ['appliance/business/', 'features.ts', /\bimplements Feature\b/],
+  ] as const)
+    it(`are all listed in ${folder}${list}`, () => {
+      const specifiers = [...files]
+        .filter(([path, text]) => path.startsWith(folder) && part.test(text))
+        .map(([path]) => path.replace(folder, './').replace(/\.ts$/, '.js'));
+      assert.ok(specifiers.length > 10);
+      assert.equal(
+        specifiers.filter((specifier) => !files.get(folder + list)!.includes(specifier)),
+        [],
+      );
+    });
+
   it('give their messages and approval rules to both runtimes', () => {
     for (const folder of folders)
       for (const part of [/\/messages\.[jt]s'/, /\bapprovals: /])
