@@ -97,7 +97,7 @@ function fill(template: string, details: ErrorDetails, code: string): string {
 }
 
 /**
- * Defines an error catalogue; each top-level folder has one. Each code becomes a factory function:
+ * Defines an error catalogue; a process or feature has its own. Each code becomes a factory function:
  * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code must have a row in docs/errors.md or docs/errors/
  * (checked by test/unit/tidy.test.ts).
  */

@@ -72,7 +72,7 @@ spec('the guide "Add a feature"', { deadlineMs: 300_000 }, (it, before) => {
     assert.is(steps.length, guide.match(/^```\w/gm)?.length, 'every code block must name its file');
     for (const [, verb, path = '', code = ''] of steps)
       write(path, verb === 'Create' ? code : code.split('@@\n').reduce(applyHunk, read(path)));
-    write(TABLE, read(TABLE).replace('44: [', `${String(MIGRATIONS.length + 1)}: [`));
+    write(TABLE, read(TABLE).replace('999: [', `${String(MIGRATIONS.length + 1)}: [`));
   });
 
   it('changes at most four existing files', () => {
