@@ -502,7 +502,10 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^web-admin/',
-        pathNot: [FEATURES, '^web-admin/(main|manifests|ui/(main|features|gate|frame))[.]tsx?$'],
+        pathNot: [
+          FEATURES,
+          '^web-admin/(main|manifests|jobs/panel-worker-main|ui/(main|features|gate|frame))[.]tsx?$',
+        ],
       },
       to: { path: FEATURES, dependencyTypesNot: TYPES_ONLY },
     },

@@ -28,6 +28,7 @@ const PROGRAMS = {
   host: 'ops/host/main',
   shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
+  'panel-worker-main': 'web-admin/jobs/panel-worker-main',
   'convert-article-main': 'appliance/business/patients/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
 };

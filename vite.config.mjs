@@ -22,6 +22,15 @@ export default defineConfig({
     chunkSizeWarningLimit: 2000,
     sourcemap: false,
     rolldownOptions: {
+      output: {
+        // By default, the start takes 50 requests and a page up to 20, over a browser's six connections.
+        codeSplitting: {
+          groups: [
+            { name: 'shell', tags: ['$initial'], priority: 1 },
+            { name: 'kit', test: /node_modules|web-admin\/ui\//, minShareCount: 5 },
+          ],
+        },
+      },
       // "use client" directives only matter for server-side rendering, which is not used.
       onLog: (level, log, handle) => {
         if (log.code !== 'MODULE_LEVEL_DIRECTIVE') handle(level, log);

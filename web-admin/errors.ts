@@ -17,6 +17,16 @@ export const panelErrors = defineErrors({
     action: 'Search the panel log on this node for the reference. Calls are not affected.',
     retryable: true,
   },
+  PANEL_JOB_CANCELLED: {
+    message: 'the job was cancelled',
+    action: 'Send the request again if you still need its result.',
+    retryable: false,
+  },
+  PANEL_TOO_MANY_JOBS: {
+    message: 'too many exports or other jobs are running',
+    action: 'Wait for one to finish, or cancel one.',
+    retryable: true,
+  },
   PANEL_NOT_LOGGED_IN: {
     message: 'you are not logged in, or the session has expired',
     action: 'Log in and try again. Nothing was changed.',

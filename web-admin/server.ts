@@ -29,6 +29,8 @@ import { serviceContextOf } from './http/service-context.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import { RouteRegistry, type PanelDependencies, type RouteParts } from './http/route-registry.js';
+import { UserJobs } from './jobs/user-jobs.js';
+import { Workers } from './jobs/workers.js';
 import { CONTRACT, FEATURES, MESSAGES } from './manifests.js';
 
 export interface PanelOptions {
@@ -231,10 +233,11 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     scope.addContentTypeParser('audio/wav', { parseAs: 'buffer' }, (_request, body, done) => {
       done(null, body);
     });
-    const routes = new RouteRegistry(scope, CONTRACT);
     const parts: RouteParts = {
       ...deps,
       context: serviceContextOf(deps, options.settings.zone),
+      workers: new Workers(deps.clock),
+      userJobs: new UserJobs(deps.identity),
       settings: options.settings,
       listenAddress: options.listenAddress,
       tls: options.tls,
@@ -243,6 +246,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
       metricSources: new Set(),
       readStatus,
     };
+    const routes = new RouteRegistry(scope, CONTRACT, parts);
+    routes.onClose(() => parts.workers.endSpare());
     for (const { setUp } of FEATURES) setUp?.(routes, parts);
     routes.close();
     await scope.register(addApiReference);

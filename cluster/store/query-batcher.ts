@@ -19,7 +19,7 @@ interface WaitingQuery {
 }
 
 /** The store runs a batch in sequence. A query with a longer deadline is expected to be slow, and is sent alone. */
-const BATCHED_DEADLINE_MS_MAX = 3000;
+const BATCHED_DEADLINE_MS_MAX = 5000;
 const QUERIES_MAX = 16;
 
 export class QueryBatcher {

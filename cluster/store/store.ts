@@ -22,6 +22,7 @@ export class Store {
   readonly configVersions: RqliteConfigVersions;
   readonly #clock: Clock;
   readonly #deadlineMs: number;
+  #toleratesLag = false;
 
   constructor(port: StorePort, clock: Clock, deadlineMs = DEADLINE_MS) {
     this.port = port;
@@ -33,6 +34,13 @@ export class Store {
   /** Returns the same store with another deadline for each request. */
   within(deadlineMs: number): Store {
     return new Store(this.port, this.#clock, deadlineMs);
+  }
+
+  /** Returns the same store, except that `readLatest` reads from the replica. */
+  toleratingLag(): Store {
+    const store = this.within(this.#deadlineMs);
+    store.#toleratesLag = true;
+    return store;
   }
 
   /** Executes one transaction, which must be safe to repeat: it is retried during an election. */
@@ -62,6 +70,8 @@ export class Store {
 
   /** Reads from the leader, so that users see their own changes, or from the replica if that fails. */
   readLatest<T = Row>(statement: Statement): Promise<readonly T[]> {
+    // The second attempt goes to another node, if the local replica is down.
+    if (this.#toleratesLag) return this.readReplica<T>(statement).catch(() => this.readReplica<T>(statement));
     const deadlineMs = Math.min(this.#deadlineMs, LEADER_DEADLINE_MS);
     return this.#query<T>(statement, 'weak', deadlineMs).catch(() => this.readReplica<T>(statement));
   }

@@ -16,6 +16,8 @@ export interface Sheet {
   readonly more?: AsyncIterable<Rows>;
 }
 
+export type SheetWriter = (sheets: readonly Sheet[]) => AsyncIterable<Uint8Array>;
+
 export type Column<T> = readonly [title: string, cellOf: (record: T) => Cell];
 
 /** Records in pages, between which the process serves other requests. A string is a note on a row of its own. */

@@ -10,7 +10,7 @@
  *   | peer | request from one node's panel to another's | 30 s |
  */
 import type { KeyObject } from 'node:crypto';
-import { jwtVerify, SignJWT } from 'jose';
+import { decodeProtectedHeader, jwtVerify, SignJWT } from 'jose';
 import type { Clock } from '#cluster/base/clock.js';
 
 export const IDLE_MS = 30 * 60_000;
@@ -23,11 +23,6 @@ const PEER_MS = 30_000;
 const PEER_REUSE_MS = 5000;
 /** Tolerated clock skew between nodes, which are synchronised by NTP. */
 const SKEW_SECONDS = 10;
-/**
- * How long a verified token is cached, because a page sends many requests at once. A node's withdrawn key is still
- * trusted for this long.
- */
-const VERIFIED_MS = 5000;
 const VERIFIED_MAX = 1000;
 
 export type Audience = 'twoFactor' | 'step' | 'session' | 'peer';
@@ -66,6 +61,11 @@ export interface TokenKeys {
 
 type Claims = Readonly<Record<string, unknown>>;
 
+interface Verified {
+  readonly claims: Claims;
+  readonly signer: KeyObject;
+}
+
 interface Subject {
   readonly accountId: string;
   readonly sessionId: string;
@@ -81,7 +81,7 @@ interface Subject {
 export class SessionTokens {
   readonly #keys: TokenKeys;
   readonly #clock: Clock;
-  readonly #verified = new Map<string, { readonly claims: Claims; readonly atMs: number }>();
+  readonly #verified = new Map<string, Verified>();
   #peerToken: { readonly token: Promise<string>; readonly wallMs: number } | undefined;
 
   constructor(options: { readonly keys: TokenKeys; readonly clock: Clock }) {
@@ -172,32 +172,33 @@ export class SessionTokens {
       .sign(privateKey);
   }
 
-  /** Verifies a token, reusing a recent result unless the token has expired. */
+  /** Verifies a token, reusing the result until the token expires or its node's key is replaced or withdrawn. */
   async #verify(audience: Audience, token: string): Promise<Claims | undefined> {
     const key = `${audience} ${token}`;
     const known = this.#verified.get(key);
-    const [atMs, nowMs] = [this.#clock.monotonicMs(), this.#clock.wallMs()];
-    const isFresh = known !== undefined && atMs - known.atMs < VERIFIED_MS;
-    if (isFresh && nowMs < Number(known.claims['exp']) * 1000) return known.claims;
+    const isTrusted =
+      known !== undefined && known.signer === this.#keys.publicKeyOf(String(known.claims['iss']));
+    if (isTrusted && this.#clock.wallMs() < Number(known.claims['exp']) * 1000) return known.claims;
     this.#verified.delete(key);
-    const claims = await this.#findClaims(audience, token);
-    if (claims === undefined) return undefined;
+    const verified = await this.#findVerified(audience, token);
+    if (verified === undefined) return undefined;
     const [oldest] = this.#verified.keys();
     if (this.#verified.size >= VERIFIED_MAX && oldest !== undefined) this.#verified.delete(oldest);
-    this.#verified.set(key, { claims, atMs });
-    return claims;
+    this.#verified.set(key, verified);
+    return verified.claims;
   }
 
-  async #findClaims(audience: Audience, token: string): Promise<Claims | undefined> {
+  async #findVerified(audience: Audience, token: string): Promise<Verified | undefined> {
     try {
-      const { payload, protectedHeader } = await jwtVerify(token, (header) => this.#keyOf(header.kid), {
+      const signer = this.#keyOf(decodeProtectedHeader(token).kid);
+      const { payload, protectedHeader } = await jwtVerify(token, signer, {
         algorithms: ['EdDSA'],
         audience,
         clockTolerance: SKEW_SECONDS,
         currentDate: new Date(this.#clock.wallMs()),
         requiredClaims: ['exp', 'sub'],
       });
-      return payload.iss === protectedHeader.kid ? payload : undefined;
+      return payload.iss === protectedHeader.kid ? { claims: payload, signer } : undefined;
     } catch {
       // Forged tokens, expired tokens and unknown issuers are all treated alike.
       return undefined;

@@ -5,6 +5,7 @@
 export { login } from './platform/login/feature.js';
 export { accounts } from './platform/accounts/feature.js';
 export { configVersions } from './platform/config-versions/feature.js';
+export { userJobs } from './platform/user-jobs/feature.js';
 export { alerts } from './platform/alerts/feature.js';
 export { operations } from './platform/operations/feature.js';
 export { audit } from './platform/audit/feature.js';

@@ -28,6 +28,8 @@ export interface Endpoint {
    * would drop unknown fields and fail on missing ones.
    */
   readonly isPassThrough?: true;
+  /** The request may take long. Its handler gets a `job`, which the user can follow and cancel. */
+  readonly isJob?: true;
   /** Media type of the request body, if it is not JSON. */
   readonly consumes?: string;
   /** Body size limit, if it is larger than the default for forms. */

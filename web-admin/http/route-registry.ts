@@ -31,6 +31,8 @@ import type { Operations } from '../features/platform/operations/operations.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Feature, Metric } from '../feature.js';
+import type { UserJob, UserJobs } from '../jobs/user-jobs.js';
+import type { Workers } from '../jobs/workers.js';
 import type { Translations } from '../ui/messages.js';
 
 /** What main.ts provides to the features. */
@@ -80,6 +82,9 @@ export interface PanelDependencies {
 export interface RouteParts extends PanelDependencies {
   /** For the services in appliance/business. */
   readonly context: ServiceContext;
+  /** For any computation that would keep other requests waiting. */
+  readonly workers: Workers;
+  readonly userJobs: UserJobs;
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
@@ -103,6 +108,13 @@ export interface RequestContext<K extends ContractKey> {
    * @throws TypeError on a public route, which has no session.
    */
   readonly session: Session;
+  /** @throws TypeError unless the endpoint has `isJob`. */
+  readonly job: UserJob;
+  /**
+   * The store for a page that tolerates a second of lag. Its `readLatest` uses the local replica if the client has said
+   * that it is not waiting for a change of its own.
+   */
+  readonly pageStore: Store;
 }
 
 declare module 'fastify' {
@@ -123,6 +135,18 @@ const changeHeaders = Type.Object({
   }),
 });
 
+const jobHeaders = Type.Object({
+  'x-wardline-job': Type.Optional(Type.String({ pattern: '^[A-Za-z0-9_-]{1,64}$' })),
+});
+
+function headersOf(method: string, { isJob }: Endpoint): { readonly headers?: object } {
+  if (isJob !== true) return method === 'GET' ? {} : { headers: changeHeaders };
+  return {
+    headers:
+      method === 'GET' ? jobHeaders : Type.Object({ ...changeHeaders.properties, ...jobHeaders.properties }),
+  };
+}
+
 /** A parameter with a default is always set for the handler, but a client may omit it. */
 function withOptionalDefaults(query: object): object {
   const { properties = {}, required = [] } = query as {
@@ -139,7 +163,7 @@ function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
     summary,
     description: `For: ${who}.`,
     security: securityOf(access),
-    ...(method === 'GET' ? {} : { headers: changeHeaders }),
+    ...headersOf(method, endpoint),
     ...(params === undefined ? {} : { params }),
     ...(query === undefined ? {} : { querystring: withOptionalDefaults(query) }),
     ...(body === undefined ? {} : { body }),
@@ -172,9 +196,11 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
 export class RouteRegistry {
   readonly #server: FastifyInstance;
   readonly #contract: Contract;
+  readonly #parts: RouteParts;
   readonly #missing: Set<string>;
 
-  constructor(server: FastifyInstance, contract: Contract) {
+  constructor(server: FastifyInstance, contract: Contract, parts: RouteParts) {
+    this.#parts = parts;
     this.#server = server;
     this.#contract = contract;
     this.#missing = new Set(Object.keys(contract));
@@ -213,20 +239,34 @@ export class RouteRegistry {
         const problem = isChecked ? findShapeProblem(request.body) : undefined;
         done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
-      handler: (request, reply) =>
-        handle({
-          params: request.params as Params<K>,
-          query: request.query as Query<K>,
-          body: request.body as Body<K>,
-          request,
-          reply,
-          get session(): Session {
-            if (request.session === undefined)
-              throw new TypeError(`${key} reads the session but does not require one`);
-            return request.session;
-          },
-        }),
+      handler: (request, reply) => handle(this.#contextOf(key, request, reply)),
     });
+  }
+
+  #contextOf<K extends ContractKey>(key: K, request: FastifyRequest, reply: FastifyReply): RequestContext<K> {
+    const { userJobs, store } = this.#parts;
+    const { isJob }: Endpoint = this.#contract[key];
+    const { session, headers } = request;
+    const job =
+      isJob && session && userJobs.start(key, session, reply.raw, headers['x-wardline-job']?.toString());
+    return {
+      params: request.params as Params<K>,
+      query: request.query as Query<K>,
+      body: request.body as Body<K>,
+      request,
+      reply,
+      get session(): Session {
+        if (session === undefined) throw new TypeError(`${key} reads the session but does not require one`);
+        return session;
+      },
+      get job(): UserJob {
+        if (job === undefined) throw new TypeError(`${key} is not declared as a job`);
+        return job;
+      },
+      get pageStore(): Store {
+        return headers['x-wardline-read'] === 'replica' ? store.toleratingLag() : store;
+      },
+    };
   }
 
   /**

@@ -22,14 +22,17 @@ interface Options {
 }
 
 function useSending(fail: (error: ApiError) => void, { reload }: Options): Action {
+  const { t } = useI18n();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const send: Action['send'] = (work, done) => {
     setBusy(true);
     work()
-      .then(typeof done === 'string' ? () => void message.success(done) : done, (problem: unknown) =>
-        fail(toApiError(problem)),
-      )
+      .then(typeof done === 'string' ? () => void message.success(done) : done, (problem: unknown) => {
+        const error = toApiError(problem);
+        if (error.body.code === 'PANEL_JOB_CANCELLED') void message.info(errorText(t, error));
+        else fail(error);
+      })
       .finally(() => {
         setBusy(false);
         reload?.();

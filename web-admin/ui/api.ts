@@ -1,6 +1,7 @@
 /** Client for the panel API. Routes, inputs and responses are typed by the contract. */
 import type { ApiResponse, Body, ContractKey, Params, Query } from '../http/contract.ts';
 import type { ErrorBody } from '../http/endpoint.ts';
+import { addJob, removeJob, showJob } from './running-jobs.ts';
 
 export class ApiError extends Error {
   override readonly name = 'ApiError';
@@ -17,7 +18,7 @@ export class ApiError extends Error {
 export function toApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   // The deadline can also expire while the response body is being read.
-  if (error instanceof DOMException && error.name === 'TimeoutError') return new ApiError(0, NO_ANSWER);
+  if (error instanceof DOMException && error.name === 'TimeoutError') return new ApiError(0, TOO_SLOW);
   const message = error instanceof Error ? error.message : String(error);
   return new ApiError(0, { code: 'PAGE', message, action: '', retryable: false });
 }
@@ -34,6 +35,13 @@ export interface AnyInput {
 }
 
 const REQUEST_TIMEOUT_MS = 15_000;
+const PROGRESS_INTERVAL_MS = 500;
+/** A job has no deadline, but is given up when its node has not listed it for this long. */
+const JOB_SILENCE_MS = 60_000;
+/** For this long after a change, the browser's reads go to the store's leader. A replica usually lags by under a second. */
+const OWN_CHANGE_MS = 60_000;
+/** In local storage, so that it holds for every tab, after a reload and on whichever node answers. */
+const CHANGED_AT = 'wardline.changedAt';
 
 const textOf = (value: unknown): string =>
   typeof value === 'string'
@@ -57,6 +65,26 @@ const NO_ANSWER: ErrorBody = {
   retryable: true,
 };
 
+/** A timeout says nothing about the node. The link strip reports one that is down. */
+const TOO_SLOW: ErrorBody = {
+  code: 'TOO_SLOW',
+  message: 'the request took too long',
+  action: '',
+  retryable: true,
+};
+const CANCELLED: ErrorBody = {
+  code: 'PANEL_JOB_CANCELLED',
+  message: 'cancelled',
+  action: '',
+  retryable: false,
+};
+const INTERRUPTED: ErrorBody = {
+  code: 'INTERRUPTED',
+  message: 'the transfer was interrupted',
+  action: '',
+  retryable: true,
+};
+
 export async function errorOf(response: Response): Promise<ApiError> {
   try {
     const { error } = (await response.json()) as { error: ErrorBody };
@@ -66,7 +94,15 @@ export async function errorOf(response: Response): Promise<ApiError> {
   }
 }
 
-async function send(key: string, given: AnyInput, timeoutMs = REQUEST_TIMEOUT_MS): Promise<Response> {
+function noteChange(key: string): void {
+  if (!/^GET |\/(search|renew)$/.test(key)) window.localStorage.setItem(CHANGED_AT, String(Date.now()));
+}
+
+function toleratesLag(): boolean {
+  return Date.now() - Number(window.localStorage.getItem(CHANGED_AT)) > OWN_CHANGE_MS;
+}
+
+async function send(key: string, given: AnyInput, signal: AbortSignal, jobId?: string): Promise<Response> {
   const [method = 'GET', path = ''] = key.split(' ');
   const { body } = given;
   const isSound = body instanceof Uint8Array;
@@ -78,16 +114,26 @@ async function send(key: string, given: AnyInput, timeoutMs = REQUEST_TIMEOUT_MS
       credentials: 'same-origin',
       headers: {
         'x-wardline': '1',
+        ...(jobId === undefined ? {} : { 'x-wardline-job': jobId }),
+        ...(toleratesLag() ? { 'x-wardline-read': 'replica' } : {}),
         ...(body === undefined ? {} : { 'content-type': isSound ? 'audio/wav' : 'application/json' }),
       },
-      signal: AbortSignal.timeout(timeoutMs),
+      signal,
       ...(body === undefined ? {} : { body: isSound ? new Blob([body as BlobPart]) : JSON.stringify(body) }),
     });
   } catch {
-    throw new ApiError(0, NO_ANSWER);
+    throw signal.aborted ? toApiError(signal.reason) : new ApiError(0, NO_ANSWER);
+  } finally {
+    noteChange(key);
   }
   if (!response.ok) throw await errorOf(response);
   return response;
+}
+
+function readBody<T>(body: Promise<T>, signal: AbortSignal): Promise<T> {
+  return body.catch(() => {
+    throw signal.aborted ? toApiError(signal.reason) : new ApiError(0, INTERRUPTED);
+  });
 }
 
 /**
@@ -102,8 +148,13 @@ export async function callApi<K extends ContractKey>(
 }
 
 /** The untyped base of `callApi` and `useApi`. */
-export async function requestJson(key: ContractKey, input: AnyInput, timeoutMs?: number): Promise<unknown> {
-  return (await send(key, input, timeoutMs)).json();
+export async function requestJson(
+  key: ContractKey,
+  input: AnyInput,
+  timeoutMs = REQUEST_TIMEOUT_MS,
+): Promise<unknown> {
+  const signal = AbortSignal.timeout(timeoutMs);
+  return readBody((await send(key, input, signal)).json(), signal);
 }
 
 /**
@@ -111,20 +162,54 @@ export async function requestJson(key: ContractKey, input: AnyInput, timeoutMs?:
  * @throws ApiError
  */
 export async function fetchBlob<K extends ContractKey>(key: K, input: Input<K>): Promise<Blob> {
-  return (await send(key, input as AnyInput)).blob();
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+  return readBody((await send(key, input as AnyInput, signal)).blob(), signal);
+}
+
+/** Shows a job's progress until `request` is aborted. */
+async function followJob(id: string, request: AbortController): Promise<void> {
+  for (let heardMs = performance.now(); performance.now() - heardMs < JOB_SILENCE_MS;) {
+    await new Promise((resolve) => {
+      window.setTimeout(resolve, PROGRESS_INTERVAL_MS);
+    });
+    if (request.signal.aborted) return;
+    showJob(id);
+    const progress = (await callApi('GET /api/jobs').catch(() => [])).find((job) => job.id === id);
+    if (progress === undefined) continue;
+    heardMs = performance.now();
+    showJob(id, progress);
+  }
+  request.abort(new ApiError(0, TOO_SLOW));
 }
 
 /**
- * Sends a request and downloads the response as a file.
+ * Sends a request that may take long. The job tray shows it under `title`, with its progress and a button to cancel it.
  * @throws ApiError
  */
-export async function download<K extends ContractKey>(
-  key: K,
-  input: Input<K>,
-  name: string,
-  timeoutMs?: number,
-): Promise<void> {
-  saveFile(await (await send(key, input as AnyInput, timeoutMs)).blob(), name);
+export async function runJob<K extends ContractKey>(key: K, input: Input<K>, title: string): Promise<Blob> {
+  const id = crypto.randomUUID();
+  const request = new AbortController();
+  const cancel = (): void => {
+    request.abort(new ApiError(0, CANCELLED));
+    // A proxy may keep its own connection to the node open.
+    callApi('DELETE /api/jobs/:id', { params: { id } }).catch(() => undefined);
+  };
+  addJob({ id, title, cancel });
+  void followJob(id, request);
+  try {
+    return await readBody((await send(key, input as AnyInput, request.signal, id)).blob(), request.signal);
+  } finally {
+    request.abort();
+    removeJob(id);
+  }
+}
+
+/**
+ * Runs a request as a job, and saves the response as a file once it is complete.
+ * @throws ApiError
+ */
+export async function download<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
+  saveFile(await runJob(key, input, name), name);
 }
 
 export function saveFile(content: Blob, name: string): void {

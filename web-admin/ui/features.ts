@@ -2,6 +2,7 @@
 export { login } from '../features/platform/login/ui/feature.ts';
 export { accounts } from '../features/platform/accounts/ui/feature.ts';
 export { configVersions } from '../features/platform/config-versions/ui/feature.ts';
+export { userJobs } from '../features/platform/user-jobs/ui/feature.ts';
 export { alerts } from '../features/platform/alerts/ui/feature.ts';
 export { operations } from '../features/platform/operations/ui/feature.ts';
 export { audit } from '../features/platform/audit/ui/feature.ts';

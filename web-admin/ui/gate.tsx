@@ -59,6 +59,8 @@ function AuthenticatedApp({
     refetchInterval: ({ state }) =>
       state.data?.[1].departments.length === 0 ? RETRY_MS : DIRECTORY_INTERVAL_MS,
     refetchIntervalInBackground: true,
+    // Every page depends on this value, and would otherwise be rendered again after each poll.
+    structuralSharing: true,
   });
   const { data: value, refetch } = query;
   const error = useQueryError(query);

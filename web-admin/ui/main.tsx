@@ -12,6 +12,7 @@ import { nonce } from './style-nonce.ts';
 import * as features from './features.ts';
 import { Gate } from './gate.tsx';
 import { installFeatures } from './installed-features.ts';
+import { preloadPages } from './preload-pages.ts';
 import './panel.css';
 import './navigation.css';
 
@@ -115,6 +116,7 @@ function Root(): ReactNode {
 }
 
 installFeatures(Object.values(features));
+preloadPages();
 const root = document.querySelector('#root');
 if (root !== null)
   createRoot(root).render(

@@ -7,6 +7,7 @@ const AS_SAID = '{message}. {action}';
 export const en: Record<keyof typeof zh, string> = {
   'common.action': 'Action',
   'common.actions': 'Actions',
+  'common.slow': 'This is taking longer than usual. Still loading…',
   'common.again': 'Retry',
   'common.agent': 'Agent',
   'common.callId': 'Call ID',
@@ -124,6 +125,9 @@ export const en: Record<keyof typeof zh, string> = {
   'page.failed': 'This page could not be displayed. Calls are not affected.',
 
   'error.NO_ANSWER': 'No node is reachable. Retrying automatically.',
+  'error.TOO_SLOW':
+    'The request took too long. If it was a change, check whether it was saved before you try again.',
+  'error.INTERRUPTED': 'The transfer was interrupted. Try again.',
   'error.PANEL_WRONG_LOGIN': 'Incorrect username or password, or the account is disabled.',
   'error.PANEL_WEAK_PASSWORD':
     'This password is too common or easy to guess. Try a passphrase of four unrelated words with no personal details.',

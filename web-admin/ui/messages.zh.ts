@@ -2,6 +2,7 @@
 export const zh = {
   'common.action': '操作',
   'common.actions': '操作',
+  'common.slow': '响应比平时慢，仍在加载…',
   'common.again': '重试',
   'common.agent': '坐席',
   'common.callId': '通话编号',
@@ -112,6 +113,8 @@ export const zh = {
   'page.failed': '页面显示异常，通话不受影响。',
 
   'error.NO_ANSWER': '无法连接任何节点，正在自动重试。',
+  'error.TOO_SLOW': '请求超时。如果是修改操作，请先确认是否已保存，再重试。',
+  'error.INTERRUPTED': '传输中断，请重试。',
   'error.PANEL_WRONG_LOGIN': '用户名或密码不正确，或账号已停用。',
   'error.PANEL_WEAK_PASSWORD': '密码过于常见或容易被猜中，请更换。建议使用四个互不相关且不含个人信息的词。',
   'error.PANEL_WRONG_CODE': '动态验证码错误、已过期或已使用，请输入下一个验证码。',

@@ -1,7 +1,7 @@
 /** Loading, empty and error states of a page. */
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Alert, Button, Empty, Skeleton, type AlertProps } from 'antd';
-import type { ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import type { ApiError } from './api.ts';
 import { knownErrorText } from './error-text.ts';
 import { fixText, useI18n, useTexts } from './i18n.tsx';
@@ -47,6 +47,24 @@ export function ErrorNotice({
   );
 }
 
+const SLOW_MS = 3000;
+
+/** The skeleton is still at first, because its animation repaints every frame while the page is busiest. */
+function Loading(): ReactNode {
+  const t = useTexts();
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = window.setTimeout(() => setSlow(true), SLOW_MS);
+    return () => window.clearTimeout(timer);
+  }, []);
+  return (
+    <div aria-live="polite">
+      {isSlow && <p className="hint">{t('common.slow')}</p>}
+      <Skeleton active={isSlow} paragraph={{ rows: 6 }} />
+    </div>
+  );
+}
+
 export function QueryResult<T>(props: {
   readonly query: UseQueryResult<T>;
   /** By default, an empty array counts as empty if `emptyText` is given. */
@@ -60,7 +78,7 @@ export function QueryResult<T>(props: {
   const error = useQueryError(query);
   const notice =
     error === undefined ? null : <ErrorNotice error={error} again={() => void query.refetch()} />;
-  if (value === undefined) return notice ?? <Skeleton active paragraph={{ rows: 6 }} />;
+  if (value === undefined) return notice ?? <Loading />;
   const showsEmpty =
     isEmpty?.(value) ?? (emptyText !== undefined && Array.isArray(value) && value.length === 0);
   return (

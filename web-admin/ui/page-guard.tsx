@@ -1,6 +1,6 @@
 /** An error boundary that keeps navigation and site status working when a page fails. */
-import { Alert, Button } from 'antd';
-import { Component, lazy, useEffect, useState, type ComponentType, type ReactNode } from 'react';
+import { Alert, Button, Spin } from 'antd';
+import { Component, useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { hasUnsavedInput } from './unsaved-input.ts';
 import { useTexts } from './i18n.tsx';
 import type { TextKey } from './messages.ts';
@@ -9,15 +9,36 @@ const POLL_INTERVAL_MS = 2000;
 
 class NotFetched extends Error {}
 
-/** Wraps a page or component that is loaded on first use. */
+const loaders = new WeakMap<object, () => Promise<unknown>>();
+
+/**
+ * Wraps a page or component that is loaded on first use. React's `lazy` is not used, because React shows its fallback for
+ * at least 300 ms, and only then does the page request its data.
+ */
 export function lazyPage<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
+  placeholder: (props: P) => ReactNode = () => <Spin />,
 ): ComponentType<P> {
-  return lazy(() =>
-    load().catch((cause: unknown) => {
-      throw new NotFetched('a page could not be fetched', { cause });
-    }),
-  );
+  let loaded: Awaited<ReturnType<typeof load>> | NotFetched | undefined;
+  let loading: Promise<typeof loaded> | undefined;
+  const fetchOnce = async (): Promise<typeof loaded> => {
+    loading ??= load().catch((cause: unknown) => new NotFetched('a page could not be fetched', { cause }));
+    loaded = await loading;
+    return loaded;
+  };
+  function LazyPage(props: P): ReactNode {
+    const [page, setPage] = useState(loaded);
+    useEffect(() => void fetchOnce().then(setPage), []);
+    if (page instanceof NotFetched) throw page;
+    return page === undefined ? placeholder(props) : <page.default {...props} />;
+  }
+  loaders.set(LazyPage, fetchOnce);
+  return LazyPage;
+}
+
+/** Starts to load a component of `lazyPage`. */
+export function preload(component: object): void {
+  void loaders.get(component)?.();
 }
 
 function reload(): void {

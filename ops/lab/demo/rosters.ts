@@ -1,6 +1,5 @@
 /** Gives the demo hospital published rosters for the previous, the current and the next week. */
 import {
-  proposeShifts,
   readAgentStates,
   readRosterWeek,
   saveRosters,
@@ -10,6 +9,7 @@ import {
 } from '#appliance/business/workforce/staffing/index.js';
 import { addDays, periodOf } from '#cluster/base/calendar.js';
 import type { LoggedIn } from '#appliance/business/workforce/staffing/model/adherence.js';
+import { proposeShifts } from '#appliance/business/workforce/staffing/model/plan-week.js';
 import { findViolations, spanOf, type Shift } from '#appliance/business/workforce/staffing/model/shifts.js';
 import {
   datesOf,
@@ -59,7 +59,12 @@ export async function addDemoRosters(context: StaffingContext): Promise<void> {
       const draft = deriveShifts(week, member, states.get(member.agentId) ?? [], today, timeZone);
       return { ...member, row: { ...member.row, draft } };
     });
-    const proposed = await proposeShifts({ ...roster, members }, members, departments, today);
+    const proposed = proposeShifts({
+      roster: { ...roster, members },
+      planned: members,
+      demands: departments,
+      firstDate: today,
+    });
     const changes = members.map(({ agentId, row }) => {
       const draft = [...row.draft, ...(proposed.get(agentId) ?? [])];
       return { agentId, draft, published: draft, publishedWallMs: Math.min(clock.wallMs(), from) };

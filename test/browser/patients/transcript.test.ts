@@ -300,7 +300,7 @@ spec('the Speech page', { deadlineMs: 120_000 }, (it, before) => {
       await pages.show({});
       await page.locator('.chart canvas').nth(3).waitFor();
     });
-    await page.locator('.chart').last().scrollIntoViewIfNeeded();
+    await page.locator('.chart canvas').last().scrollIntoViewIfNeeded();
     await screenshot(pages, 'speech-load');
     assert.equal(await page.locator('td .bad-text').allInnerTexts(), ['12', '12', '12']);
     assert.equal(pages.errors, []);

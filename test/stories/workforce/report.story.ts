@@ -5,6 +5,7 @@ import type { ApiResponse } from '#web-admin/http/contract.js';
 import { clock } from '#test/support/box/test-box.js';
 import type { PanelSession } from '#test/support/site/panel-session.js';
 import { PANEL_AGENT, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 /** The roll-up runs every 30 s. */
@@ -52,5 +53,15 @@ story('the report counts each call and chat that the agent has answered in the s
       return isDeepStrictEqual(reported, expected) || notYet({ reported, expected, isCatchingUp });
     },
     ROLL_UP,
+  );
+
+  const file = await manager.download('reports/contacts/export', {
+    ...Object.fromEntries(new URLSearchParams(filter)),
+    format: 'csv',
+    language: 'en',
+  });
+  assert.equal(
+    answeredContacts.filter((id) => !file.includes(id)),
+    [],
   );
 });

@@ -128,17 +128,23 @@ export class PagesBrowser {
     const cookie = jar === undefined ? this.#cookie : [...jar].map((pair) => pair.join('=')).join('; ');
     const request = route.request();
     const body = request.postDataBuffer();
-    const answer = await this.panel.server.inject({
-      method: request.method() as 'GET',
-      url: request.url().slice(PANEL.length),
-      headers: { ...request.headers(), host: new URL(PANEL).host, cookie },
-      ...(body === null ? {} : { payload: body }),
-    });
+    const answer = await this.panel.server
+      .inject({
+        method: request.method() as 'GET',
+        url: request.url().slice(PANEL.length),
+        headers: { ...request.headers(), host: new URL(PANEL).host, cookie },
+        ...(body === null ? {} : { payload: body }),
+      })
+      .catch((error: unknown) => {
+        // The panel breaks the connection of a cancelled export.
+        if ((error as NodeJS.ErrnoException).code !== 'LIGHT_ECONNRESET') throw error;
+      });
+    if (answer === undefined) return route.abort('connectionreset');
     for (const { name, value } of answer.cookies) jar?.set(name, value);
     const headers = Object.fromEntries(
       Object.entries(answer.headers).map(([name, value]) => [name, String(value)]),
     );
-    await route.fulfill({ status: answer.statusCode, headers, body: answer.rawPayload });
+    return route.fulfill({ status: answer.statusCode, headers, body: answer.rawPayload });
   }
 
   async goTo(route: string, snapshot: Partial<SiteSnapshot> = {}): Promise<void> {

@@ -198,7 +198,7 @@ export class PanelBrowser {
       () =>
         (
           globalThis as unknown as { document: { querySelector: (of: string) => unknown } }
-        ).document.querySelector('.ant-skeleton, .ant-spin-spinning') === null,
+        ).document.querySelector('.ant-skeleton, .ant-spin-spinning, .chart[aria-busy]') === null,
     );
   }
 

@@ -13,8 +13,7 @@ import type {
   RecipientEntry,
 } from '#cluster/contracts/campaigns.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
-import { openSheet, timeCell, type Column, type Pages } from '#cluster/tabular/sheet.js';
-import { writeCsv } from '#cluster/tabular/write-csv.js';
+import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, seesFullNumbers, type Actor } from '../../base/model/actor.js';
@@ -139,7 +138,12 @@ async function* readRecipients(
 }
 
 /** Returns the delivery report as CSV. */
-export async function exportRecipients(context: ServiceContext, actor: Actor, id: string): Promise<Buffer> {
+export async function exportRecipients(
+  context: ServiceContext,
+  actor: Actor,
+  id: string,
+  writeCsv: SheetWriter,
+): Promise<Buffer> {
   await getCampaign(context, actor, id);
   const pages = readRecipients(context, actor, id);
   return buffer(writeCsv([await openSheet('Recipients', reportColumns(context.timeZone), pages)]));

@@ -48,12 +48,15 @@ export async function readOverview(context: ServiceContext): Promise<RiskOvervie
     phones: 0,
     staff: 0,
   }));
-  for (const row of await context.store.readLatest([TREND, nowWallMs - TREND_DAYS * DAY_MS])) {
+  const [trend, [counts]] = await Promise.all([
+    context.store.readLatest([TREND, nowWallMs - TREND_DAYS * DAY_MS]),
+    context.store.readLatest([COUNTS, nowWallMs]),
+  ]);
+  for (const row of trend) {
     const date = dayOf(Number(row['wall_ms']), zone);
     const day = days.find((one) => one.date === date);
     if (day !== undefined) day[GROUPS[DETECTORS[row['detector'] as Detector]]] += Number(row['count']);
   }
-  const [counts] = await context.store.readLatest([COUNTS, nowWallMs]);
   const { restrictions, ...listed } = counts as Record<'restrictions' | 'block' | 'watch' | 'allow', number>;
   return { days, restrictions, listed };
 }

@@ -186,8 +186,10 @@ export async function listPacks(
   mayApprove: (requesterIds: readonly string[]) => boolean,
 ): Promise<readonly PackView[]> {
   const sql = `SELECT * FROM (${SELECT_PACKS} ORDER BY isActive DESC, received_wall_ms DESC LIMIT 50) ORDER BY received_wall_ms DESC, version DESC`;
-  const rows = await context.store.readLatest<PackRow>([sql]);
-  const counts = await context.store.readLatest<EventCount>([EVENT_COUNTS]);
+  const [rows, counts] = await Promise.all([
+    context.store.readLatest<PackRow>([sql]),
+    context.store.readLatest<EventCount>([EVENT_COUNTS]),
+  ]);
   const nameOf = (id: string | null): string | null => (id ? context.accounts.nameOf(id) : null);
   const builtIn = { ...BUILT_IN_ROW, isActive: Number(rows.every((row) => row.isActive !== 1)) };
   return [...rows, builtIn].map((row) => {

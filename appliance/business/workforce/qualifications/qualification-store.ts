@@ -55,14 +55,14 @@ export const TOUCH = 'changed_wall_ms = MAX(changed_wall_ms + 1, ?1)';
 /** Re-verification falls due this long before its deadline. */
 const RECHECK_LEAD_MS = 7 * DAY_MS;
 
-const lastRead = new WeakMap<DataContext, Qualifications>();
+const lastRead = new WeakMap<DataContext['store']['port'], Qualifications>();
 
 export async function readFacts(context: DataContext): Promise<Qualifications> {
   const facts = await readQualifications(
     (statement) => context.store.readLatest(statement),
-    lastRead.get(context),
+    lastRead.get(context.store.port),
   );
-  lastRead.set(context, facts);
+  lastRead.set(context.store.port, facts);
   return facts;
 }
 

@@ -60,6 +60,34 @@ function parseCursor(cursor: string): Key {
   return [Number(wallMs), contactId, kind, Number(part)];
 }
 
+function drillConditionsOf(drill: Drill, actor: Actor): readonly Statement[] {
+  const fixed = [drill.count && COUNTS[drill.count], WAIT_CLASSES[drill.wait ?? -1]];
+  return [
+    ...conditionsOf(drill, callerScopeOf(actor)),
+    ...fixed.flatMap((sql): Statement[] => (sql === undefined ? [] : [[sql]])),
+    ...(['enquiry', 'disposition', 'trunk'] as const).flatMap((column) => equals(column, drill[column])),
+  ];
+}
+
+/** Counts at most `limit` contacts of a filter that `readContacts` has accepted. */
+export async function countContacts(
+  { store, timeZone }: DataContext,
+  drill: Drill,
+  actor: Actor,
+  limit: number,
+): Promise<number> {
+  const [condition, ...values] = allOf(drillConditionsOf(drill, actor));
+  const sql = `SELECT COUNT(*) AS count FROM (SELECT 1 FROM json_each(?) AS span CROSS JOIN report_segments
+    WHERE wall_ms BETWEEN span.value ->> 'from' AND span.value ->> 'to' AND ${condition} LIMIT ?)`;
+  const [row] = await store.scan<{ count: number }>([
+    sql,
+    JSON.stringify(rangesOf(drill, timeZone)),
+    ...values,
+    limit,
+  ]);
+  return row?.count ?? 0;
+}
+
 interface ContactPage {
   readonly contacts: readonly Contact[];
   /** Null after the last page. */
@@ -75,11 +103,8 @@ export async function readContacts(
 ): Promise<ContactPage> {
   checkFilter(drill, callerScopeOf(actor));
   const before = cursor === undefined ? undefined : parseCursor(cursor);
-  const fixed = [drill.count && COUNTS[drill.count], WAIT_CLASSES[drill.wait ?? -1]];
   const [condition, ...values] = allOf([
-    ...conditionsOf(drill, callerScopeOf(actor)),
-    ...fixed.flatMap((sql): Statement[] => (sql === undefined ? [] : [[sql]])),
-    ...(['enquiry', 'disposition', 'trunk'] as const).flatMap((column) => equals(column, drill[column])),
+    ...drillConditionsOf(drill, actor),
     ...(before === undefined
       ? []
       : [['(wall_ms, contact_id, kind, part) < (?, ?, ?, ?)', ...before] as const]),

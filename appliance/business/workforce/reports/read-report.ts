@@ -74,23 +74,30 @@ class ReportReader {
     const [days, filter] = [this.#days, this.#filter];
     const selected = [days, ...conditionsOf({ agent: ALL_AGENTS, ...filter }, this.#scope)];
     const byAgent: Statement[] = [days, ['agent <> ?', ALL_AGENTS], ...conditionsOf(filter, this.#scope)];
-    const [groups, byDay, labels, times, hospital, trunks, isCatchingUp] = await Promise.all([
-      this.#select(
-        `department, agent, channel, ${TOTALS}, ${sums(WAIT_COLUMNS)} FROM report_days`,
-        byAgent,
-        '1, 2, 3',
-      ),
-      this.#select(`day AS id, ${TOTALS}, ${sums(HOUR_COLUMNS)} FROM report_days`, selected, '1'),
-      this.#select('dimension, label AS id, SUM(contacts) AS contacts FROM report_labels', selected, '1, 2'),
-      this.#select(`agent, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
-      this.#select(
-        'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days',
-        [days, ...equals('agent', ALL_AGENTS)],
-        '1',
-      ),
-      this.#readTrunks(),
-      this.#isCatchingUp(),
-    ]);
+    const [groups, byDay, labels, times, hospital, trunks, isCatchingUp, hours, timesByDay] =
+      await Promise.all([
+        this.#select(
+          `department, agent, channel, ${TOTALS}, ${sums(WAIT_COLUMNS)} FROM report_days`,
+          byAgent,
+          '1, 2, 3',
+        ),
+        this.#select(`day AS id, ${TOTALS}, ${sums(HOUR_COLUMNS)} FROM report_days`, selected, '1'),
+        this.#select(
+          'dimension, label AS id, SUM(contacts) AS contacts FROM report_labels',
+          selected,
+          '1, 2',
+        ),
+        this.#select(`agent, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
+        this.#select(
+          'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days',
+          [days, ...equals('agent', ALL_AGENTS)],
+          '1',
+        ),
+        this.#readTrunks(),
+        this.#isCatchingUp(),
+        filter.first === filter.last ? this.#readHours() : undefined,
+        this.#select(`day AS id, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
+      ]);
     const labelsOf = (dimension: string): Report['enquiries'] =>
       where(labels, 'dimension', dimension)
         .map((row) => ({ id: String(row['id']), contacts: Number(row['contacts']) }))
@@ -103,7 +110,7 @@ class ReportReader {
     return {
       filter,
       totals: { ...figuresOf(groups, times), ...selfServiceOf(hospital) },
-      trend: await (filter.first === filter.last ? this.#readHours() : this.#readDays(byDay, hospital)),
+      trend: hours ?? trendOf(listDays([filter.first, filter.last]), byDay, timesByDay, hospital),
       departments: breakDown('department', idsOf(groups, 'department'), timesOfDepartment),
       agents: breakDown('agent', agents, (id) => where(times, 'agent', id)),
       channels: breakDown('channel', idsOf(groups, 'channel'), (id) => (id === 'voice' ? times : [])),
@@ -146,13 +153,6 @@ class ReportReader {
       department === undefined ? isInScope(this.#scope, id) : id === department,
     );
     return [...equals('agent', agent), [`agent IN ${LISTED}`, JSON.stringify(ids)]];
-  }
-
-  async #readDays(byDay: readonly Row[], hospital: readonly Row[]): Promise<Report['trend']> {
-    const { first, last } = this.#filter;
-    const conditions = [this.#days, ...this.#agentConditions()];
-    const times = await this.#select(`day AS id, ${TIMES} FROM report_agent_days`, conditions, '1');
-    return trendOf(listDays([first, last]), byDay, times, hospital);
   }
 
   /** One day is small enough to be read from its segments. */

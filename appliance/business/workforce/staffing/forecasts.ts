@@ -10,9 +10,10 @@ import { maySee } from '../../base/model/supervised.js';
 import { loadServiceTargets } from '../../telephony/queue-metrics/service-targets.js';
 import type { StaffingContext } from './context.js';
 import { hasDemoHistory, readCallHistory, type DepartmentHistory } from './history.js';
-import { erlangsOf, planStaffing, type Demand } from './model/demand.js';
-import { backtest, countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
+import { erlangsOf, type Demand } from './model/demand.js';
+import { countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
 import { FROM_LIST } from './model/hints.js';
+import type { InWorker, sizeDepartment } from './model/plan-week.js';
 import { datesOf, DAY_SLOTS, daysBetween, range, SLOT_MINUTES, WEEK_SLOTS } from './model/week.js';
 import { readRules } from './roster-week.js';
 import { ForecastView, type Forecast, type ForecastQuery } from './schemas.js';
@@ -58,8 +59,8 @@ export class Forecasts {
   }
 
   /** A past week gets the forecast that was possible before it began. */
-  async getWeek(week: string): Promise<WeekForecast> {
-    const { readRouting, store } = this.#context;
+  async getWeek(week: string, store = this.#context.store): Promise<WeekForecast> {
+    const { readRouting } = this.#context;
     const today = this.today();
     const origin = addDays(week, 7) <= today ? week : today;
     const [{ config: routing }, targetOf, histories] = await Promise.all([
@@ -99,21 +100,29 @@ export class Forecasts {
   }
 
   /** Returns the forecast of the department that the query names, or of the account's busiest one. */
-  async view(actor: Actor, week: string, query: ForecastQuery): Promise<ForecastView> {
+  async view(
+    actor: Actor,
+    week: string,
+    query: ForecastQuery,
+    size: InWorker<typeof sizeDepartment>,
+  ): Promise<ForecastView> {
     const { directory, snapshot } = this.#context;
     const { department: wanted, lostNode } = query;
     if (wanted !== undefined) getDepartment(directory(), wanted, maySee(actor, [wanted]));
     if (lostNode !== undefined && !snapshot().nodes.some(({ nodeId }) => nodeId === lostNode))
       throw badField('lostNode', 'the node does not exist', FROM_LIST);
-    const all = await this.getWeek(week);
+    const [all, isDemo] = await Promise.all([
+      this.getWeek(week),
+      hasDemoHistory(this.#context, this.today()),
+    ]);
     const [department] = all.departments
       .filter(({ departmentId: id }) => id === (wanted ?? id) && maySee(actor, [id]))
       .sort((a, b) => sum(b.calls) - sum(a.calls));
     return {
       departmentId: department?.departmentId ?? wanted ?? '',
       historyDays: all.historyDays,
-      isDemo: await hasDemoHistory(this.#context, this.today()),
-      forecast: department === undefined ? null : await this.#describe(week, all, department, query),
+      isDemo,
+      forecast: department === undefined ? null : await this.#describe(week, all, department, query, size),
     };
   }
 
@@ -123,29 +132,34 @@ export class Forecasts {
     all: WeekForecast,
     department: DepartmentForecast,
     query: ForecastQuery,
+    size: InWorker<typeof sizeDepartment>,
   ): Promise<Forecast> {
     const { volumePercent = 100, handlePercent = 100, lostNode, model } = query;
     const { departmentId, history, handleSeconds, target } = department;
-    const { shrinkagePercent } = (await readRules(this.#context)).value;
+    const [rules, actual] = await Promise.all([
+      readRules(this.#context),
+      this.#readActual(week, departmentId),
+    ]);
+    const { shrinkagePercent } = rules.value;
     const lostShare = lostNode === undefined ? 0 : this.#shareOfSeats(departmentId, lostNode);
     const patienceSeconds = model === 'erlangA' ? history.patienceSeconds : undefined;
-    const staffing = planStaffing(
-      department,
-      { shrinkagePercent, patienceSeconds },
-      { volumePercent, handlePercent, lostShare },
-    );
+    const staffing = await size({
+      demand: department,
+      history: history.days,
+      options: { shrinkagePercent, patienceSeconds },
+      scenario: { volumePercent, handlePercent, lostShare },
+    });
     const peakErlangs =
       Math.max(...range(WEEK_SLOTS).map((slot) => sum(all.departments.map((one) => erlangsOf(one, slot))))) *
       (volumePercent / 100) *
       (handlePercent / 100);
     return {
       ...staffing,
-      backtest: backtest([history.days]) ?? null,
       handleSeconds,
       patienceSeconds: history.patienceSeconds ?? null,
       target,
       shrinkagePercent,
-      actual: await this.#readActual(week, departmentId),
+      actual,
       lostSeatPercent: 100 * lostShare,
       // The number of calls is Poisson distributed, so it rarely exceeds its mean by three standard deviations.
       peakCalls: Math.ceil(peakErlangs + 3 * Math.sqrt(peakErlangs)),

@@ -16,13 +16,12 @@ const ABANDONED_MIN = 10;
 /** No stored piece of an agent's state is longer. */
 const PIECE_MS_MAX = 3_600_000;
 
-interface HalfHour {
+interface DepartmentDay {
   /** In the hospital's time zone, such as `2026-12-24`. */
   readonly day: string;
-  /** The local half hour, from 0 to 47. */
-  readonly slot: number;
   readonly departmentId: string;
-  readonly offered: number;
+  /** A JSON object with the calls of each local half hour, from 0 to 47. */
+  readonly offered: string;
   readonly answered: number;
   /** Without the short abandons. */
   readonly abandoned: number;
@@ -32,8 +31,10 @@ interface HalfHour {
   readonly handleMs: number;
 }
 
-const HALF_HOURS = `SELECT day, slot, department AS departmentId, offered, answered, abandoned, wait_ms AS waitMs,
-  handle_ms AS handleMs FROM report_half_hours WHERE day BETWEEN ? AND ? AND channel = 'voice' ORDER BY day, slot`;
+/** The store adds up the half hours: twelve weeks have tens of thousands, which would take long to parse. */
+const DEPARTMENT_DAYS = `SELECT day, department AS departmentId, json_group_object(CAST(slot AS TEXT), offered) AS offered,
+    SUM(answered) AS answered, SUM(abandoned) AS abandoned, SUM(wait_ms) AS waitMs, SUM(handle_ms) AS handleMs
+  FROM report_half_hours WHERE day BETWEEN ? AND ? AND channel = 'voice' GROUP BY day, department`;
 
 export interface DepartmentHistory {
   readonly days: History;
@@ -45,18 +46,18 @@ export interface DepartmentHistory {
 
 /** A day on which the whole site had no call counts as a day without data. Pure. */
 export function toHistories(
-  halfHours: readonly HalfHour[],
+  rows: readonly DepartmentDay[],
   departmentIds: readonly string[],
   period: Days,
 ): Map<string, DepartmentHistory> {
   const dates = listDays(period);
-  const withCalls = new Set(halfHours.map(({ day }) => day));
+  const withCalls = new Set(rows.map(({ day }) => day));
   const recentFrom = addDays(period[1], 1 - RECENT_DAYS);
   return new Map(
     departmentIds.map((id) => {
-      const own = halfHours.filter(({ departmentId }) => departmentId === id);
+      const own = rows.filter(({ departmentId }) => departmentId === id);
       const counts = new Map([...withCalls].map((day) => [day, new Array<number>(DAY_SLOTS).fill(0)]));
-      for (const { day, slot, offered } of own) counts.get(day)?.splice(slot, 1, offered);
+      for (const { day, offered } of own) Object.assign(counts.get(day) ?? [], JSON.parse(offered));
       const recent = own.filter(({ day }) => day >= recentFrom);
       const total = (name: 'answered' | 'abandoned' | 'waitMs' | 'handleMs'): number =>
         sum(recent.map((one) => one[name]));
@@ -78,7 +79,7 @@ export async function readCallHistory(
   period: Days,
 ): Promise<ReadonlyMap<string, DepartmentHistory>> {
   const ids = context.directory().departments.map(({ id }) => id);
-  return toHistories(await context.store.scan<HalfHour>([HALF_HOURS, ...period]), ids, period);
+  return toHistories(await context.store.scan<DepartmentDay>([DEPARTMENT_DAYS, ...period]), ids, period);
 }
 
 /** Whether the recent history has generated contacts, which the pages must label. */
@@ -131,9 +132,10 @@ export async function readSuggestions(context: StaffingContext, actor: Actor) {
   const { store, clock, timeZone, readRouting } = context;
   const today = dayOf(clock.wallMs(), timeZone);
   const { from, to } = periodOf([addDays(today, -EVIDENCE_DAYS), addDays(today, -1)], timeZone);
-  const [{ config: routing, version }, groups] = await Promise.all([
+  const [{ config: routing, version }, groups, isDemo] = await Promise.all([
     readRouting(),
     store.scan<CallGroup>([CALL_GROUPS, from, to]),
+    hasDemoHistory(context, today),
   ]);
   const suggestions = suggestRouting(routing, groups)
     .filter((suggestion) => maySee(actor, [suggestion.from]))
@@ -145,5 +147,5 @@ export async function readSuggestions(context: StaffingContext, actor: Actor) {
       return { ...suggestion, subject };
     });
   const calls = sum(groups.map((group) => (maySee(actor, [group.departmentId]) ? group.calls : 0)));
-  return { routingVersion: version, calls, suggestions, isDemo: await hasDemoHistory(context, today) };
+  return { routingVersion: version, calls, suggestions, isDemo };
 }

@@ -12,6 +12,7 @@ import type { Forecasts } from './forecasts.js';
 import { readAgentStates } from './history.js';
 import { measureAdherence } from './model/adherence.js';
 import { DATE_FIX, MONDAY_FIX } from './model/hints.js';
+import type { describeCoverage, InWorker, proposeShifts } from './model/plan-week.js';
 import {
   hoursOf,
   overlaps,
@@ -26,8 +27,6 @@ import { readRosters, saveRosters, type RosterChange } from './roster-store.js';
 import {
   availabilitySetting,
   checkShifts,
-  describeCoverage,
-  proposeShifts,
   readRosterWeek,
   repeatPreviousWeek,
   rulesSetting,
@@ -114,14 +113,14 @@ async function readAdherence(
 }
 
 export async function viewRoster(
-  context: StaffingContext,
+  context: StaffingContext & { readonly describeCoverage: InWorker<typeof describeCoverage> },
   forecasts: Forecasts,
   actor: Actor,
   week: string,
 ): Promise<RosterView> {
   const [roster, { departments }] = await Promise.all([
     readRosterWeek(context, week),
-    forecasts.getWeek(week),
+    forecasts.getWeek(week, context.store),
   ]);
   const members = roster.members.filter((member) => maySee(actor, member.departments));
   const agents = members.map((member) => ({
@@ -132,15 +131,14 @@ export async function viewRoster(
     hasUnpublishedChanges: isChanged(member),
     availability: { revision: member.availability.revision, ...member.availability.value },
   }));
+  const coverage = await context.describeCoverage({ roster, demands: departments });
   const publications = members.flatMap(({ row }) => row.publishedWallMs ?? []);
   return {
     revision: sum(agents.map(({ mayEdit, revision }) => (mayEdit ? revision : 0))),
     publishedWallMs: publications.length === 0 ? null : Math.max(...publications),
     rules: { revision: roster.rules.revision, ...roster.rules.value },
     agents,
-    coverage: describeCoverage(roster, departments).filter(({ departmentId }) =>
-      maySee(actor, [departmentId]),
-    ),
+    coverage: coverage.filter(({ departmentId }) => maySee(actor, [departmentId])),
   };
 }
 
@@ -177,7 +175,7 @@ async function readManaged(context: StaffingContext, actor: Actor, week: string)
 
 /** Replaces the draft shifts from tomorrow on, or resets the whole draft to the published shifts. */
 export async function fillRoster(
-  context: StaffingContext,
+  context: StaffingContext & { readonly proposeShifts: InWorker<typeof proposeShifts> },
   forecasts: Forecasts,
   actor: Actor,
   week: string,
@@ -191,7 +189,12 @@ export async function fillRoster(
   if (source === 'proposal') {
     const { departments } = await forecasts.getWeek(week);
     if (departments.length === 0) throw staffingErrors.ROSTER_NO_FORECAST({});
-    proposed = await proposeShifts(roster, managed, departments, tomorrow);
+    proposed = await context.proposeShifts({
+      roster,
+      planned: managed,
+      demands: departments,
+      firstDate: tomorrow,
+    });
   }
   const changes = managed.map((member) => {
     if (source === 'published') return withDraft(member, member.row.published);

@@ -9,8 +9,9 @@ const WALL_MS = 1_800_000_000_000;
 function openTokens() {
   const { privateKey, publicKey } = generateKeyPairSync('ed25519');
   const clock = new FakeClock({ wallMs: WALL_MS });
+  const publicKeys = new Map([['a', publicKey]]);
   const tokens = new SessionTokens({
-    keys: { nodeId: 'a', privateKey, publicKeyOf: () => publicKey },
+    keys: { nodeId: 'a', privateKey, publicKeyOf: (id) => publicKeys.get(id) },
     clock,
   });
   const signAsBefore = (claims: object): string => {
@@ -21,7 +22,7 @@ function openTokens() {
     const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
     return `${text}.${sign(null, Buffer.from(text), privateKey).toString('base64url')}`;
   };
-  return { tokens, clock, signAsBefore };
+  return { tokens, clock, publicKeys, signAsBefore };
 }
 
 spec('session token', (it) => {
@@ -30,6 +31,26 @@ spec('session token', (it) => {
     const times = { ims: WALL_MS, sms: WALL_MS - 7_200_000, exp: WALL_MS / 1000 + 60 };
     const found = await tokens.find('session', signAsBefore({ sub: 'li', sid: 's', rev: 3, ...times }));
     assert.is(found?.validSinceWallMs, WALL_MS - 7_200_000);
+  });
+
+  it("is refused as soon as it expires or its node's key is withdrawn or replaced, although it was verified before", async () => {
+    const changes: ((opened: ReturnType<typeof openTokens>) => unknown)[] = [
+      ({ clock }) => clock.advance(3_600_000),
+      ({ publicKeys }) => publicKeys.clear(),
+      ({ publicKeys }) => publicKeys.set('a', generateKeyPairSync('ed25519').publicKey),
+    ];
+    for (const change of changes) {
+      const opened = openTokens();
+      const token = await opened.tokens.issue('session', {
+        accountId: 'li',
+        sessionId: 's',
+        revision: 1,
+        startedWallMs: WALL_MS,
+      });
+      assert.ok(await opened.tokens.find('session', token));
+      await change(opened);
+      assert.is(await opened.tokens.find('session', token), undefined);
+    }
   });
 
   it('carries a valid-since time that is separate from its issue time', async () => {

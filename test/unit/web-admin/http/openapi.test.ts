@@ -52,9 +52,12 @@ spec('OpenAPI description', (it) => {
     assert.equal(Object.keys(components.securitySchemes), ['session', 'twoFactor', 'key', 'peer']);
     for (const [path, methods] of Object.entries(paths))
       for (const [method, { parameters = [] }] of Object.entries(methods)) {
-        const header = parameters.find((one) => one.in === 'header');
-        const actual = header === undefined ? undefined : [header.name, header.required];
-        assert.equal(actual, method === 'get' ? undefined : ['x-wardline', true], `${method} ${path}`);
+        const required = parameters.filter((one) => one.in === 'header' && one.required);
+        assert.equal(
+          required.map(({ name }) => name),
+          method === 'get' ? [] : ['x-wardline'],
+          `${method} ${path}`,
+        );
       }
   });
 });

@@ -187,6 +187,7 @@ export const CAMPAIGNS_API = {
   },
   'GET /api/campaigns/:id/report': {
     summary: 'Export the delivery report of up to 100,000 recipients as CSV; audited',
+    isJob: true,
     access: CAMPAIGN_VIEWERS,
     params: IdParams,
     response: Type.String(),

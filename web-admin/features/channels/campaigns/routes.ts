@@ -32,7 +32,7 @@ function checkManager(account: Actor, kind: string): void {
     throw panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
-function addManagementRoutes(routes: RouteRegistry, { context }: RouteParts): void {
+function addManagementRoutes(routes: RouteRegistry, { context, workers }: RouteParts): void {
   const { audit } = context;
   const detailOf = ({ roles }: Actor) => (seesFullNumbers(roles) ? { fullNumbers: 'true' } : {});
   routes.add('GET /api/campaigns', ({ session }) => listCampaigns(context, session.account));
@@ -67,14 +67,17 @@ function addManagementRoutes(routes: RouteRegistry, { context }: RouteParts): vo
     return entries;
   });
 
-  routes.add('GET /api/campaigns/:id/report', async ({ params: { id }, session: { account }, reply }) => {
-    const file = await exportRecipients(context, account, id);
-    audit(account.accountId, 'campaignExported', id, 'done', detailOf(account));
-    return reply
-      .type('text/csv; charset=utf-8')
-      .header('content-disposition', 'attachment; filename="delivery-report.csv"')
-      .send(file);
-  });
+  routes.add(
+    'GET /api/campaigns/:id/report',
+    async ({ params: { id }, session: { account }, reply, job }) => {
+      const file = await exportRecipients(context, account, id, workers.sheetWriter('csv', job));
+      audit(account.accountId, 'campaignExported', id, 'done', detailOf(account));
+      return reply
+        .type('text/csv; charset=utf-8')
+        .header('content-disposition', 'attachment; filename="delivery-report.csv"')
+        .send(file);
+    },
+  );
 }
 
 function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {

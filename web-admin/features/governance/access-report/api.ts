@@ -20,6 +20,7 @@ export const ACCESS_REPORT_API = {
   },
   'POST /api/access-report/export': {
     summary: 'Download the patient access report',
+    isJob: true,
     access: AUDIT_READERS,
     body: Type.Object(
       {

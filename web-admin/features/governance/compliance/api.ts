@@ -29,6 +29,7 @@ export const COMPLIANCE_API = {
   },
   'GET /api/compliance/report.pdf': {
     summary: 'Run the technical compliance checks and download the result as a PDF',
+    isJob: true,
     access: COMPLIANCE_READERS,
     query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),
     response: Type.String(),

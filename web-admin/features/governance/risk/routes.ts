@@ -126,9 +126,9 @@ export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
   addNumberRoutes(routes, parts);
   addPackRoutes(routes, parts);
 
-  routes.add('GET /api/risk', () => readOverview(context));
-  routes.add('GET /api/risk/events', async ({ query, session }) => ({
-    events: await listEvents(context, session.account, query),
+  routes.add('GET /api/risk', ({ pageStore }) => readOverview({ ...context, store: pageStore }));
+  routes.add('GET /api/risk/events', async ({ query, session, pageStore }) => ({
+    events: await listEvents({ ...context, store: pageStore }, session.account, query),
   }));
   routes.add('POST /api/risk/events/:eventId/lift', async ({ params: { eventId }, body, session }) => {
     const { accountId } = session.account;

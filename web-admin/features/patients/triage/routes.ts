@@ -17,8 +17,8 @@ export function addTriageRoutes(routes: RouteRegistry, { context }: RouteParts):
   };
   routes.add('GET /api/triage/approval', () => readApproval(context));
   routes.add('GET /api/triage/model', async () => ({ state: await context.business('triageModelState') }));
-  routes.add('GET /api/triage/cases', async ({ session }) => {
-    const cases = await listCases(context, session.account);
+  routes.add('GET /api/triage/cases', async ({ session, pageStore }) => {
+    const cases = await listCases({ ...context, store: pageStore }, session.account);
     if (cases.length > 0) audit(session, 'triageCasesViewed', session.account.departments.join());
     return cases;
   });

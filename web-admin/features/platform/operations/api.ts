@@ -79,6 +79,7 @@ export const OPERATIONS_API = {
   },
   'GET /api/operations/:operationId/report.pdf': {
     summary: 'Download the signed report of a finished operation as a PDF',
+    isJob: true,
     access: OPERATION_READERS,
     params,
     query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),

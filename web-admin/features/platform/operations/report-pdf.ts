@@ -6,6 +6,7 @@ import type { Report } from '#ops/report/report.js';
 import { MARK } from '#ops/report/signed-file.js';
 import type { StepRecord } from '#ops/runner/plan.js';
 import { describeKind, describeStep, secondsText, type OperationTexts } from './model/describe-operation.js';
+import { textsOf } from './texts.js';
 
 const LABEL_WIDTH = 125;
 const STATE_WIDTH = 62;
@@ -153,15 +154,15 @@ function addAudit(
  * Returns the PDF, ready for `signFile`.
  * @throws REPORT_FONT_MISSING
  */
-export async function renderPdf(
-  report: Report,
-  options: {
-    readonly language: string;
-    readonly texts: OperationTexts;
-    readonly cosigners: readonly string[];
-  },
-): Promise<Buffer> {
-  const { language, texts, cosigners } = options;
+export async function renderPdf(input: {
+  readonly report: Report;
+  readonly language: string;
+  readonly messages: Readonly<Record<string, string>>;
+  readonly zone: string;
+  readonly cosigners: readonly string[];
+}): Promise<Buffer> {
+  const { report, language, messages, zone, cosigners } = input;
+  const texts = textsOf(messages, zone);
   const { operation } = report;
   const pdf = await createPdf(describeKind(operation, texts), language, operation.proof.entry.wallMs);
   const page = new Layout(pdf, texts);

@@ -7,17 +7,17 @@ import { reportErrors } from '#ops/report/errors.js';
 import { buildReport, findAuditCosigners, renderJson } from '#ops/report/report.js';
 import { signFile } from '#ops/report/signed-file.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { renderPdf } from './report-pdf.js';
-import { textsOf } from './texts.js';
+import type { UserJob } from '#web-admin/jobs/user-jobs.js';
 
 /** JSON, or a PDF in that language. */
 type Format = 'json' | 'zh' | 'en';
-type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings' | 'messages'>;
+type Parts = Pick<RouteParts, 'operations' | 'store' | 'credentials' | 'settings' | 'messages' | 'workers'>;
 
 async function render(
-  { operations, credentials, settings, messages }: Parts,
+  { operations, credentials, settings, messages, workers }: Parts,
   operationId: string,
   format: Format,
+  job: UserJob | undefined,
 ): Promise<Buffer> {
   const { proof, ...record } = await operations.get(operationId);
   if (proof === undefined) throw reportErrors.REPORT_NOT_READY();
@@ -28,16 +28,21 @@ async function render(
   const file =
     format === 'json'
       ? renderJson(report)
-      : await renderPdf(report, {
-          language: format,
-          texts: textsOf(messages[format], settings.zone),
-          cosigners,
-        });
+      : await workers.run(
+          'operationPdf',
+          { report, language: format, messages: messages[format], zone: settings.zone, cosigners },
+          job,
+        );
   return signFile(file, signer);
 }
 
 /** @throws OPERATION_UNKNOWN, REPORT_..., PKI_UNREADABLE, or STORE_... for the first download without a quorum. */
-export async function getReport(parts: Parts, operationId: string, format: Format): Promise<Buffer> {
+export async function getReport(
+  parts: Parts,
+  operationId: string,
+  format: Format,
+  job?: UserJob,
+): Promise<Buffer> {
   const { store } = parts;
   const find = async (level: ReadLevel): Promise<Buffer | undefined> => {
     const [row] = await store.readOnce(
@@ -48,7 +53,7 @@ export async function getReport(parts: Parts, operationId: string, format: Forma
   };
   const stored = await find('none');
   if (stored !== undefined) return stored;
-  const file = await render(parts, operationId, format);
+  const file = await render(parts, operationId, format, job);
   const insert = 'INSERT OR IGNORE INTO operation_reports (operation_id, format, base64) VALUES (?, ?, ?)';
   await store.writeOnce([[insert, operationId, format, file.toString('base64')]]);
   // Another node may have been faster.

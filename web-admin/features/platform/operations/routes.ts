@@ -21,8 +21,8 @@ export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): vo
     const file = await getReport(parts, params.operationId, 'json');
     return reply.type('application/octet-stream').send(file);
   });
-  routes.add('GET /api/operations/:operationId/report.pdf', async ({ params, query, reply }) => {
-    const file = await getReport(parts, params.operationId, query.language);
+  routes.add('GET /api/operations/:operationId/report.pdf', async ({ params, query, reply, job }) => {
+    const file = await getReport(parts, params.operationId, query.language, job);
     return reply.type('application/pdf').send(file);
   });
   routes.add('POST /api/operations/:operationId/abort', async ({ params, session: { account } }) => {

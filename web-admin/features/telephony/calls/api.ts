@@ -158,6 +158,7 @@ export const CALLS_API = {
   },
   'POST /api/calls/csv': {
     summary: 'Export CDRs as CSV',
+    isJob: true,
     access: CALL_ROLES,
     body: Type.Object(callFilter, strict),
     response: Type.String(),

@@ -1,8 +1,14 @@
 /** Exports CDRs as CSV (RFC 4180), with times in the hospital's time zone. */
 import { buffer } from 'node:stream/consumers';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
-import { openSheet, timeCell, type Cell, type Column, type Pages } from '#cluster/tabular/sheet.js';
-import { writeCsv } from '#cluster/tabular/write-csv.js';
+import {
+  openSheet,
+  timeCell,
+  type Cell,
+  type Column,
+  type Pages,
+  type SheetWriter,
+} from '#cluster/tabular/sheet.js';
 
 export const CSV_ROWS_MAX = 10_000;
 const CUT =
@@ -37,6 +43,7 @@ function columnsIn(zone: string): readonly Column<Cdr>[] {
 export async function exportCalls(
   pages: AsyncIterable<readonly Cdr[]>,
   zone: string,
+  writeCsv: SheetWriter,
 ): Promise<{ readonly file: Buffer; readonly count: number }> {
   let count = 0;
   async function* countPages(): Pages<Cdr> {

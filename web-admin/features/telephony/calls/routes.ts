@@ -215,9 +215,13 @@ export function addCallRoutes(routes: RouteRegistry, parts: RouteParts): void {
         : { before: { openedWallMs: beforeMs, callId: beforeId } };
     return findRecords(parts, session, { ...filterOf(parts, session, wanted), ...before, limit });
   });
-  routes.add('POST /api/calls/csv', async ({ body, session, reply }) => {
+  routes.add('POST /api/calls/csv', async ({ body, session, reply, job }) => {
     const pages = findPages(parts, session, filterOf(parts, session, body));
-    const { file, count } = await exportCalls(pages, parts.settings.zone);
+    const { file, count } = await exportCalls(
+      pages,
+      parts.settings.zone,
+      parts.workers.sheetWriter('csv', job),
+    );
     const detail = seesFullNumbers(session.account.roles) ? { fullNumbers: 'true' } : {};
     identity.audit(session.account.accountId, 'callsExported', String(count), 'done', detail);
     return reply

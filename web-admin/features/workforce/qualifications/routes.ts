@@ -89,8 +89,8 @@ function addCourseRoutes(routes: RouteRegistry, context: QualificationContext): 
     audit(account.accountId, 'quizSubmitted', agentId, 'done', { course, quizPercent: String(percent) });
     return { percent, isPassed };
   });
-  routes.add('GET /api/qualifications/agents/:agentId/attempts', ({ params, session }) =>
-    listAttempts(context, session.account, params.agentId),
+  routes.add('GET /api/qualifications/agents/:agentId/attempts', ({ params, session, pageStore }) =>
+    listAttempts({ ...context, store: pageStore }, session.account, params.agentId),
   );
   routes.add('POST /api/qualifications/agents/:agentId/attempts', async ({ params, body, session }) => {
     const course = await recordCompletion(context, session.account, { ...body, ...params });
@@ -175,9 +175,11 @@ export function addQualificationRoutes(routes: RouteRegistry, parts: RouteParts)
   schedule({ name: 'qualifications', cron: '40 * * * * *', run: () => upkeep.run(parts.isTaskRunner()) });
   live.addAlarms(() => upkeep.alarms);
 
-  routes.add('GET /api/qualifications', ({ session }) => readOverview(context, session.account));
-  routes.add('GET /api/qualifications/notices', async ({ session }) => ({
-    agents: await readNotices(context, session.account),
+  routes.add('GET /api/qualifications', ({ session, pageStore }) =>
+    readOverview({ ...context, store: pageStore }, session.account),
+  );
+  routes.add('GET /api/qualifications/notices', async ({ session, pageStore }) => ({
+    agents: await readNotices({ ...context, store: pageStore }, session.account),
   }));
   addSettingRoutes(routes, parts, context);
   addLicenceRoutes(routes, parts, context);

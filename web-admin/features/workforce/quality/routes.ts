@@ -38,8 +38,8 @@ export function addQualityRoutes(routes: RouteRegistry, parts: RouteParts): void
     audit(account.accountId, 'callsSampled', subject, 'done', { sampled: String(sampled) });
     return { sampled };
   });
-  routes.add('GET /api/quality/pending', async ({ session: { account } }) =>
-    (await listOwnPending(context, account)).map((review) => {
+  routes.add('GET /api/quality/pending', async ({ session: { account }, pageStore }) =>
+    (await listOwnPending({ ...context, store: pageStore }, account)).map((review) => {
       const [request] = requestsOf(account.accountId, review);
       return { ...review, access: request === undefined ? 'none' : stateOf(request, clock.wallMs()) };
     }),
@@ -62,7 +62,7 @@ export function addQualityRoutes(routes: RouteRegistry, parts: RouteParts): void
     audit(account.accountId, 'reviewSkipped', callId, 'done', {});
     return { done: true };
   });
-  routes.add('GET /api/quality/scores', ({ query, session: { account } }) =>
-    readScores(context, account, query),
+  routes.add('GET /api/quality/scores', ({ query, session: { account }, pageStore }) =>
+    readScores({ ...context, store: pageStore }, account, query),
   );
 }

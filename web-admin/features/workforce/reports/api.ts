@@ -36,12 +36,14 @@ export const REPORTS_API = {
   },
   'POST /api/reports/export': {
     summary: 'Export a report',
+    isJob: true,
     access: READERS_AND_API_CLIENTS,
     body: Type.Object({ ...FILTER, format, language }, strict),
     ...file,
   },
   'POST /api/reports/contacts/export': {
     summary: 'Export the contacts behind a figure',
+    isJob: true,
     access: READERS_AND_API_CLIENTS,
     body: Type.Object(
       { ...DRILL, format: Type.Enum(['xlsx', 'csv'], { description: 'Choose xlsx or csv.' }), language },

@@ -1,44 +1,29 @@
 /** Produces the files of a report and of its contacts. */
+import { once } from 'node:events';
+import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import type { DataContext } from '#appliance/business/base/context.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
-import { readContacts } from '#appliance/business/workforce/reports/index.js';
-import type {
-  Contact,
-  Drill,
-  Filter,
-  Format,
-  Report,
-} from '#appliance/business/workforce/reports/schemas.js';
+import { countContacts, readContacts } from '#appliance/business/workforce/reports/index.js';
+import type { Contact, Filter, Format, Report } from '#appliance/business/workforce/reports/schemas.js';
 import { openSheet, type Pages } from '#cluster/tabular/sheet.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Body } from '#web-admin/http/contract.js';
+import type { UserJob } from '#web-admin/jobs/user-jobs.js';
 import { contactColumns, reportSheets } from './model/sheets.js';
-import { Words } from './model/words.js';
-import { writeCsv } from '#cluster/tabular/write-csv.js';
-import { writePdf } from './write-pdf.js';
-import { writeXlsx } from '#cluster/tabular/write-xlsx.js';
+import { wordsOf, type Vocabulary } from './model/words.js';
 
 export const MEDIA_TYPES: Readonly<Record<Format, string>> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv; charset=utf-8',
   pdf: 'application/pdf',
 };
-const WRITERS = { xlsx: writeXlsx, csv: writeCsv } as const;
 /** The panel serves other requests between two pages. */
 const PAGE_ROWS = 500;
 /** A worksheet holds 1,048,576 rows. */
 const ROWS_MAX = 1_000_000;
 
-export function wordsOf({ live, messages }: RouteParts, language: 'zh' | 'en'): Words {
-  const texts = messages[language];
-  return new Words(
-    (key, params) =>
-      params === undefined
-        ? texts[key]
-        : texts[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
-    language,
-    live.directory,
-  );
+export function vocabularyOf({ live, messages }: RouteParts, language: 'zh' | 'en'): Vocabulary {
+  return { texts: messages[language], language, directory: live.directory };
 }
 
 export function fileNameOf(content: 'report' | 'contacts', { first, last }: Filter, format: Format): string {
@@ -47,13 +32,20 @@ export function fileNameOf(content: 'report' | 'contacts', { first, last }: Filt
 
 /** @throws REPORT_FONT_MISSING */
 export function exportReport(
-  { timeZone, clock }: DataContext,
+  parts: RouteParts,
   report: Report,
-  format: Format,
-  words: Words,
+  { format, language }: { readonly format: Format; readonly language: 'zh' | 'en' },
+  job?: UserJob,
 ): Promise<Buffer> {
-  if (format === 'pdf') return writePdf(report, words, timeZone, clock.wallMs());
-  return buffer(WRITERS[format](reportSheets(report, words, timeZone)));
+  const {
+    workers,
+    clock,
+    settings: { zone },
+  } = parts;
+  const vocabulary = vocabularyOf(parts, language);
+  if (format === 'pdf')
+    return workers.run('reportPdf', { report, vocabulary, zone, nowWallMs: clock.wallMs() }, job);
+  return buffer(workers.sheetWriter(format, job)(reportSheets(report, wordsOf(vocabulary), zone)));
 }
 
 /**
@@ -61,12 +53,13 @@ export function exportReport(
  * @throws The store's errors, if the first page cannot be read. A later failure ends the stream with that error.
  */
 export async function exportContacts(
-  context: DataContext,
-  drill: Drill,
+  parts: RouteParts,
+  { format, language, ...drill }: Body<'POST /api/reports/contacts/export'>,
   account: Actor,
-  format: keyof typeof WRITERS,
-  words: Words,
-): Promise<AsyncIterable<Uint8Array>> {
+  job: UserJob,
+): Promise<Readable> {
+  const { context, workers } = parts;
+  const words = wordsOf(vocabularyOf(parts, language));
   async function* readPages(): Pages<Contact> {
     let cursor: string | undefined;
     for (let count = 0; count < ROWS_MAX; count += PAGE_ROWS) {
@@ -78,5 +71,14 @@ export async function exportContacts(
     yield words.t('reports.exportCut');
   }
   const columns = contactColumns(words, context.timeZone);
-  return WRITERS[format]([await openSheet(words.t('reports.contacts'), columns, readPages())]);
+  const sheet = await openSheet(words.t('reports.contacts'), columns, readPages());
+  // The total only serves the progress bar, so the export neither waits for it nor fails with it.
+  countContacts(context, drill, account, ROWS_MAX).then(
+    (total) => job.report({ total }),
+    () => undefined,
+  );
+  const file = Readable.from(workers.sheetWriter(format, job)([sheet]), { objectMode: false });
+  // Until the first bytes, a failure can still become an error response.
+  await once(file, 'readable');
+  return file;
 }

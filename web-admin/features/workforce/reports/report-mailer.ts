@@ -3,10 +3,11 @@ import type { ReportMailer } from '#appliance/business/workforce/reports/index.j
 import { BREAKDOWNS } from '#appliance/business/workforce/reports/model/metrics.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { sendMessage } from '../../platform/alerts/send-message.js';
-import { exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
+import { exportReport, fileNameOf, MEDIA_TYPES, vocabularyOf } from './export-files.js';
+import { wordsOf } from './model/words.js';
 
 export function createReportMailer(parts: RouteParts): ReportMailer {
-  const { alerts, connector, context, clock } = parts;
+  const { alerts, connector, clock } = parts;
   const readChannels = async () => {
     await alerts.channels.refresh();
     return alerts.channels.all.filter(({ kind }) => kind === 'email');
@@ -19,7 +20,7 @@ export function createReportMailer(parts: RouteParts): ReportMailer {
       const server = channel && alerts.channels.findSettings(channel);
       if (server === undefined) return { kind: 'mailServer', detail: '' };
       const { first, last } = report.filter;
-      const words = wordsOf(parts, language);
+      const words = wordsOf(vocabularyOf(parts, language));
       const period = first === last ? first : `${first} – ${last}`;
       const figures = BREAKDOWNS.trend.map(
         (metric) => `${words.t(`kpi.${metric}`)}: ${words.metric(metric, report.totals)}`,
@@ -27,7 +28,7 @@ export function createReportMailer(parts: RouteParts): ReportMailer {
       const attachment = {
         filename: fileNameOf('report', report.filter, format),
         contentType: MEDIA_TYPES[format],
-        content: await exportReport(context, report, format, words),
+        content: await exportReport(parts, report, settings),
       };
       const heading = [words.title, `${period} · ${words.selection(settings)}`, ...words.notices(report)];
       const text = [...heading, '', ...figures].join('\n');

@@ -1,13 +1,12 @@
 /** Routes and scheduled tasks of the reports. */
 import type { FastifyReply } from 'fastify';
-import { Readable } from 'node:stream';
 import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { readContacts, readReport, RollUp, Schedules } from '#appliance/business/workforce/reports/index.js';
 import type { Filter, Format, Report } from '#appliance/business/workforce/reports/schemas.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { exportContacts, exportReport, fileNameOf, MEDIA_TYPES, wordsOf } from './export-files.js';
+import { exportContacts, exportReport, fileNameOf, MEDIA_TYPES } from './export-files.js';
 import { createReportMailer } from './report-mailer.js';
 
 const PAGE_CONTACTS = 100;
@@ -28,26 +27,26 @@ export function addReportRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add('GET /api/reports/contacts', ({ query: { cursor, ...drill }, session: { account } }) =>
     readContacts(context, drill, account, { cursor, limit: PAGE_CONTACTS }),
   );
-  routes.add('POST /api/reports/export', async ({ body, session, reply }) => {
+  routes.add('POST /api/reports/export', async ({ body, session, reply, job }) => {
     const { format, language, ...filter } = body;
     const report = await getReport(parts, filter, session);
-    const file = await exportReport(context, report, format, wordsOf(parts, language));
+    const file = await exportReport(parts, report, { format, language }, job);
     const name = fileNameOf('report', filter, format);
     audit(session.account.accountId, 'reportExported', name, 'done', {
       reportFilter: JSON.stringify(filter),
     });
     return asFile(reply, name, format).send(file);
   });
-  routes.add('POST /api/reports/contacts/export', async ({ body, session: { account }, reply }) => {
+  routes.add('POST /api/reports/contacts/export', async ({ body, session: { account }, reply, job }) => {
     const { format, language, ...drill } = body;
-    const chunks = await exportContacts(context, drill, account, format, wordsOf(parts, language));
+    const file = await exportContacts(parts, { ...drill, format, language }, account, job);
     const name = fileNameOf('contacts', drill, format);
     const numbers = seesFullNumbers(account.roles) ? { fullNumbers: 'true' } : {};
     audit(account.accountId, 'reportExported', name, 'done', {
       reportFilter: JSON.stringify(drill),
       ...numbers,
     });
-    return asFile(reply, name, format).send(Readable.from(chunks, { objectMode: false }));
+    return asFile(reply, name, format).send(file);
   });
 
   const mailer = createReportMailer(parts);

@@ -6,7 +6,7 @@ import { createPdf } from '#cluster/pdf/create-pdf.js';
 import type { Cell, Sheet } from '#cluster/tabular/sheet.js';
 import { METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
 import { breakdownSheet, DISTRIBUTIONS, metricsSheet, sharesOf, trunksSheet } from './model/sheets.js';
-import { WEEKDAYS, type Words } from './model/words.js';
+import { WEEKDAYS, wordsOf, type Vocabulary, type Words } from './model/words.js';
 
 /** In points, on A4. */
 const [LEFT, WIDTH, BOTTOM] = [52, 491, 790];
@@ -224,12 +224,14 @@ class ReportPdf {
 }
 
 /** @throws REPORT_FONT_MISSING */
-export async function writePdf(
-  report: Report,
-  words: Words,
-  zone: string,
-  nowWallMs: number,
-): Promise<Buffer> {
+export async function writePdf(input: {
+  readonly report: Report;
+  readonly vocabulary: Vocabulary;
+  readonly zone: string;
+  readonly nowWallMs: number;
+}): Promise<Buffer> {
+  const { report, vocabulary, zone, nowWallMs } = input;
+  const words = wordsOf(vocabulary);
   const pdf = await createPdf(words.title, words.language, nowWallMs);
   new ReportPdf(pdf, report, words).write(zone);
   pdf.end();

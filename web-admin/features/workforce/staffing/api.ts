@@ -39,6 +39,7 @@ export const STAFFING_API = {
   'POST /api/rosters/:week/fill': {
     summary:
       'Replace the draft shifts from tomorrow on with a proposal, the previous week or the published shifts',
+    isJob: true,
     access: PLANNERS,
     params: weekParams,
     body: Type.Object(

@@ -1,4 +1,4 @@
-/** Routes for forecasts, rosters and routing suggestions. Everything is computed on request; nothing runs in the background. */
+/** Routes for forecasts, rosters and routing suggestions. Everything is computed on request, the costly parts in a worker. */
 import {
   fillRoster,
   Forecasts,
@@ -16,7 +16,7 @@ import {
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
 export function addStaffingRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, live } = parts;
+  const { commands, live, workers } = parts;
   const { audit } = parts.context;
   const context: StaffingContext = {
     ...parts.context,
@@ -25,20 +25,33 @@ export function addStaffingRoutes(routes: RouteRegistry, parts: RouteParts): voi
   };
   const forecasts = new Forecasts(context);
   routes.add('GET /api/forecasts/:week', ({ params, query, session }) =>
-    forecasts.view(session.account, parseWeek(params), query),
+    forecasts.view(session.account, parseWeek(params), query, (input) =>
+      workers.run('sizeDepartment', input),
+    ),
   );
   routes.add('GET /api/routing/suggestions', ({ session }) => readSuggestions(context, session.account));
-  routes.add('GET /api/rosters/:week', ({ params, session }) =>
-    viewRoster(context, forecasts, session.account, parseWeek(params)),
+  routes.add('GET /api/rosters/:week', ({ params, session, pageStore }) =>
+    viewRoster(
+      { ...context, store: pageStore, describeCoverage: (input) => workers.run('describeCoverage', input) },
+      forecasts,
+      session.account,
+      parseWeek(params),
+    ),
   );
-  routes.add('GET /api/rosters/:week/adherence', async ({ params, session }) => ({
-    agents: await viewAdherence(context, session.account, parseWeek(params)),
+  routes.add('GET /api/rosters/:week/adherence', async ({ params, session, pageStore }) => ({
+    agents: await viewAdherence({ ...context, store: pageStore }, session.account, parseWeek(params)),
   }));
-  routes.add('GET /api/rosters/:week/own', ({ params, session }) =>
-    viewOwnShifts(context, session.account, parseWeek(params)),
+  routes.add('GET /api/rosters/:week/own', ({ params, session, pageStore }) =>
+    viewOwnShifts({ ...context, store: pageStore }, session.account, parseWeek(params)),
   );
-  routes.add('POST /api/rosters/:week/fill', async ({ params, body, session: { account } }) => {
-    await fillRoster(context, forecasts, account, parseWeek(params), body);
+  routes.add('POST /api/rosters/:week/fill', async ({ params, body, session: { account }, job }) => {
+    await fillRoster(
+      { ...context, proposeShifts: (input) => workers.run('proposeShifts', input, job) },
+      forecasts,
+      account,
+      parseWeek(params),
+      body,
+    );
     audit(account.accountId, 'rosterFilled', params.week, 'done', { rosterSource: body.source });
     return { done: true };
   });

@@ -24,15 +24,16 @@ const IMPROVEMENT_PASSES = 2;
 /**
  * @param choices The shifts that may be assigned.
  * @param coverage Holds all shifts that stay. The proposed shifts are added to it.
- * @returns The new shifts by agent ID, in time order. The generator pauses after each agent's turn, so that the caller can
- *   let other work run.
+ * @param report Receives the number of completed passes.
+ * @returns The new shifts by agent ID, in time order.
  */
-export function* proposeRoster(
+export function proposeRoster(
   week: string,
   choices: readonly Shift[],
   candidates: readonly Candidate[],
   coverage: Coverage,
-): Generator<void, Map<string, Shift[]>> {
+  report?: (done: number, total: number) => void,
+): Map<string, Shift[]> {
   const options = choices.map((shift): Option => ({ ...spanOf(week, shift), shift }));
   const plans = candidates.map((agent) => ({
     agent,
@@ -59,19 +60,18 @@ export function* proposeRoster(
   };
 
   for (let pass = 0; pass <= IMPROVEMENT_PASSES; pass += 1) {
+    report?.(pass, IMPROVEMENT_PASSES + 1);
     for (const plan of plans) {
       for (const option of [...plan.chosen]) {
         plan.chosen.delete(option);
         coverage.remove(plan.agent, option);
         addBestShift(plan);
       }
-      yield;
     }
     for (let isGrowing = true; isGrowing;) {
       isGrowing = false;
       for (const plan of plans) {
         if (addBestShift(plan)) isGrowing = true;
-        yield;
       }
     }
   }

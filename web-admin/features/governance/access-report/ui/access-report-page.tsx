@@ -28,17 +28,13 @@ interface Result {
   readonly report: AccessReportView;
 }
 
-const EXPORT_TIMEOUT_MS = 60_000;
-
 function Report({ asked, report }: Result): ReactNode {
   const { t, language, dateTime } = useTranslator();
   const { send } = useAction();
   const texts = getInstalled().messages[language];
   const save = (format: 'pdf' | 'csv'): void => {
     const body = { ...asked, format, language };
-    send(() =>
-      download('POST /api/access-report/export', { body }, `access-report.${format}`, EXPORT_TIMEOUT_MS),
-    );
+    send(() => download('POST /api/access-report/export', { body }, `access-report.${format}`));
   };
   return (
     <>

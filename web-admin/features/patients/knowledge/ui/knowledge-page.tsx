@@ -1,7 +1,7 @@
 /** The knowledge base: search and reading for agents, and the editors' lists. The route is /knowledge/article/version. */
 import { keepPreviousData, useQueryClient } from '@tanstack/react-query';
 import { Button, Empty, Input, Pagination, Segmented, Select } from 'antd';
-import { lazy, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import {
   ARTICLE_LIMITS,
@@ -13,6 +13,7 @@ import type { ArticleView, SearchRequest } from '#appliance/business/patients/kn
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
@@ -22,7 +23,7 @@ import { ArticleTags, StateTag, useSettled } from './article-parts.tsx';
 import { ImportDialog } from './import-dialog.tsx';
 
 /** Agents never load the editor's libraries. */
-const ArticleEditor = lazy(() => import('./article-editor.tsx'));
+const ArticleEditor = lazyPage(() => import('./article-editor.tsx'));
 
 function editOf(article: ArticleView): Edit {
   const { articleId, title, category, keywords, html, isMedication, isPublic, expiresOn, versions } = article;

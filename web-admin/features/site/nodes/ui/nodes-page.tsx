@@ -68,7 +68,7 @@ function MoveButton({
         await callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } });
         void message.success(t('move.done'));
       } catch (error) {
-        if (toApiError(error).body.code !== 'NO_ANSWER') throw error;
+        if (!['NO_ANSWER', 'TOO_SLOW', 'INTERRUPTED'].includes(toApiError(error).body.code)) throw error;
         // If the page is served from the address that moved, the response is lost.
         void message.info(t('move.reconnecting'));
       }

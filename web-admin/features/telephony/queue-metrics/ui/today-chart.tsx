@@ -1,6 +1,6 @@
 /** Chart of today's calls and service level for each half hour. */
 import { useMemo, type ReactNode } from 'react';
-import { EChart } from '#web-admin/ui/echart.tsx';
+import EChart from '#web-admin/ui/echart-canvas.tsx';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';

@@ -1,6 +1,6 @@
 /** Components that the supervisor console, the overview and the wall board share. */
 import { Card, Statistic } from 'antd';
-import { Suspense, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { lazyPage, PageGuard } from '#web-admin/ui/page-guard.tsx';
 import type { DepartmentToday, TodayView } from '../api.ts';
@@ -11,7 +11,10 @@ import {
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { currentOf, percentText, waitText, type TodayQuery } from './use-today.ts';
 
-const TodayChart = lazyPage(() => import('./today-chart.tsx'));
+const TodayChart = lazyPage(
+  () => import('./today-chart.tsx'),
+  () => <div className="chart" aria-busy="true" />,
+);
 
 /** Reload rarely after a chart failure, because the rest of the page matters more and a reload interrupts the user. */
 const RELOAD_MS = 600_000;
@@ -34,9 +37,7 @@ export function TodayHistory({
   );
   return (
     <PageGuard text="today.chartFailed" reloadMs={RELOAD_MS}>
-      <Suspense fallback={<div className="chart" />}>
-        {today === undefined ? placeholder : <TodayChart today={today} zoom={zoom} />}
-      </Suspense>
+      {today === undefined ? placeholder : <TodayChart today={today} zoom={zoom} />}
     </PageGuard>
   );
 }

@@ -133,3 +133,18 @@ export class Words {
     ];
   }
 }
+
+/** What `Words` needs, as plain data that can be sent to a worker. */
+export interface Vocabulary {
+  readonly texts: Readonly<Record<TextKey, string>>;
+  readonly language: 'zh' | 'en';
+  readonly directory: Directory;
+}
+
+export function wordsOf({ texts, language, directory }: Vocabulary): Words {
+  const translate: Translate = (key, params) =>
+    params === undefined
+      ? texts[key]
+      : texts[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? ''));
+  return new Words(translate, language, directory);
+}

@@ -24,9 +24,6 @@ export interface SectionProps {
   readonly drill: (drillDown: DrillDown) => void;
 }
 
-/** An export of a million rows takes minutes. */
-const EXPORT_TIMEOUT_MS = 15 * 60_000;
-
 function ContactLink({
   contact,
   showCall,
@@ -73,7 +70,7 @@ export function ContactList({
   const exportAs = (format: 'xlsx' | 'csv'): void => {
     const name = `${t('reports.contacts')} ${drill.first} ${drill.last}.${format}`;
     const body = { ...drill, format, language };
-    send(() => download('POST /api/reports/contacts/export', { body }, name, EXPORT_TIMEOUT_MS));
+    send(() => download('POST /api/reports/contacts/export', { body }, name));
   };
   const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds').replace(' ', '\u00a0');
   const columns: Column<Contact>[] = [

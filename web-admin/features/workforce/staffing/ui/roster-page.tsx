@@ -3,7 +3,7 @@ import { Alert, App, Button, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
-import { callApi } from '#web-admin/ui/api.ts';
+import { callApi, runJob } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
@@ -70,7 +70,12 @@ function Roster(props: {
   const fillButton = (source: 'proposal' | 'previousWeek' | 'published', isEnabled: boolean): ReactNode => {
     const fill = (): void => {
       send(
-        () => callApi('POST /api/rosters/:week/fill', { params: { week }, body: { revision, source } }),
+        () =>
+          runJob(
+            'POST /api/rosters/:week/fill',
+            { params: { week }, body: { revision, source } },
+            t(`rosterSource.${source}`),
+          ),
         t('roster.filled'),
       );
     };

@@ -157,9 +157,8 @@ spec('the forecast', (it) => {
   it('treats a day without any call at the site as missing, and estimates patience from all waits', () => {
     const row = {
       day: WEEK,
-      slot: 17,
+      offered: '{"17":50}',
       departmentId: 'a',
-      offered: 50,
       answered: 40,
       abandoned: 10,
       waitMs: 900_000,
@@ -186,11 +185,7 @@ spec('rosters', (it) => {
     const choices = datesOf(WEEK).flatMap((date) =>
       DEFAULT_RULES.patterns.map((hours) => ({ date, ...hours })),
     );
-    const search = proposeRoster(WEEK, choices, agents, coverage);
-    for (;;) {
-      const step = search.next();
-      if (step.done === true) return { shifts: step.value, coverage };
-    }
+    return { shifts: proposeRoster(WEEK, choices, agents, coverage), coverage };
   }
 
   it('check each rule, also across the start of the week', () => {

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { CSV_ROWS_MAX, exportCalls } from '#web-admin/features/telephony/calls/calls-csv.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -29,7 +30,7 @@ const CALL: Cdr = {
 };
 
 async function renderCsv(calls: readonly Cdr[], zone: string): Promise<string> {
-  return (await exportCalls(Readable.from([calls]), zone)).file.toString();
+  return (await exportCalls(Readable.from([calls]), zone, writeCsv)).file.toString();
 }
 
 const rowOf = async (call: Partial<Cdr>): Promise<string> =>

@@ -1,0 +1,11 @@
+import type { Feature } from '#web-admin/feature.js';
+import { USER_JOBS_API } from './api.js';
+import { messages } from './messages.js';
+import { addUserJobRoutes } from './routes.js';
+
+export const userJobs: Feature = {
+  api: USER_JOBS_API,
+  setUp: addUserJobRoutes,
+  messages,
+  errorStatus: { PANEL_JOB_CANCELLED: 409, PANEL_TOO_MANY_JOBS: 429 },
+};
