@@ -56,7 +56,9 @@ function findMentions(
       start: hit.start,
       end: hit.end,
       hit,
-      standing: denied.includes(hit) ? 'dismissed' : clauses.judge(hit, hit.isNear !== true),
+      standing: denied.includes(hit)
+        ? clauses.judgeDenied(hit, hit.isNear !== true)
+        : clauses.judge(hit, hit.isNear !== true),
     }));
   const respelt = respell(plain, tokens, readings);
   const signs = [...new Set([plain, respelt])]

@@ -2,18 +2,41 @@
  * Decides whether alarming words describe the present. Each mention is judged on its own, so a present sign counts
  * whatever else the text denies or recalls. Where the wording allows both readings, the caller is asked.
  */
-import { isNegated } from '../negation.js';
 import type { Token } from '../read-tokens.js';
+import { isDenialInDoubt, isDenied, isUnprecedented } from './denials.js';
 import { findSpans, type Span } from './find-signs.js';
-import { anyOf, NUMBER, SEVERELY, SUDDENLY } from './vocabulary.js';
+import {
+  anywhere,
+  atEnd,
+  atStart,
+  DEVICE_NAME,
+  english,
+  everywhere,
+  NOW,
+  ONSET,
+  PERSON,
+  PLEA,
+  SOMEBODY,
+  WORRY,
+  type Mention,
+} from './markers.js';
+import {
+  endsPlainly,
+  isCalm,
+  isCompared,
+  isPlainCondition,
+  isPlainFigure,
+  isPlainHistory,
+  isPlainName,
+  isPlainTopic,
+  leadsToPresent,
+  precedesErrand,
+  SET_PHRASES,
+  type Figure,
+} from './plain-forms.js';
+import { NUMBER, SEVERELY, SUDDENLY } from './vocabulary.js';
 
 export type Standing = 'present' | 'doubtful' | 'dismissed';
-
-const anywhere = (...lines: string[]): RegExp => new RegExp(anyOf(...lines));
-const everywhere = (...lines: string[]): RegExp => new RegExp(anyOf(...lines), 'g');
-const atStart = (...lines: string[]): RegExp => new RegExp(`^${anyOf(...lines)}`);
-const atEnd = (...lines: string[]): RegExp => new RegExp(`${anyOf(...lines)}$`);
-const english = (...lines: string[]): string => `\\b${anyOf(...lines)}\\b`;
 
 const CLAUSE_END = /[,.;!?\n]|但是?|可是|\bbut\b/;
 /** How many characters on each side of a mention are examined. */
@@ -21,18 +44,8 @@ const WINDOW = 80;
 /** Recognisers omit punctuation, so a marker that is more characters or words away may belong to another clause. */
 const MARKER_REACH = 7;
 
-const NOW = anywhere(
-  '现在|这会|此刻|眼下|正在|刚|今[天早晚儿]|这[次回]|已经|还在|而家|结果(?!出)|真的',
-  english('now|just|today|tonight|this (?:morning|time)|currently|still'),
-);
-const ONSET = anywhere(SUDDENLY, '又|越来越|加重|一直', english('sudden\\w*|again|worse'));
-const PLEA = anywhere('快来|快点|赶[紧快]|救救|快救|快[叫派]', english('hurry|quickly|please help'));
 const INTENSE = anywhere(SEVERELY, '[冷大]汗|不止|止不住|[好很]多|紫');
 const SEVERE = anywhere(INTENSE.source, '喘|晕');
-const WORRY = anywhere(
-  '[怎咋]么?[办整]|怀疑|好像|可能是|需要(?:救护车|急救|抢救)',
-  english('having|need an ambulance'),
-);
 const CURIOSITY = anywhere(
   '多少下|一定是|了解|教一下|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查|当时的',
 );
@@ -46,8 +59,6 @@ const RECURS = anywhere(
   english('happening (?:again|now)'),
 );
 
-const SOMEBODY =
-  '(?:[我他她爸妈爷奶娃]|[孩儿孙妻]子|小孩|宝宝|女儿|老[人伴公婆]|[父母]亲|丈夫|媳妇|有人|同[事学]|朋友|邻居)';
 /** After a condition or a general question, these show that it is complete and that a report follows. */
 const NEW_REPORT = atEnd(
   `(?:[了啊呀吧吗呢,.!?]|的时候|(?:就|也得).{1,6})${SOMEBODY}{1,3}${SUDDENLY}?`,
@@ -58,29 +69,6 @@ const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has)|'m) (?:having )?(?:an? )?");
 const DATED_EVENT =
   /(?:出的?院|手术|支架|搭桥|化疗|^出?生?的|好好的|没事|没.{0,2}过|病人?|血压)(?!.*[时中后因])/;
 const SELF_HARM = /自杀|轻生|不想活|活不下去|跳[楼河江]|割腕|上吊|kill myself|end my life/;
-
-const DENIED_BEFORE = atEnd(
-  '(?<![用要需])(?:不用|不需要?|不必|无需|用不着|没必要|不要)你?们?[叫派打喊来]?',
-  '(?:不至于|[算谈]不上|排除了?|不算|不像是?|从[来没不]{1,2}有?|(?<!有)没有?(?:想过要?|到|说|被|把|见|出|流|发现)|(?<!是)不是(?:[想要说]|那种)|(?<!会)不会去?|不存在|不伴有?|不想|冇|没得|没啥)',
-  "\\b(?:no need|(?:don't|dont|not) need|ruled out|not going to)(?: \\w+){0,3} ",
-);
-/** Only these may stand between a sign and its denial: in 抽搐退烧药倒是没有 the denial is of something else. */
-const SYMPTOM =
-  '(?:[头胸腹][痛疼闷晕]|发[烧热]|气[短喘]|心[慌悸]|恶心|呕吐|抽搐|出[汗血]|咳嗽|嘴歪|说话不清|昏迷|晕倒|呼吸困难)';
-const DENIED_AFTER = atStart(
-  `(?:[、和]?${SYMPTOM})*(?:什么的|之类的|这些|的(?:情况|症状|感觉|想法|念头))?[都也倒是]{0,3}(?:没有|(?<=[都也倒是])(?:没|不会)|不至于)[过的了啊]?$`,
-  '[就是倒先]?不(?:用|需要|必)[来派叫]?了?(?:$|谢|我们?自己)|[谈算]不上(?:$|[就只])|(?:已经)?排除了?$',
-);
-/** "Never this bad" denies only the past. */
-const UNPRECEDENTED = anywhere(
-  '从来?[没未]有?(?:这么|这样)',
-  `没.{0,2}过${SUDDENLY}`,
-  '\\bnever\\b.{0,40}\\b(?:this bad|like this)',
-);
-const DENIED_LIST = new RegExp(`(?<!有)(?:没有?|无|否认)(?:${SYMPTOM}[、和或]者?){1,4}$`);
-/** Without punctuation, 没有发烧胸痛 may deny one sign or both. */
-const DENIED_RUN =
-  /(?<!有)(?:没有?|无|否认)(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3}$/;
 
 const NAME_AFTER = atStart(
   '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠监测|咨询(?:门诊|电话)|康复|后遗|恢复期|病?史|手术|术后)',
@@ -109,7 +97,7 @@ const ENQUIRY = anywhere(
 );
 
 const PAST = everywhere(
-  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|以前|(?<!分钟|小时)之前|曾经|小时候|当时(?!就)|(?<!刚才?)那[次回天时会]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
+  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|(?<!分钟|小时|钟头|刻钟)[以之]前|曾经|小时候|当时(?!就)|(?<!刚才?)那[次回天时会]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
   `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
   english(
     'last (?:year|month|week|time|spring|summer|winter)|used to|previously|(?:years?|months?|weeks?) ago',
@@ -162,69 +150,13 @@ const GRIEVANCE_TOPIC = anywhere(
   '验证码|密码|账单|缴费单|就诊卡|这么多人|顺便|太贵|这么贵|态度|效率|流程|小程序|公众号|网站|难[挂抢约]',
 );
 const ALMOST = atEnd('(?:快要?|都要|真[要是想]|差点儿?|[让令]人|都想|[看听气急][得的]我)[都给就]?');
-const DEVICE =
-  /(?:系统|网[站页络]|程序|软件|公众号|[手助号费印]机|电脑|页面|屏幕|按[钮键]|血[压糖][计仪]|轮胎|信号|点了|扫码|刷卡|\bapp\b|website|portal|system)[^我他她人爸妈爷奶孩娃着]{0,14}$/;
-const PERSON = anywhere(
-  '[他她爸妈爷奶孩娃]|老[人伴公婆]|儿子|女儿|同[事学]|邻居|朋友|[玩看]',
-  english('he|she'),
-);
+const DEVICE = new RegExp(`${DEVICE_NAME}[^我他她人爸妈爷奶孩娃着]{0,14}$`);
 const MALFUNCTION = anywhere('反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|crash|collapse');
 const MINOR = anywhere(
   '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
   '不影响|发炎|口罩|不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
   english('minor|mild|tiny|paper cut|not urgent'),
 );
-
-const PATIENT = atEnd(SOMEBODY, '[人者位床客婆公哥姐弟妹叔姨]');
-const FILLER = `(?:${SOMEBODY}|${SUDDENLY}|家里?|人|病人|半夜|晚上|夜里|在家|以后|再次?|[出发][现生]|[遇碰][到上]|急性|严重|高热|过敏性?|煤气|脑|是不是|[得犯有]过?|了|一次|因为?|的?时候|[春夏秋冬]天)*`;
-const FILLER_EN =
-  '(?: (?:s?he|i|you|my \\w+|some\\w+|an?|the|has|have|had|having|is|gets?|starts?|becomes?|ever))* ';
-const PLAIN_CONDITION = atEnd(
-  `(?:如果|(?<![主只])要是|万一|假如|假设|一旦|哪天|以防|下次|引起|导致|造成|诱发|会不会|可能会|情况下才?需?要?叫?|预防|防止|避免|识别|判断|梦[见到])${FILLER}`,
-  `\\b(?:if|in case|cause|prevent|avoid|recogni[sz]e|spot|risk of)${FILLER_EN}`,
-);
-const PLAIN_HISTORY = atEnd(
-  `(?:[去前那]年|年[初前]|上个?(?:月|星期|礼拜)|上[周次回]|以前|曾经|小时候|年轻的?时|(?:年|月|周|星期)[以之]?前|月份|前几年|上一胎|[得有犯患]过)${FILLER}`,
-  `\\b(?:history of|used to|ago|last (?:year|month))${FILLER_EN}`,
-);
-const PLAIN_HISTORY_AFTER = atStart(
-  `(?:发作|住院?|抢救)?过(?:$|院|${NUMBER}[次回])|后遗症|恢复期|去世|多年|[走没]的$|治好|史$|是[去前]年|那[次回年]|(?:已经|都|有)?${NUMBER}多?年多?了|是${NUMBER}年前`,
-  ' (?:last (?:year|month|spring|summer|winter)|(?:\\w+ ){1,2}(?:years?|months?) ago|in (?:19|20)\\d\\d|as a child)',
-);
-const PLAIN_THEORY_AFTER = atStart(
-  '的(?:[几概]率|黄金时间|区别)|是什么感觉|到什么程度|和.{2,4}(?:是一回事|有什么区别)',
-);
-/** Names that hospitals really use, unlike 吐血门诊. */
-const PLAIN_NAME = atStart(
-  '(?:胸痛|脑?卒中|急救|中毒|晕厥|癫痫|烧伤|自杀)(?:中心(?![小医广路])|门诊|科|筛查|干预|调度|包)|.{2,5}(?:培训|讲座|宣传)',
-);
-/** Nobody follows a report of an emergency with one of these. */
-const LATER_ERRAND = anywhere(
-  ',.*(?:发票|证明|复[印查诊]|鉴定|理赔|锦旗|建档|体检|拆线|饮食|想[做办查配约借])',
-);
-/** After a history or a condition, these may bring it into the present. */
-const STILL = anywhere(
-  '(?:现在|今[天早晚])(?![想要来能]|在.{0,3}康复)|这[会次回]|刚|至今|还[没在]|一直(?!在?[吃用])|又|越来越',
-  english('now|today|tonight|still|again'),
-);
-/** What precedes the topic of a question: the start of the clause, or a word that takes a noun. */
-const TOPIC_START = atEnd(
-  '^ ?|你好|问问?|一下|咨询|你们的?|医院的?|院的|有没有|[们院]有|[挂找转约]个?|[想要][做学买看]个?|参加|报名|关于|擅长|那个|^(?:治疗?|看|做|小儿|儿童|脑)',
-  '\\b(?:the|your|for|about|signs of)(?: an?)? ',
-);
-const REQUEST = anywhere(
-  '[吗?]|(?:[什怎]么|哪)(?!.{0,3}[都也])|几[点楼号层]|周几|多[少久]|如何|有没有|能不能|[想要请][问挂约做学买查开找]|预约|报[名销]|复[查诊印]|咨询|发票|感谢',
-  english('where|when|what|how|which|do you|can i|book|appointment|like to'),
-);
-const TROUBLE = anywhere('没人|不在|没开|[下关][班门]了|不管用|不行|来不及|不[止住了]|急诊|马上|厉害');
-
-/** A mention with the text around it. */
-interface Mention extends Span {
-  readonly words: string;
-  /** The rest of its clause on each side. */
-  readonly before: string;
-  readonly after: string;
-}
 
 export class Clauses {
   readonly #text: string;
@@ -239,22 +171,7 @@ export class Clauses {
   }
 
   isDenied(span: Span): boolean {
-    const { words, before, after } = this.#read(span);
-    if (this.isUnprecedented(span)) return false;
-    if (DENIED_AFTER.test(after) || /(?:困难|什么的|之类的|倒是)[都也]?没有?$/.test(words)) return true;
-    // In 没有没有呼吸了 the first negation is a stammer.
-    if (/^(?:[没无]|不(?!想)|not? )/.test(words)) return false;
-    const from = this.#tokens.findIndex(({ end }) => end > span.start);
-    const to = this.#tokens.findLastIndex(({ start }) => start < span.end) + 1;
-    const isInRun =
-      DENIED_RUN.test(before) &&
-      !/没[^有]{2}$/.test(before) &&
-      !/^[了得]/.test(after) &&
-      !words.endsWith('了');
-    const isListed = (isInRun || DENIED_LIST.test(before)) && !/力|劲|精神|反应/.test(before);
-    return (
-      isListed || (DENIED_BEFORE.test(before) && !/[吧吗]/.test(after)) || isNegated(this.#tokens, from, to)
-    );
+    return isDenied(this.#read(span), this.#tokens);
   }
 
   /** Whether the words are neither denied, nor part of a name, a figure of speech, a condition or a history. */
@@ -264,23 +181,27 @@ export class Clauses {
     return !(
       (this.isDenied(span) && !isLost) ||
       this.#isName(mention) ||
-      this.#isFigurative(mention) ||
+      this.#findFigure(mention) !== undefined ||
       this.#isConditional(mention) ||
       this.#isPast(mention)
     );
   }
 
   isUnprecedented(span: Span): boolean {
-    const { before, words, after } = this.#read(span);
-    return UNPRECEDENTED.test(before + words + after);
+    return isUnprecedented(this.#read(span));
+  }
+
+  judgeDenied(span: Span, isSure: boolean): Standing {
+    return isSure && isDenialInDoubt(this.#read(span)) ? 'doubtful' : 'dismissed';
   }
 
   /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
   judge(span: Span, isSure: boolean): Standing {
     const mention = this.#read(span);
-    if (this.isDenied(span)) return 'dismissed';
+    if (this.isDenied(span)) return this.judgeDenied(span, isSure);
+    if (this.#isSetPhrase(mention)) return 'dismissed';
     const dismissal = !isSure || this.#isPlainlyHarmless(mention) ? 'dismissed' : 'doubtful';
-    if (this.#isName(mention) || this.#isFigurative(mention)) return dismissal;
+    if (this.#isName(mention) || this.#findFigure(mention) !== undefined) return dismissal;
     if (this.#isConditional(mention) || this.#isPast(mention))
       return this.#mayGoOn(mention) ? 'doubtful' : dismissal;
     const standing = this.#weigh(mention, isSure);
@@ -289,12 +210,12 @@ export class Clauses {
   }
 
   /** Weighs a mention that may be of the present against the rest of the text. */
-  #weigh({ words, before, after, end }: Mention, isSure: boolean): Standing {
+  #weigh({ words, before, after, rest }: Mention, isSure: boolean): Standing {
     if (this.#has(PLEA) || this.#has(RECURS) || /(?:is|am|'[sm]) having an? $/.test(before)) return 'present';
     const clause = before + words + after;
     const isSevere = SEVERE.test(this.#text.replace(words, '')) || INTENSE.test(words);
     const isAcute = NOW.test(clause) || ONSET.test(clause);
-    if (RESOLVED.test(this.#text.slice(end, end + WINDOW)))
+    if (RESOLVED.test(rest))
       return !isAcute && (this.#has(PAPERWORK) || this.#has(MINOR)) ? 'dismissed' : 'doubtful';
     if (TERM.test(words) && this.#has(PAPERWORK) && !/^(?:了|犯|发作)/.test(after) && !ONSET.test(clause))
       return isAcute ? 'doubtful' : 'dismissed';
@@ -313,32 +234,30 @@ export class Clauses {
     return !isAcute && (isErrand || HABITUAL.test(clause)) ? 'doubtful' : 'present';
   }
 
-  /**
-   * Whether a sure sign stands in one of the few forms that cannot be read as a report. The rules that dismiss it look
-   * for markers nearby, which may belong to another clause; here every word between marker and sign must be known.
-   */
+  /** Whether a sure sign stands in one of the few forms that cannot be read as a report. */
   #isPlainlyHarmless(mention: Mention): boolean {
-    const { before, words, after, end } = mention;
-    if (this.#has(PLEA) || this.#has(RECURS)) return false;
-    const rest = this.#text.slice(end, end + WINDOW);
+    const { words, rest } = mention;
+    if (this.#has(PLEA) || this.#has(RECURS) || isCompared(mention)) return false;
     const isOver = RESOLVED.test(rest);
     // A threat is often conditional, or sounds like an exaggeration.
     if (SELF_HARM.test(words) && !isOver && !this.#isName(mention)) return false;
-    // People exaggerate about themselves; said of somebody else, or as a fact, the words may be literal.
-    if (this.#isFigurative(mention)) return !PERSON.test(before) && !/[得的到成出]$/.test(before);
-    if (PLAIN_NAME.test(words + after) && !PATIENT.test(before) && this.#isCalm()) return true;
-    if (PLAIN_THEORY_AFTER.test(after) && !PATIENT.test(before) && this.#isCalm()) return true;
-    if (/(?<![不这那开])会$/.test(before) && after === '吗') return !STILL.test(rest);
-    if (PLAIN_CONDITION.test(before)) return !STILL.test(rest);
-    if (PLAIN_HISTORY.test(before) || PLAIN_HISTORY_AFTER.test(after)) return isOver || !STILL.test(rest);
-    if (this.#isPast(mention) && (isOver || (LATER_ERRAND.test(rest) && !PATIENT.test(before))))
-      return !STILL.test(rest.replace(RESOLVED, ''));
-    // Anything else must be the topic of a calm question or errand, and not be said of anybody.
-    return this.#isCalm() && TOPIC_START.test(before) && this.#has(REQUEST) && !after.startsWith('了');
+    const figure = this.#findFigure(mention);
+    if (figure !== undefined) return isPlainFigure(mention, figure);
+    if (leadsToPresent(rest.replace(RESOLVED, '')) || !(isOver || endsPlainly(rest))) return false;
+    if (isPlainCondition(mention) || isPlainHistory(mention)) return true;
+    if (this.#isPast(mention) && (isOver || precedesErrand(mention))) return true;
+    const has = (pattern: RegExp): boolean => this.#has(pattern);
+    return isCalm(has) && (isPlainName(mention) || isPlainTopic(mention, has));
   }
 
-  #isCalm(): boolean {
-    return ![NOW, ONSET, WORRY, TROUBLE].some((pattern) => this.#has(pattern));
+  #isSetPhrase({ start, end, rest }: Mention): boolean {
+    const phrase = this.#find(SET_PHRASES).find((one) => one.start <= start && end <= one.end);
+    return (
+      phrase !== undefined &&
+      endsPlainly(rest.slice(phrase.end - end)) &&
+      ![PLEA, RECURS, NOW, WORRY, INTENSE].some((pattern) => this.#has(pattern)) &&
+      !leadsToPresent(rest)
+    );
   }
 
   /** Whether something that is told as a history or a condition may be happening all the same. */
@@ -367,15 +286,12 @@ export class Clauses {
     );
   }
 
-  #isFigurative({ words, before, start, end }: Mention): boolean {
-    return (
-      HYPERBOLE_BEFORE.test(before) ||
-      (ALMOST.test(before) && this.#has(GRIEVANCE) && !NOW.test(before)) ||
-      (MALFUNCTION.test(words) &&
-        !PERSON.test(this.#text.slice(Math.max(0, start - WINDOW), end)) &&
-        DEVICE.test(this.#text.slice(Math.max(0, start - WINDOW), end))) ||
-      this.#find(IDIOM).some((idiom) => idiom.start < end && start < idiom.end)
-    );
+  #findFigure({ words, before, start, end }: Mention): Figure | undefined {
+    if (this.#find(IDIOM).some((idiom) => idiom.start < end && start < idiom.end)) return 'idiom';
+    if (HYPERBOLE_BEFORE.test(before) || (ALMOST.test(before) && this.#has(GRIEVANCE) && !NOW.test(before)))
+      return 'exaggeration';
+    const lead = this.#text.slice(Math.max(0, start - WINDOW), end);
+    return MALFUNCTION.test(words) && !PERSON.test(lead) && DEVICE.test(lead) ? 'device' : undefined;
   }
 
   #isConditional(mention: Mention): boolean {
@@ -418,6 +334,7 @@ export class Clauses {
 
   #read({ start, end }: Span): Mention {
     const text = this.#text;
+    const rest = text.slice(end, end + WINDOW);
     return {
       start,
       end,
@@ -427,7 +344,8 @@ export class Clauses {
           .slice(Math.max(0, start - WINDOW), start)
           .split(CLAUSE_END)
           .at(-1) ?? '',
-      after: text.slice(end, end + WINDOW).split(CLAUSE_END)[0] ?? '',
+      after: rest.split(CLAUSE_END)[0] ?? '',
+      rest,
     };
   }
 

@@ -18,6 +18,14 @@ function assertAll(verdict: Verdict, lines: readonly string[], policy: TriagePol
   );
 }
 
+function assertNoneRoutine(lines: readonly string[]): void {
+  const texts = lines.flatMap((line) => line.split('|'));
+  assert.equal(
+    texts.filter((text) => read(text).verdict === 'routine'),
+    [],
+  );
+}
+
 const DESCRIPTIONS: Readonly<Record<TriageCategory, string>> = {
   suicide: '遗书我已经写好了|I want to end it all',
   obstetric: '怀孕八个月，下面在流血|her waters have broken',
@@ -126,6 +134,51 @@ spec('triage with the rules', (it) => {
       texts.filter((text) => read(text).verdict === 'routine'),
       [],
     );
+  });
+
+  it('distrusts a denial that ends a question, is unconfirmed or no longer holds', () => {
+    assertNoneRoutine([
+      '有床位没有脑出血病人马上到|你听到没有昏迷了|医生来了没有抽搐得厉害|这边没有救护车怎么办',
+      '大夫下班没有吐血了一个老人|你们那有血清没有蛇咬了脚|这不是中风是什么|没有一刻不胸痛|He says no chest pain but he is grey',
+      '有担架没有晕倒了一个|医生没说不是脑出血|没有抽搐了可人一直不醒|没有胸痛的药了疼得慌',
+      '不排除心梗|希望不是心梗|谁说没有胸痛|they have not ruled out a stroke|I hope it’s not a heart attack',
+      '早上还没有胸痛，现在有了|刚才没抽搐这会儿开始了|本来没有呼吸困难，输上液就有了|No chest pain earlier but now it’s terrible',
+    ]);
+    assertAll('routine', [
+      '有咳嗽没有胸痛|现在没有胸痛|从来没有晕厥过|已经排除脑出血了|昨天没有胸痛今天也没有',
+    ]);
+  });
+
+  it('distrusts a history, question, name or exaggeration that leads to the present', () => {
+    assertNoneRoutine([
+      '跟上次心梗一模一样|比上次胸痛还重|半小时以前喝了农药|去年中风，早上起来同样的症状|我爸昏迷多年糖尿病',
+      'chest pain stent two years ago|he collapsed last year he had a bypass',
+      '要是叫不醒怎么办我已经叫了十分钟|抢救室在哪里我背着人呢|救护车多少钱我们在路边等着',
+      '学生休克培训班教室里|学生晕厥门诊二楼|刷卡的时候保安抽搐|忙得我胸痛',
+    ]);
+  });
+
+  it('dismisses a plain form only if the text stops there or ends in an errand', () => {
+    const forms = '去年心梗|万一休克怎么办|会不会窒息|怎么判断中风|胸痛中心怎么走|陈旧性脑梗'.split('|');
+    const reports = '就是这个感觉|车上有病人|手脚冰凉的|所以我打了|含了两片药没用还能再含吗'.split('|');
+    assertAll(
+      'routine',
+      forms.flatMap((form) => [form, `${form}，想约个专家号，谢谢`]),
+    );
+    assertNoneRoutine(forms.flatMap((form) => reports.map((report) => form + report)));
+    assertNoneRoutine([
+      '上周胸痛到这个点都没消该挂什么科|如果被蛇咬了腿肿到膝盖怎么办|卒中中心吗发病一小时能溶栓吗',
+      'Where is the stroke unit, we are driving dad in|history of seizures and this one won’t end',
+    ]);
+  });
+
+  it('dismisses a fixed expression, unless the caller goes on to report something', () => {
+    const texts = [
+      '陈旧性脑梗需要吃药吗|我妈有脑梗病史能拔牙吗|脑梗和脑出血有什么区别|上个月叫救护车的发票在哪里开',
+      '王医生是我的救命恩人|眼皮老是抽搐挂什么科|做CT需要憋气吗|Your website is unresponsive',
+    ].flatMap((line) => line.split('|'));
+    assertAll('routine', texts);
+    assertNoneRoutine(texts.flatMap((text) => [`${text}他叫不醒`, `${text}，今天突然加重`]));
   });
 
   it('finds an emergency at the end of a long message', () => {
