@@ -13,12 +13,13 @@ import {
   plugIn,
   removePort,
   renderCuts,
+  routeWan,
   setPort,
   type Cut,
   type IpBatch,
 } from './network-commands.js';
 import { withHighPriority, diesWithParent, inNamespace, run } from './shell.js';
-import { DEFAULT_IMPAIRMENT, type Impairment } from './wan/impairment.js';
+import { DEFAULT_IMPAIRMENT, isImpaired, NO_IMPAIRMENT, type Impairment } from './wan/impairment.js';
 import { ShuttleLink } from './wan/shuttle-link.js';
 
 export interface BoxNetworkOptions {
@@ -31,12 +32,15 @@ export interface BoxNetworkOptions {
   readonly report: (message: string) => void;
   /** Seeds the WAN's jitter and loss. */
   readonly seed: string;
+  /** The state of the WAN links without a fault. Default: `DEFAULT_IMPAIRMENT`. */
+  readonly wan?: Impairment | undefined;
 }
 
 export class BoxNetwork {
   readonly #options: BoxNetworkOptions;
   #children: ChildProcess[] = [];
-  readonly #links = new Map<string, ShuttleLink>();
+  readonly #links = new Map<string, Promise<ShuttleLink>>();
+  readonly #impairments = new Map<string, Impairment>();
 
   constructor(options: BoxNetworkOptions) {
     this.#options = options;
@@ -55,7 +59,17 @@ export class BoxNetwork {
       await this.#in(location.namespace, ['sysctl', '-qw', 'net.ipv4.ip_forward=1']);
     }
     for (const space of plan.spaces) for (const batch of plugIn(plan, space)) await this.#apply(batch);
-    for (const wan of plan.wans) await this.#openWan(wan);
+    for (const wan of plan.wans)
+      for (const batch of [...connectWan(plan, wan, 'direct'), ...routeWan(plan, wan, 'direct')])
+        await this.#apply(batch);
+    await this.resetWans();
+  }
+
+  /** Undoes `impair` on every WAN link. */
+  async resetWans(): Promise<void> {
+    const { plan, wan = DEFAULT_IMPAIRMENT } = this.#options;
+    for (const { location } of plan.wans)
+      if (isImpaired(wan) || this.#links.has(location)) await this.impair(location, wan);
   }
 
   /** Replaces all partition rules in one transaction. */
@@ -67,17 +81,25 @@ export class BoxNetwork {
 
   /** Returns the current impairment of the WAN link to a location. */
   impairmentOf(location: string): Impairment {
-    return this.#links.get(location)?.impairment ?? DEFAULT_IMPAIRMENT;
+    return this.#impairments.get(location) ?? NO_IMPAIRMENT;
   }
 
   /**
-   * Changes the impairment of the WAN link to a location. It applies immediately to subsequent packets.
+   * Changes the impairment of the WAN link to a location. It applies immediately to subsequent packets. The emulation
+   * wakes three processes for each packet, so it starts on first use, and an unimpaired link bypasses it.
    * @throws LAB_FAULT_FAILED
    */
   async impair(location: string, change: Partial<Impairment>): Promise<Impairment> {
-    const link = this.#links.get(location);
-    if (link === undefined) throw new RangeError(`no WAN to "${location}"`);
-    return link.change(change);
+    const { plan } = this.#options;
+    const wan = plan.wans.find((one) => one.location === location);
+    if (wan === undefined) throw new RangeError(`no WAN to "${location}"`);
+    const link = this.#links.get(location) ?? this.#startEmulation(wan);
+    this.#links.set(location, link);
+    const applied = await (await link).change(change);
+    this.#impairments.set(location, applied);
+    for (const batch of routeWan(plan, wan, isImpaired(applied) ? 'emulated' : 'direct'))
+      await this.#apply(batch);
+    return applied;
   }
 
   /** Sets the link of a node or client up or down, like plugging in or pulling its cable. */
@@ -106,6 +128,7 @@ export class BoxNetwork {
   async close(): Promise<void> {
     const children = this.#children;
     this.#children = [];
+    this.#links.clear();
     const exits = children.filter((child) => child.exitCode === null && child.signalCode === null);
     const ended = exits.map((child) => once(child, 'exit'));
     for (const child of exits) child.kill('SIGKILL');
@@ -113,7 +136,7 @@ export class BoxNetwork {
     await removeNamespaces(this.#options.plan.boxId, this.#options.clock);
   }
 
-  async #openWan(wan: WanPlan): Promise<void> {
+  async #startEmulation(wan: WanPlan): Promise<ShuttleLink> {
     const { plan, seed, shuttleProgram, nodeProgram } = this.#options;
     const { nearTun, nearShuttle, farTun, farShuttle } = wan.udpPorts;
     const tun = (name: string, own: number, shuttle: number): string[] => [
@@ -123,7 +146,7 @@ export class BoxNetwork {
     ];
     const shuttle = {
       udpPorts: wan.udpPorts,
-      impairment: DEFAULT_IMPAIRMENT,
+      impairment: NO_IMPAIRMENT,
       seed: `${seed}:${wan.location}`,
     };
     const process = this.#spawn([
@@ -134,12 +157,12 @@ export class BoxNetwork {
     ]);
     const link = new ShuttleLink(process, wan.location, this.#options.clock);
     await link.ready();
-    this.#links.set(wan.location, link);
     this.#spawn(tun(wan.nearInterface, nearTun, nearShuttle));
     this.#spawn(tun(wan.farInterface, farTun, farShuttle));
     for (const name of [wan.nearInterface, wan.farInterface])
       await this.#waitForInterface(plan.hub.namespace, name);
-    for (const batch of connectWan(plan, wan)) await this.#apply(batch);
+    for (const batch of connectWan(plan, wan, 'emulated')) await this.#apply(batch);
+    return link;
   }
 
   #spawn(command: readonly string[]): ChildProcess {

@@ -64,6 +64,8 @@ export interface BoxOptions {
   readonly isManaged?: boolean | undefined;
   /** Enables speech recognition on every node. A model is read from the host's folder. */
   readonly speech?: RecogniserSetting | undefined;
+  /** The state of the WAN links without a fault. Defaults to a round trip of 30 ms. */
+  readonly wan?: Impairment;
   readonly clock: Clock;
   /** Path of the rqlited executable. */
   readonly rqlited: string;
@@ -141,6 +143,7 @@ export class Box {
       report: options.report,
       shuttleProgram: program('./wan/shuttle-main.js'),
       seed: options.boxId,
+      wan: options.wan,
     });
     this.#faults = new NetworkFaults(this.plan, this.network);
     this.#calls = options.calls ?? demonstrationHospital(options);

@@ -68,34 +68,56 @@ export function removePort(plan: BoxPlan, space: SpacePlan): IpBatch {
   return { namespace: hubOf(plan, space).namespace, lines: [`link delete ${space.port}`] };
 }
 
-/**
- * Connects the far end of a WAN link: a TUN created in the hub is moved to the remote router and keeps its reader. The
- * MTU stays at 1500, as on a leased line.
- */
-export function connectWan(plan: BoxPlan, wan: WanPlan): readonly IpBatch[] {
+/** A WAN link is either a plain veth pair, or two TUNs with the shuttle between them. Both have the same addresses. */
+type WanPath = 'direct' | 'emulated';
+
+function endsOf(plan: BoxPlan, wan: WanPlan, path: WanPath) {
   const far = plan.remoteLocations.find((location) => location.id === wan.location);
   if (far === undefined) throw new Error(`no place "${wan.location}" in the plan`);
-  const nearHost = wan.nearAddress.split('/')[0] ?? '';
-  const farHost = wan.farAddress.split('/')[0] ?? '';
+  const suffix = path === 'direct' ? '-d' : '';
   return [
     {
       namespace: plan.hub.namespace,
-      lines: [
-        `link set ${wan.farInterface} netns ${far.namespace}`,
-        `address add ${wan.nearAddress} dev ${wan.nearInterface}`,
-        `link set ${wan.nearInterface} up`,
-        `route add ${far.subnet} via ${farHost}`,
-      ],
+      name: wan.nearInterface + suffix,
+      address: wan.nearAddress,
+      peer: wan.farAddress,
+      target: far.subnet,
     },
     {
       namespace: far.namespace,
-      lines: [
-        `address add ${wan.farAddress} dev ${wan.farInterface}`,
-        `link set ${wan.farInterface} up`,
-        `route add default via ${nearHost}`,
-      ],
+      name: wan.farInterface + suffix,
+      address: wan.farAddress,
+      peer: wan.nearAddress,
+      target: 'default',
     },
+  ] as const;
+}
+
+/**
+ * Connects one path of a WAN link, without routes. A TUN created in the hub is moved to the remote router and keeps its
+ * reader. The MTU stays at 1500, as on a leased line.
+ */
+export function connectWan(plan: BoxPlan, wan: WanPlan, path: WanPath): readonly IpBatch[] {
+  const [near, far] = endsOf(plan, wan, path);
+  const command = path === 'direct' ? `link add ${near.name} type veth peer name` : 'link set';
+  return [
+    { namespace: near.namespace, lines: [`${command} ${far.name} netns ${far.namespace}`] },
+    ...[near, far].map(({ namespace, name, address }) => ({
+      namespace,
+      lines: [`address add ${address} dev ${name} noprefixroute`, `link set ${name} up`],
+    })),
   ];
+}
+
+/** Sends the traffic of a WAN link over a connected path. Open connections continue. */
+export function routeWan(plan: BoxPlan, wan: WanPlan, path: WanPath): readonly IpBatch[] {
+  return endsOf(plan, wan, path).map(({ namespace, name, peer, target }) => {
+    const [host = ''] = peer.split('/');
+    return {
+      namespace,
+      lines: [`route replace ${host} dev ${name}`, `route replace ${target} via ${host} dev ${name}`],
+    };
+  });
 }
 
 /** One blocked direction of a partition. `only` limits it to one kind of traffic. */

@@ -6,7 +6,7 @@ import { opsErrors } from '../errors.js';
 import type { BoxNetwork } from './box-network.js';
 import type { BoxPlan } from './box-plan.js';
 import type { Cut } from './network-commands.js';
-import { DEFAULT_IMPAIRMENT, type Impairment } from './wan/impairment.js';
+import type { Impairment } from './wan/impairment.js';
 
 export interface PartitionOptions {
   /** Blocks only this kind of traffic. Default: all traffic. */
@@ -100,7 +100,7 @@ export class NetworkFaults {
   async heal(): Promise<void> {
     await this.#setCuts([]);
     for (const spaceId of [...this.#unplugged]) await this.plug(spaceId);
-    for (const { location } of this.#plan.wans) await this.#network.impair(location, DEFAULT_IMPAIRMENT);
+    await this.#network.resetWans();
   }
 
   async #setCuts(cuts: readonly Cut[]): Promise<void> {

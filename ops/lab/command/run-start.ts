@@ -28,6 +28,7 @@ import { enableDemoConsents } from '../chat/demo-consents.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf, STATE_ROOT } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
+import { NO_IMPAIRMENT } from '../wan/impairment.js';
 import { systemRng } from '#cluster/base/rng.js';
 import { prepareDemoSpeech } from '../traffic/demo-speech.js';
 import { HospitalTraffic } from '../traffic/hospital-traffic.js';
@@ -129,6 +130,7 @@ class BoxStart {
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
       guestNetwork: args.attach?.address,
       speech: options.speech,
+      wan: NO_IMPAIRMENT,
       hasPublicListener: true,
       hasDemoLogin: decideDemoLogin(args),
       nodeProgram,

@@ -21,6 +21,12 @@ export interface Impairment {
 /** A 30 ms round trip, as between two cities a few hundred kilometres apart. */
 export const DEFAULT_IMPAIRMENT: Impairment = { delayMs: 15, jitterMs: 0, lossPercent: 0, cut: false };
 
+export const NO_IMPAIRMENT: Impairment = { ...DEFAULT_IMPAIRMENT, delayMs: 0 };
+
+export function isImpaired({ delayMs, jitterMs, lossPercent, cut }: Impairment): boolean {
+  return cut || delayMs > 0 || jitterMs > 0 || lossPercent > 0;
+}
+
 /** Returns the packet's departure time on the clock of `nowMs`, or undefined if it is lost. */
 export function decideDeparture(
   link: Impairment,

@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Clock } from '#cluster/base/clock.js';
 import { opsErrors } from '../../errors.js';
-import { DEFAULT_IMPAIRMENT, type Impairment } from './impairment.js';
+import type { Impairment } from './impairment.js';
 
 interface ShuttleLine {
   readonly ready?: true;
@@ -20,7 +20,6 @@ export class ShuttleLink {
   readonly #location: string;
   readonly #clock: Clock;
   readonly #waiters: ((line: ShuttleLine) => void)[] = [];
-  #impairment: Impairment = DEFAULT_IMPAIRMENT;
 
   /** @param process The newly spawned shuttle, with piped standard input and output. */
   constructor(process: ChildProcess, location: string, clock: Clock) {
@@ -33,11 +32,6 @@ export class ShuttleLink {
     });
     // The process may be killed during a write; the reply timeout reports that.
     process.stdin?.on('error', () => undefined);
-  }
-
-  /** The current impairment of the link. */
-  get impairment(): Impairment {
-    return this.#impairment;
   }
 
   /**
@@ -57,7 +51,6 @@ export class ShuttleLink {
     this.#process.stdin?.write(`${JSON.stringify(change)}\n`);
     const { applied, refused } = await answer;
     if (applied === undefined) throw this.#failed(refused ?? 'it returned an invalid response');
-    this.#impairment = applied;
     return applied;
   }
 

@@ -7,6 +7,7 @@ import { BoxNetwork } from '#ops/lab/box-network.js';
 import { getSpace, planBox } from '#ops/lab/box-plan.js';
 import { claimBox, releaseBox } from '#ops/lab/leftovers.js';
 import { inNamespace, run } from '#ops/lab/shell.js';
+import { NO_IMPAIRMENT } from '#ops/lab/wan/impairment.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const clock = new RealClock();
@@ -19,6 +20,7 @@ const network = new BoxNetwork({
   clock,
   shuttleProgram,
   seed: boxId,
+  wan: NO_IMPAIRMENT,
   nodeProgram: process.execPath,
   report: (message) => lines.push(message),
 });
@@ -46,7 +48,21 @@ spec('lab site network', { deadlineMs: 60_000 }, (it, before) => {
     assert.ok((await ping('a', '10.77.0.2')) >= 0);
   });
 
+  it('emulates the WAN only while it is impaired', async () => {
+    assert.ok((await ping('a', '10.78.0.1')) >= 0);
+    assert.is(await run(['ip', 'netns', 'pids', plan.hub.namespace], { clock }), '');
+    await network.impair('dr', { cut: true });
+    await assertRejects(ping('a', '10.78.0.1'), /ended with 1/);
+    await network.resetWans();
+    assert.ok((await ping('a', '10.78.0.1')) >= 0);
+    assert.match(
+      await run(['ip', '-n', plan.hub.namespace, 'route', 'get', '10.78.0.1'], { clock }),
+      'wan-dr-d',
+    );
+  });
+
   it('adds WAN latency on the way to the DR site', async () => {
+    await network.impair('dr', { delayMs: 15 });
     assert.ok((await ping('a', '10.78.0.1')) >= 30);
   });
 

@@ -163,7 +163,7 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     await does(/cuts: a to b \(vrrp only\)\n {2}unplugged: d/, 'status');
     await does(/^the cable of node d is plugged in/, 'plug', 'd');
     await does(/^all partitions, pulled cables and WAN impairments are undone/, 'heal');
-    await does(/wan to dr: 15 ms one way, 0 % loss\n {2}cuts: none/, 'status');
+    await does(/wan to dr: 0 ms one way, 0 % loss\n {2}cuts: none/, 'status');
     await does(/^the data disk of node d is full/, 'fill-disk', 'd');
     await untilStatus('its disk is full', first, /disk .* 100 % used$/m);
     await does(/^the data disk of node d is free again/, 'free-disk', 'd');

@@ -1,7 +1,7 @@
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { getSpace, namespacesOf, planBox } from '#ops/lab/box-plan.js';
-import { connectWan, createLan, plugIn, renderCuts, setPort } from '#ops/lab/network-commands.js';
+import { connectWan, createLan, plugIn, renderCuts, routeWan, setPort } from '#ops/lab/network-commands.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const plan = planBox('t1', parseSite(exampleSite()));
@@ -52,9 +52,11 @@ spec('lab site network plan', (it) => {
   it('gives each end of a WAN link an address and a route to the other location', () => {
     const wan = plan.wans[0];
     assert.ok(wan);
-    const [near, far] = connectWan(plan, wan);
-    assert.ok(near?.lines.includes('route add 10.78.0.0/24 via 10.76.0.2'));
-    assert.ok(far?.lines.includes('route add default via 10.76.0.1'));
+    const lines = connectWan(plan, wan, 'emulated').flatMap((batch) => batch.lines);
+    assert.ok(lines.includes('address add 10.76.0.2/30 dev far-dr noprefixroute'));
+    const [near, far] = routeWan(plan, wan, 'emulated');
+    assert.ok(near?.lines.includes('route replace 10.78.0.0/24 via 10.76.0.2 dev wan-dr'));
+    assert.ok(far?.lines.includes('route replace default via 10.76.0.1 dev far-dr'));
   });
 
   it('matches a cut by bridge port within a LAN and by address between locations', () => {
