@@ -23,7 +23,7 @@ import { readCallConfigs, readHostConfigs, type CallConfigPaths } from '../load/
 import { renderNode } from '../render/render-node.js';
 import { renderSystem } from '../render/render-system.js';
 import { writeRendered } from '../render/write-rendered.js';
-import { getHost, type SiteHost } from '../derive/site-nodes.js';
+import { findPartner, getHost, type Site, type SiteHost } from '../derive/site-nodes.js';
 import { pkiFiles } from '../paths/recording-files.js';
 import { checkPanelChangesSurvive } from './changed-in-panel.js';
 import { decideDispatchProblems } from './decide-dispatch-problems.js';
@@ -32,6 +32,7 @@ import { decideNumberProblems } from './decide-number-problems.js';
 import { decidePasswordProblems } from './decide-password-problems.js';
 import { decideHostProblems } from './decide-host-problems.js';
 import { refuseLeadingZeros } from '../schema/leading-zeros.js';
+import { findClockOffsetMs, readPanelDate } from './partner-clock.js';
 import { readHostFacts } from './read-host-facts.js';
 import { findRtpengineWarning } from './rtpengine-version.js';
 import type { HostFacts } from './host-facts.js';
@@ -70,6 +71,20 @@ function isOtherMachine({ interfaces }: HostFacts, { address }: SiteHost): boole
   return ![...interfaces.values()].flat().includes(address);
 }
 
+async function compareClocks(site: Site, own: SiteHost): Promise<Pick<HostFacts, 'partnerClockOffsetMs'>> {
+  const partner = own.role === 'full' ? findPartner(site, own.id) : undefined;
+  if (partner === undefined) return {};
+  const offsetMs = await findClockOffsetMs(
+    () => readPanelDate(partner.address, site.ports.panel),
+    new RealClock(),
+  );
+  if (offsetMs !== undefined) return { partnerClockOffsetMs: offsetMs };
+  process.stderr.write(
+    `warning: the panel of node ${partner.id} does not answer, so the clocks were not compared\n`,
+  );
+  return {};
+}
+
 async function main(): Promise<number> {
   const args = findArguments(process.argv.slice(2));
   if (args === undefined) {
@@ -92,6 +107,7 @@ async function main(): Promise<number> {
     node,
     wallMs: new RealClock().wallMs(),
     builtAtMs,
+    ...(await compareClocks(site, own)),
     ...(calls === undefined ? {} : { telephony: calls.telephony }),
   });
   if (args.renderFolder !== undefined) {

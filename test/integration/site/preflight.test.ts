@@ -105,6 +105,23 @@ spec('preflight check on a real host', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(facts.programs.get('/usr/sbin/nft'), '/usr/sbin/nft');
   });
 
+  it("reports a clock that differs from the partner's", async (t) => {
+    await inLan('ip', 'address', 'add', '10.77.0.2/24', 'dev', 'eth0');
+    t.defer(async () => {
+      await inLan('ip', 'address', 'delete', '10.77.0.2/24', 'dev', 'eth0');
+    });
+    const pem = await inLan(...'openssl req -x509 -newkey ed25519 -nodes -subj /CN=b -keyout -'.split(' '));
+    const panel = `const pem = ${JSON.stringify(pem)};
+      https.createServer({ key: pem, cert: pem }, (_, response) =>
+        response.setHeader('date', new Date(Date.now() + 65_000).toUTCString()).end(),
+      ).listen(8443, () => console.log('ready'));`;
+    const [program, ...args] = diesWithParent(inNamespace(lanSpace, [process.execPath, '-e', panel]));
+    const child = spawn(program, args);
+    t.defer(() => void child.kill());
+    await once(child.stdout, 'data');
+    assert.match((await check(t)).lines.join('\n'), /machine\.clock.* 6\d{4} ms behind the partner's/);
+  });
+
   it('finds the programs and the Node version that the node config names', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-check-'));
     t.defer(() => rm(folder, { recursive: true }));
