@@ -86,7 +86,14 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
     // Its licence (LGPL) requires that users can replace it.
     'openpgp',
   ],
-  output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
+  output: {
+    file: resolve(here, `artefacts/programs/${name}.js`),
+    format: 'esm',
+    codeSplitting: false,
+    // V8 keeps the source in memory, with two bytes for each character if any one of them is not Latin-1.
+    comments: { legal: true, annotation: false, jsdoc: false },
+    minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+  },
   transform: { define: NEVER_SET },
   plugins: [quieten, shapes],
   logLevel: 'silent',

@@ -43,6 +43,7 @@ import {
   ONE_HELPER_THREAD,
   ourCommand,
   OUT_OF_MEMORY,
+  RETURNS_FREE_MEMORY,
   WATCHDOG_SECONDS,
 } from './service-defaults.js';
 import type { Command, DirectorySpec, ServiceSpec } from './service-spec.js';
@@ -330,8 +331,9 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     name: 'admin',
     description: 'admin panel',
     // Nightly jobs run in the hospital's time zone.
-    environment: { TZ: site.timeZone },
-    command: ourCommand(node, 'admin'),
+    environment: { TZ: site.timeZone, ...RETURNS_FREE_MEMORY },
+    // Without a minimum size, the young generation shrinks while no page is open.
+    command: ourCommand(node, 'admin', ['--max-semi-space-size=16', ONE_HELPER_THREAD]),
     prepare: [certificate.asRoot, installFirstCodeKey(node), grantStoreLogin(node, 'admin', ADMIN_USER)],
     prepareAsService: [certificate.asService],
     user: ADMIN_USER,

@@ -118,6 +118,15 @@ export const ONE_HELPER_THREAD = '--v8-pool-size=1';
 export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
 
 /**
+ * For the largest programs. glibc never returns the memory that V8 used to parse them (measured: 40 MiB in the panel), and
+ * jemalloc does. Debian installs it with Redis.
+ */
+export const RETURNS_FREE_MEMORY = {
+  LD_PRELOAD: 'libjemalloc.so.2',
+  MALLOC_CONF: 'narenas:1,thp:never',
+} as const;
+
+/**
  * Returns the command for a Wardline program. Each is bundled into one file (rolldown.config.mjs), which halves its
  * start time.
  */
