@@ -9,6 +9,7 @@
 import { access, readFile, statfs } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
 import { salvagePorts } from './base/epoch-ports.js';
+import { every } from './base/every.js';
 import { exitOnError } from './base/exit-on-error.js';
 import { createIdSource } from './base/ids.js';
 import { serveRpc } from './base/local-rpc.js';
@@ -69,7 +70,7 @@ import { StrandedConnections } from './ownership/stranded-connections.js';
 import { UdpBeacons } from './ownership/udp-beacons.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { drRoleOf, queryNode, serveDrQueries } from './site-role/dr-query.js';
+import { DrQueryClient, drRoleOf, serveDrQueries } from './site-role/dr-query.js';
 import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
 import { openStore, openStoreNode } from './store/open-store.js';
 
@@ -162,15 +163,11 @@ async function openOwnership(
     context.interface.forgetAddresses();
     ownership.poll();
   });
-  void trackConnections(context, ownership, new RedisOwnershipRecords({ ...endpoints, key: 'connections' }));
+  trackConnections(context, ownership, new RedisOwnershipRecords({ ...endpoints, key: 'connections' }));
   return ownership;
 }
 
-async function trackConnections(
-  context: NodeContext,
-  ownership: Ownership,
-  records: RedisOwnershipRecords,
-): Promise<never> {
+function trackConnections(context: NodeContext, ownership: Ownership, records: RedisOwnershipRecords): void {
   const { own, clock, log } = context;
   void records.open();
   const stranded = new StrandedConnections({
@@ -182,10 +179,7 @@ async function trackConnections(
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
     probe: (address, connections) => context.interface.probe(address, connections),
   });
-  for (;;) {
-    await stranded.poll();
-    await clock.sleep(STRANDED_INTERVAL_MS);
-  }
+  every(STRANDED_INTERVAL_MS, { clock, startsNow: true }, () => stranded.poll());
 }
 
 interface Epochs {
@@ -213,11 +207,12 @@ async function openEpochs(
   const store = openStoreNode(own, opening);
   const peerStores = new Map(peers.map((peer) => [peer.id, openStoreNode(peer, opening)]));
   const salvageSite = { ...site, ports: { rqliteHttp: salvagePorts(raftPort).http } };
+  const queries = new DrQueryClient(link);
   const keeper = new EpochKeeper({
     file,
     topology,
     launchedFile: files.launched,
-    queryPeer: ({ address }) => queryNode(link, address),
+    queryPeer: ({ address }) => queries.query(address),
     storeOf: (nodeId) => peerStores.get(nodeId) ?? store,
     outdatedStore: openStoreNode(own, { ...opening, site: salvageSite }),
     restartStore: () => restart(context, 'rqlited'),
@@ -493,7 +488,7 @@ async function keepReporting(
  * Continuity rule 11: the replica of the partner's live state must not be replaced before the partner's calls are
  * adopted here.
  */
-async function guardReplica(context: NodeContext, ownership: Ownership): Promise<never> {
+function guardReplica(context: NodeContext, ownership: Ownership): void {
   const { site, own, clock, log } = context;
   const guard = new ReplicaGuard({
     own: openRedis(context, site.ports.redisOwn),
@@ -502,25 +497,23 @@ async function guardReplica(context: NodeContext, ownership: Ownership): Promise
     clock,
     log,
   });
-  for (;;) {
+  every(REPLICA_CHECK_INTERVAL_MS, { clock, startsNow: true }, async () => {
     const held = ownership
       .status()
       .find(({ homeNodeId, holder }) => homeNodeId !== own.id && holder === own.id);
     await guard.check(held).catch((error: unknown) => {
       log.debug({ err: error }, 'live state is unavailable; leaving the replica unchanged');
     });
-    await clock.sleep(REPLICA_CHECK_INTERVAL_MS);
-  }
+  });
 }
 
-async function observeDr({ clock, log }: NodeContext, dr: DrControl, health: HealthMonitor): Promise<never> {
-  for (;;) {
-    await clock.sleep(HEALTH_INTERVAL_MS);
+function observeDr({ clock, log }: NodeContext, dr: DrControl, health: HealthMonitor): void {
+  every(HEALTH_INTERVAL_MS, { clock }, async () => {
     const isInSync = health.last.some(({ name, state }) => name === 'rqlited' && state === 'up');
     await dr.observe(isInSync).catch((error: unknown) => {
       log.error({ err: error }, 'cannot change the role of the DR site');
     });
-  }
+  });
 }
 
 /** Keeps the address on the interface. The loop depends on no daemon, so a hung daemon cannot block it. */
@@ -600,10 +593,10 @@ async function main(): Promise<void> {
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
-  void observeDr(context, dr, health);
+  observeDr(context, dr, health);
   if (node.loopbackAddress === undefined)
     void reportMediaFlows(`${node.paths.run}/calls/admin.sock`, clock, log);
-  if (ownership !== null) void guardReplica(context, ownership);
+  if (ownership !== null) guardReplica(context, ownership);
   if (ownership === null && own.serviceAddress !== undefined)
     void keepSoleAddress(context, own.serviceAddress);
 

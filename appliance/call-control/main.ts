@@ -9,6 +9,7 @@
 import { readFile } from 'node:fs/promises';
 import process from 'node:process';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { SteadyClock } from '#cluster/base/steady-clock.js';
 import { createIdSource } from '#cluster/base/ids.js';
@@ -267,10 +268,9 @@ function startCalls(control: CallControlParts, clock: SteadyClock): void {
 
 /** Applies clock steps promptly. Until then the partner, which has seen the step, would misinterpret our timestamps. */
 function followClock(clock: SteadyClock, control: CallControlParts): void {
-  const byMs = clock.follow();
-  if (byMs !== 0) control.onClockSet(byMs);
-  clock.schedule(CLOCK_POLL_INTERVAL_MS, () => {
-    followClock(clock, control);
+  every(CLOCK_POLL_INTERVAL_MS, { clock, startsNow: true }, () => {
+    const byMs = clock.follow();
+    if (byMs !== 0) control.onClockSet(byMs);
   });
 }
 
@@ -293,7 +293,12 @@ async function serveAdminSocket(
   { clock, log, ...parts }: Omit<AdminParts, 'engine'> & ProcessContext,
 ) {
   const path = sipEngineFiles(node).adminSocket;
-  const request = socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_STATUS_TIMEOUT_MS, clock });
+  const request = socketClient<SipEngineContract>({
+    path,
+    deadlineMs: ENGINE_STATUS_TIMEOUT_MS,
+    clock,
+    pool: new Map(),
+  });
   const engine = new DialogSyncMonitor({ ask: () => request('status'), clock });
   engine.start();
   const socket = `${node.paths.run}/calls/admin.sock`;

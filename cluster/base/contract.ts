@@ -108,7 +108,7 @@ export function createClient<C extends Contract>(
 
 /** Creates a client for a local admin socket. Each call opens its own connection. */
 export function socketClient<C extends Contract>(
-  socket: Pick<RpcCall, 'path' | 'deadlineMs' | 'clock'>,
+  socket: Pick<RpcCall, 'path' | 'deadlineMs' | 'clock' | 'pool'>,
 ): Client<C> {
   return createClient<C>((name, params) => callRpc({ ...socket, method: name, params }));
 }

@@ -18,6 +18,7 @@ import { chmod, rm } from 'node:fs/promises';
 import { baseErrors } from './base-errors.js';
 import type { Clock } from './clock.js';
 import { OperatingError } from './errors.js';
+import { fieldsOf } from './json.js';
 
 export const REQUEST_BYTES_MAX = 4 * 1024 * 1024;
 const EXAMPLE = '{"id":1,"method":"status","params":{}}';
@@ -152,6 +153,8 @@ export interface RpcCall {
   readonly params?: RpcParams;
   readonly deadlineMs: number;
   readonly clock: Clock;
+  /** For a client that calls often. Without it each call has a new connection, which a liveness check needs. */
+  readonly pool?: RpcPool;
 }
 
 function readAnswer(line: string): unknown {
@@ -181,43 +184,67 @@ function connect(path: string): Socket {
   }
 }
 
+/** Carries one request at a time. The deadline of a request keeps the process alive; an idle connection does not. */
+class Connection {
+  readonly socket: Socket;
+  #onLine: ((line: string) => void) | undefined;
+  #onEnd: ((cause?: Error) => void) | undefined;
+
+  constructor(path: string) {
+    this.socket = connect(path);
+    this.socket.on('error', (error) => this.#onEnd?.(error)).on('close', () => this.#onEnd?.());
+    readLines(this.socket, (line) => this.#onLine?.(line));
+  }
+
+  /** Closes the connection on failure, so that a late answer cannot reach another request. */
+  exchange({ path, method, params = {}, deadlineMs, clock }: RpcCall): Promise<string> {
+    return new Promise((resolve, reject) => {
+      const finish = (outcome: string | Error): void => {
+        timer.cancel();
+        this.#onLine = undefined;
+        this.#onEnd = undefined;
+        if (typeof outcome === 'string') resolve(outcome);
+        else {
+          this.socket.destroy();
+          reject(outcome);
+        }
+      };
+      const timer = clock.schedule(deadlineMs, () => {
+        finish(baseErrors.RPC_TIMEOUT({ path, method, deadlineMs }));
+      });
+      this.#onLine = finish;
+      this.#onEnd = (cause) => {
+        finish(baseErrors.RPC_UNREACHABLE({ path }, cause));
+      };
+      this.socket.write(`${JSON.stringify({ id: 1, method, params })}\n`);
+    });
+  }
+}
+
+/** One idle connection for each path. A Unix socket is never half-open: the kernel closes it with its process. */
+export type RpcPool = Map<string, Connection>;
+
 /**
- * Sends one request over a new connection.
+ * Sends one request. The server receives it at most once.
  * @throws The server's `OperatingError`, or RPC_UNREACHABLE or RPC_TIMEOUT from this side.
  */
-export function callRpc(call: RpcCall): Promise<unknown> {
-  const { path, method } = call;
-  return new Promise((resolve, reject) => {
-    const socket = connect(path);
-    const finish = (settle: () => void): void => {
-      timer.cancel();
-      socket.destroy();
-      settle();
-    };
-    const timer = call.clock.schedule(call.deadlineMs, () => {
-      finish(() => {
-        reject(baseErrors.RPC_TIMEOUT({ path, method, deadlineMs: call.deadlineMs }));
-      });
-    });
-    socket.on('error', (error) => {
-      finish(() => {
-        reject(baseErrors.RPC_UNREACHABLE({ path }, error));
-      });
-    });
-    socket.on('close', () => {
-      finish(() => {
-        reject(baseErrors.RPC_UNREACHABLE({ path }));
-      });
-    });
-    readLines(socket, (line) => {
-      finish(() => {
-        try {
-          resolve(readAnswer(line));
-        } catch (error) {
-          reject(error instanceof Error ? error : new Error(String(error)));
-        }
-      });
-    });
-    socket.write(`${JSON.stringify({ id: 1, method, params: call.params ?? {} })}\n`);
-  });
+export async function callRpc(call: RpcCall): Promise<unknown> {
+  const { path, pool } = call;
+  const kept = pool?.get(path);
+  pool?.delete(path);
+  const connection = kept?.socket.writable === true ? kept : new Connection(path);
+  let line: string;
+  try {
+    line = await connection.exchange(call);
+  } catch (error) {
+    // The server had closed the kept connection before the request was written.
+    if (connection === kept && fieldsOf(fieldsOf(error)['cause'])['code'] === 'EPIPE') return callRpc(call);
+    throw error;
+  }
+  if (pool === undefined || pool.has(path)) connection.socket.destroy();
+  else {
+    connection.socket.unref();
+    pool.set(path, connection);
+  }
+  return readAnswer(line);
 }

@@ -55,7 +55,12 @@ export function findSteadyFlows(before: FlowCounts, now: FlowCounts): readonly M
 
 /** @param path Call control's admin socket. */
 export async function reportMediaFlows(path: string, clock: Clock, log: Log): Promise<never> {
-  const request = socketClient<CallControlContract>({ path, deadlineMs: INTERVAL_MS, clock });
+  const request = socketClient<CallControlContract>({
+    path,
+    deadlineMs: INTERVAL_MS,
+    clock,
+    pool: new Map(),
+  });
   let before: FlowCounts = new Map();
   let isFailing = false;
   for (;;) {

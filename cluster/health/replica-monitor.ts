@@ -3,6 +3,7 @@
  * runs in the node service, so its results do not depend on any admin process. No failover decision uses them.
  */
 import type { Clock } from '../base/clock.js';
+import { every } from '../base/every.js';
 import type { LossWindow, ReplicaStatus } from '../contracts/node-service.js';
 import type { RaftStatus } from '../store/rqlite-client.js';
 
@@ -70,22 +71,20 @@ export class ReplicaMonitor {
 
   /** Polls each store independently, for the life of the process. */
   start(): void {
-    for (const replica of this.#replicas) void this.#pollLoop(replica);
+    for (const replica of this.#replicas)
+      every(POLL_INTERVAL_MS, { clock: this.#clock, startsNow: true }, () => this.#poll(replica));
   }
 
-  async #pollLoop({ id, store }: WatchedReplica): Promise<void> {
-    for (;;) {
-      const askedMs = this.#clock.monotonicMs();
-      const status = await store.raftStatus(DEADLINE_MS).catch(() => undefined);
-      const atMs = this.#clock.monotonicMs();
-      if (status !== undefined) this.#answers.set(id, { ...status, atMs });
-      if (status !== undefined) this.#missedMs.delete(id);
-      else if (!this.#missedMs.has(id)) this.#missedMs.set(id, askedMs);
-      if (status?.state === 'Leader') {
-        this.#noteHead(status.appliedIndex, atMs);
-        this.#leaderAskedMs = askedMs;
-      }
-      await this.#clock.sleep(POLL_INTERVAL_MS);
+  async #poll({ id, store }: WatchedReplica): Promise<void> {
+    const askedMs = this.#clock.monotonicMs();
+    const status = await store.raftStatus(DEADLINE_MS).catch(() => undefined);
+    const atMs = this.#clock.monotonicMs();
+    if (status !== undefined) this.#answers.set(id, { ...status, atMs });
+    if (status !== undefined) this.#missedMs.delete(id);
+    else if (!this.#missedMs.has(id)) this.#missedMs.set(id, askedMs);
+    if (status?.state === 'Leader') {
+      this.#noteHead(status.appliedIndex, atMs);
+      this.#leaderAskedMs = askedMs;
     }
   }
 

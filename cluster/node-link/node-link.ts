@@ -69,6 +69,7 @@ export class NodeLink {
    * process runs its timers before it reads the partner's messages from the socket.
    */
   #missedHeartbeats = 0;
+  #dialledMs = 0;
   #pending = '';
   /** Lines waiting to be written. */
   #sendBuffer = '';
@@ -86,7 +87,7 @@ export class NodeLink {
 
   start(): void {
     const { own, partner } = this.#options;
-    if (own.id < partner.id) void this.#dialLoop();
+    if (own.id < partner.id) this.#dial();
     else this.#listen();
     this.#scheduleHeartbeat();
   }
@@ -146,12 +147,13 @@ export class NodeLink {
     server.listen(port, own.address);
   }
 
-  async #dialLoop(): Promise<void> {
-    const { clock } = this.#options;
-    while (!this.#isStopped) {
-      if (this.#socket === undefined) this.#dial();
-      await clock.sleep(DIAL_INTERVAL_MS);
-    }
+  /** Dials a whole number of intervals after the last attempt, so that a refused connection is not repeated at once. */
+  #redial(): void {
+    const { own, partner, clock } = this.#options;
+    if (this.#isStopped || own.id > partner.id) return;
+    clock.schedule(DIAL_INTERVAL_MS - ((clock.monotonicMs() - this.#dialledMs) % DIAL_INTERVAL_MS), () => {
+      if (!this.#isStopped && this.#socket === undefined) this.#dial();
+    });
   }
 
   #dial(): void {
@@ -166,6 +168,7 @@ export class NodeLink {
       // The pre-shared key authenticates the peer, so there is no certificate name to check.
       checkServerIdentity: () => undefined,
     };
+    this.#dialledMs = clock.monotonicMs();
     const socket = connect(tlsOptions);
     this.#socket = socket;
     const deadline = clock.schedule(DIAL_TIMEOUT_MS, () => socket.destroy());
@@ -210,6 +213,7 @@ export class NodeLink {
     this.#socket?.destroy();
     this.#socket = undefined;
     this.#sendBuffer = '';
+    this.#redial();
     if (!this.#isUp) return;
     this.#isUp = false;
     log.warn({ partner: partner.id, why }, 'node link is down');

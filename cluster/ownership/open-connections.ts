@@ -26,7 +26,9 @@ function addressOf(hex: string): string | undefined {
  */
 export function readConnections(listed: string, address: string): readonly OpenConnection[] {
   const found: OpenConnection[] = [];
-  for (const line of listed.split('\n')) {
+  const hex = Buffer.from(address.split('.').map(Number)).reverse().toString('hex').toUpperCase();
+  // Most lines belong to other addresses, and are not worth splitting.
+  for (const line of listed.split('\n').filter((one) => one.includes(hex))) {
     const [, local = '', remote = '', state] = line.trim().split(/\s+/);
     const [localHex = '', localPort = ''] = local.split(':');
     if (state !== ESTABLISHED || addressOf(localHex) !== address) continue;

@@ -1,10 +1,11 @@
 /**
- * The query by which a node asks another for its epoch, and the DR site whether it serves the hospital. Each query is
- * one connection that returns one line of JSON. Both sides need the site key.
+ * The query by which a node asks another for its epoch, and the DR site whether it serves the hospital. Both sides
+ * need the site key. A new connection returns one line of JSON. If both sides have negotiated `REPEATED`, it stays open and
+ * returns another line for each byte; with release 1.0 on either side it closes.
  */
 import { createHmac } from 'node:crypto';
-import { connect, createServer, type ConnectionOptions } from 'node:tls';
-import type { Clock } from '../base/clock.js';
+import { connect, createServer, type ConnectionOptions, type TLSSocket } from 'node:tls';
+import { waitAtMost, type Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { EpochReport } from '../contracts/node-service.js';
 import { FIRST_EPOCH, isPrimarySiteActive } from '../dr/epoch-state.js';
@@ -24,6 +25,12 @@ export interface DrQueryOptions {
 const QUERY_TIMEOUT_MS = 2000;
 const LISTEN_RETRY_MS = 1000;
 const LENGTH_MAX = 65_536;
+/** An ALPN protocol name (RFC 7301). */
+const REPEATED = 'wardline-epoch/2';
+/** A kept connection that is silent for this long may be half-open, so a new one is tried beside it. */
+const DOUBT_MS = 200;
+/** Several times the interval of the queries. */
+const IDLE_MS = 10_000;
 
 function keyOf(siteKey: string): Buffer {
   return createHmac('sha256', siteKey).update('wardline standing').digest();
@@ -53,13 +60,23 @@ function readAnswer(text: string): EpochReport | undefined {
 export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochReport): () => void {
   const { own, port, siteKey, clock, log } = options;
   const key = keyOf(siteKey);
-  const server = createServer({ ...LINK_TLS, pskCallback: () => key });
+  const server = createServer({ ...LINK_TLS, ALPNProtocols: [REPEATED], pskCallback: () => key });
   let isClosed = false;
   server.on('secureConnection', (socket) => {
     socket.on('error', () => socket.destroy());
-    const report = readReport();
-    const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
-    socket.end(`${JSON.stringify({ siteRole, report })}\n`);
+    const answer = (): void => {
+      const report = readReport();
+      const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
+      if (isClosed) socket.destroy();
+      else socket.write(`${JSON.stringify({ siteRole, report })}\n`);
+    };
+    answer();
+    if (socket.alpnProtocol === REPEATED)
+      socket
+        .on('data', answer)
+        .setTimeout(IDLE_MS, () => socket.destroy())
+        .unref();
+    else socket.end();
   });
   server.on('tlsClientError', (error) => {
     log.debug({ err: error }, 'rejected a DR status query');
@@ -77,37 +94,79 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
   };
 }
 
-/**
- * Queries another node.
- * @returns Undefined if no authenticated response arrives within two seconds.
- */
-export function queryNode(
-  { own, port, siteKey, clock }: DrQueryOptions,
-  address: string,
-): Promise<EpochReport | undefined> {
-  return new Promise((resolve) => {
+function dial({ own, port, siteKey }: DrQueryOptions, address: string): TLSSocket {
+  // tls.connect passes localAddress to net.connect, but @types/node does not declare it.
+  const tlsOptions: ConnectionOptions & { localAddress: string } = {
+    ...LINK_TLS,
+    host: address,
+    port,
+    localAddress: own.address,
+    ALPNProtocols: [REPEATED],
+    pskCallback: () => ({ psk: keyOf(siteKey), identity: own.id }),
+    // The pre-shared key authenticates the peer, so there is no certificate name to check.
+    checkServerIdentity: () => undefined,
+  };
+  const socket = connect(tlsOptions);
+  return socket
+    .setEncoding('utf8')
+    .on('error', () => socket.destroy())
+    .unref();
+}
+
+interface Answer {
+  readonly socket: TLSSocket;
+  readonly text: string;
+}
+
+/** Rejects if the connection closes first. */
+function readLine(socket: TLSSocket): Promise<Answer> {
+  return new Promise((resolve, reject) => {
     let text = '';
-    // tls.connect passes localAddress to net.connect, but @types/node does not declare it.
-    const tlsOptions: ConnectionOptions & { localAddress: string } = {
-      ...LINK_TLS,
-      host: address,
-      port,
-      localAddress: own.address,
-      pskCallback: () => ({ psk: keyOf(siteKey), identity: own.id }),
-      // The pre-shared key authenticates the peer, so there is no certificate name to check.
-      checkServerIdentity: () => undefined,
-    };
-    const socket = connect(tlsOptions);
-    const end = (): void => {
-      timer.cancel();
-      socket.destroy();
-      resolve(readAnswer(text));
-    };
-    const timer = clock.schedule(QUERY_TIMEOUT_MS, end);
-    socket.setEncoding('utf8').on('data', (chunk: string) => {
+    const read = (chunk: string): void => {
       text = (text + chunk).slice(0, LENGTH_MAX);
-    });
-    socket.on('end', end);
-    socket.on('error', end);
+      if (!chunk.endsWith('\n')) return;
+      socket.off('data', read).off('close', reject);
+      resolve({ socket, text });
+    };
+    socket.on('data', read).on('close', reject);
   });
+}
+
+export class DrQueryClient {
+  readonly #options: DrQueryOptions;
+  /** Connections without an outstanding query, keyed by address. A late answer can never reach another query. */
+  readonly #idle = new Map<string, TLSSocket>();
+
+  constructor(options: DrQueryOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Queries another node.
+   * @returns Undefined if no authenticated response arrives within two seconds.
+   */
+  async query(address: string): Promise<EpochReport | undefined> {
+    const { clock } = this.#options;
+    const endMs = clock.monotonicMs() + QUERY_TIMEOUT_MS;
+    const attempts = new Map<TLSSocket, Promise<Answer>>();
+    const attempt = (socket: TLSSocket, forMs: number): Promise<Answer | undefined> => {
+      attempts.set(socket, readLine(socket));
+      return waitAtMost(clock, forMs, Promise.any(attempts.values())).catch(() => undefined);
+    };
+    const kept = this.#idle.get(address);
+    this.#idle.delete(address);
+    let answer: Answer | undefined;
+    if (kept?.writable === true) {
+      kept.write('\n');
+      answer = await attempt(kept, DOUBT_MS);
+    }
+    answer ??= await attempt(dial(this.#options, address), endMs - clock.monotonicMs());
+    for (const socket of attempts.keys()) {
+      const isKept =
+        socket === answer?.socket && socket.alpnProtocol === REPEATED && !this.#idle.has(address);
+      if (isKept) this.#idle.set(address, socket);
+      else socket.destroy();
+    }
+    return answer && readAnswer(answer.text);
+  }
 }

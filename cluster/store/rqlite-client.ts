@@ -4,12 +4,15 @@
  * Only the package's inherited `fetch` is used. Its query and execute methods drop most options and resend a POST after
  * a connection reset, which writes twice (measured). Retries are left to code that knows whether a statement is
  * idempotent.
+ *
+ * Reads bypass the package. Every process reads each second, and the package nearly triples the CPU time of a request.
  */
 import { Agent } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
-import type { Clock, Timer } from '../base/clock.js';
+import { waitAtMost, type Clock } from '../base/clock.js';
 import { fieldsOf, type Fields } from '../base/json.js';
+import { requestHttp } from '../base/request-http.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { QueryBatcher } from './query-batcher.js';
@@ -68,17 +71,24 @@ function shortened(sql: string): string {
   return sql.length <= STATEMENT_CHARACTERS_MAX ? sql : `${sql.slice(0, STATEMENT_CHARACTERS_MAX)}...`;
 }
 
-interface Request {
-  readonly method: 'GET' | 'POST';
-  readonly path: string;
-  readonly query?: Fields;
-  readonly body?: unknown;
-  readonly deadlineMs: number;
+interface Connection {
+  readonly client: DataApiClient;
+  /** The same agent and login, for reads. */
+  readonly https?: { readonly protocol: 'https:'; readonly agent: Agent; readonly auth: string };
+}
+
+/** A body that is not JSON has none of the expected fields. */
+function parseBody(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
 }
 
 export class RqliteClient implements StorePort {
   readonly #options: RqliteClientOptions;
-  #connection: { readonly client: DataApiClient; readonly credentials: string } | undefined;
+  #connection: (Connection & { readonly credentials: string }) | undefined;
   #shouldReadCredentials = true;
 
   constructor(options: RqliteClientOptions) {
@@ -86,14 +96,17 @@ export class RqliteClient implements StorePort {
   }
 
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
-    const query = { transaction: true };
-    const body = await this.#request({
-      method: 'POST',
-      path: 'db/execute',
-      query,
-      body: statements,
-      deadlineMs,
-    });
+    const { body } = await this.#request(deadlineMs, ({ client }) =>
+      client.fetch({
+        uri: 'db/execute',
+        httpMethod: 'POST',
+        query: { transaction: true },
+        body: statements,
+        timeout: deadlineMs,
+        retries: 0,
+        maxRedirects: 0,
+      }),
+    );
     this.#resultsOf(body, statements);
   }
 
@@ -102,21 +115,14 @@ export class RqliteClient implements StorePort {
   }
 
   readonly #batcher = new QueryBatcher(async (statements, level, deadlineMs) => {
-    const query = { level, associative: true };
-    const body = await this.#request({
-      method: 'POST',
-      path: 'db/query',
-      query,
-      body: statements,
-      deadlineMs,
-    });
+    const body = await this.#read(`/db/query?level=${level}&associative=true`, deadlineMs, statements);
     return this.#resultsOf(body, statements).map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
   });
 
   /** True when the node has a leader and has caught up with it. */
   async isReady(deadlineMs: number): Promise<boolean> {
     try {
-      await this.#request({ method: 'GET', path: 'readyz', query: { sync: true }, deadlineMs });
+      await this.#read('/readyz?sync=true', deadlineMs);
       return true;
     } catch {
       return false;
@@ -125,7 +131,7 @@ export class RqliteClient implements StorePort {
 
   /** @throws STORE_UNAVAILABLE */
   async raftStatus(deadlineMs: number): Promise<RaftStatus> {
-    const body = fieldsOf(await this.#request({ method: 'GET', path: 'status', deadlineMs }));
+    const body = fieldsOf(await this.#read('/status', deadlineMs));
     const store = fieldsOf(body['store']);
     const raft = fieldsOf(store['raft']);
     return {
@@ -139,7 +145,7 @@ export class RqliteClient implements StorePort {
 
   /** True when rqlited runs under this Raft ID, and its cluster has a member with that ID and suffrage. */
   async isMember(raftId: string, suffrage: 'Voter' | 'Nonvoter', deadlineMs: number): Promise<boolean> {
-    const body = await this.#request({ method: 'GET', path: 'status', deadlineMs }).catch(() => undefined);
+    const body = await this.#read('/status', deadlineMs).catch(() => undefined);
     const { node_id: ownId, nodes } = fieldsOf(fieldsOf(body)['store']);
     const members = Array.isArray(nodes) ? nodes.map(fieldsOf) : [];
     const found = textOf(members.find((one) => one['id'] === raftId)?.['suffrage']);
@@ -179,11 +185,11 @@ export class RqliteClient implements StorePort {
   }
 
   /** Returns the client, which keeps its connections for as long as the credentials stay the same. */
-  async #connect(): Promise<DataApiClient> {
+  async #connect(): Promise<Connection> {
     const { host, port, access, clock } = this.#options;
     const address = `${host}:${String(port)}`;
-    if (access === 'plain') return new DataApiClient(`http://${address}`);
-    if (this.#connection !== undefined && !this.#shouldReadCredentials) return this.#connection.client;
+    if (access === 'plain') return { client: new DataApiClient(`http://${address}`) };
+    if (this.#connection !== undefined && !this.#shouldReadCredentials) return this.#connection;
     const { tls, username, password } = await access.readCredentials();
     const expiresWallMs = expiresWallMsOf(tls);
     if (expiresWallMs < clock.wallMs()) {
@@ -205,43 +211,46 @@ export class RqliteClient implements StorePort {
       const authentication = { username, password };
       this.#connection = {
         client: new DataApiClient(`https://${address}`, { authentication, httpsAgent }),
+        https: { protocol: 'https:', agent: httpsAgent, auth: `${username}:${password}` },
         credentials,
       };
     }
     this.#shouldReadCredentials = false;
-    return this.#connection.client;
+    return this.#connection;
   }
 
-  async #request(request: Request): Promise<unknown> {
-    const { clock } = this.#options;
-    const { method, path, query, body, deadlineMs } = request;
-    const sent = this.#connect().then((client) =>
-      client.fetch({
-        uri: path,
-        httpMethod: method,
-        ...(body === undefined ? {} : { body }),
-        ...(query === undefined ? {} : { query }),
-        timeout: deadlineMs,
-        retries: 0,
-        maxRedirects: 0,
-      }),
-    );
-    let timer: Timer | undefined;
-    // The package's timeout restarts with every byte received, so enforce an overall deadline here.
-    const tooLate = new Promise<never>((_resolve, reject) => {
-      timer = clock.schedule(deadlineMs, () => {
-        reject(this.#unavailable(`no answer within ${String(deadlineMs)} ms`));
+  async #read(path: string, deadlineMs: number, statements?: readonly Statement[]): Promise<unknown> {
+    const { host, port, clock } = this.#options;
+    const text = await this.#request(deadlineMs, async ({ https }) => {
+      const { status, body } = await requestHttp(clock, {
+        host,
+        port,
+        path,
+        method: statements === undefined ? 'GET' : 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: statements && JSON.stringify(statements),
+        deadlineMs,
+        ...https,
       });
+      const data = body.toString();
+      if (status === 200) return data;
+      // The same shape as the package's errors.
+      throw Object.assign(new Error(`status ${String(status)}`), { response: { status, data } });
     });
-    const explained = sent.catch((error: unknown) => {
-      this.#shouldReadCredentials = true;
-      throw this.#explain(error);
-    });
-    try {
-      return (await Promise.race([explained, tooLate])).body;
-    } finally {
-      timer?.cancel();
-    }
+    return parseBody(text);
+  }
+
+  async #request<T>(deadlineMs: number, send: (connection: Connection) => Promise<T>): Promise<T> {
+    const sent = this.#connect()
+      .then(send)
+      .catch((error: unknown) => {
+        this.#shouldReadCredentials = true;
+        throw this.#explain(error);
+      });
+    // The package's timeout restarts with every byte received, so enforce an overall deadline here.
+    const answer = await waitAtMost(this.#options.clock, deadlineMs, sent);
+    if (answer === undefined) throw this.#unavailable(`no answer within ${String(deadlineMs)} ms`);
+    return answer;
   }
 
   /** The package's error is not kept as the cause, because it contains the password and the request. */

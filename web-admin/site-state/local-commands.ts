@@ -1,6 +1,6 @@
 /** Sends commands to this node's processes over their admin sockets. */
 import type { Clock } from '#cluster/base/clock.js';
-import { callRpc } from '#cluster/base/local-rpc.js';
+import { callRpc, type RpcPool } from '#cluster/base/local-rpc.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { CommandsPort, Contracts } from './commands-port.js';
 
@@ -26,6 +26,7 @@ export function openLocalCommands(options: {
   readonly clock: Clock;
 }): CommandsPort {
   const { runFolder, clock } = options;
+  const pool: RpcPool = new Map();
   return commandsOver((service, method, params) =>
     callRpc({
       path: `${runFolder}/${service}/admin.sock`,
@@ -33,6 +34,7 @@ export function openLocalCommands(options: {
       params,
       deadlineMs: QUERIES.has(method) ? QUERY_TIMEOUT_MS : COMMAND_TIMEOUT_MS,
       clock,
+      pool,
     }),
   );
 }

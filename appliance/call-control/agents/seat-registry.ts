@@ -4,6 +4,7 @@
  * every change to the ACD.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { LoginRecord } from '../ports/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
@@ -75,7 +76,7 @@ export class SeatRegistry {
   /** Seats with changes that have not been reported to the ACD yet. */
   readonly #unreported = new Set<SeatEntry>();
   #isBatching = false;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
   /** The node that holds each service address and dispatches its seats, keyed by home node ID. */
   readonly #holders = new Map<string, string>();
   readonly #generations = new Map<string, number>();
@@ -128,7 +129,7 @@ export class SeatRegistry {
 
   start(): void {
     for (const entry of this.#seats.values()) this.#notifyAcd(entry);
-    void this.#watch();
+    this.#watch();
   }
 
   /** Reports every seat to the ACD again. */
@@ -139,7 +140,7 @@ export class SeatRegistry {
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
   }
 
   onClockSet(byMs: number): void {
@@ -678,12 +679,11 @@ export class SeatRegistry {
   }
 
   /** Polls for expired wrap-ups and registrations. */
-  async #watch(): Promise<void> {
+  #watch(): void {
     const { clock } = this.#options;
-    while (!this.#isStopped) {
-      await clock.sleep(POLL_INTERVAL_MS);
+    every(POLL_INTERVAL_MS, { clock, signal: this.#stopping.signal }, () => {
       for (const entry of this.#seats.values()) this.#applyExpiries(entry, clock.wallMs());
-    }
+    });
   }
 
   #applyExpiries(entry: SeatEntry, nowWallMs: number): void {

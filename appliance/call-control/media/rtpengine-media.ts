@@ -3,9 +3,11 @@
  * and a branch per leg that may answer (docs/adr/0012). Measured: `port-latching` keeps the caller's port across all
  * offers and answers, and a former party stays audible until it is blocked.
  */
+import { urlToHttpOptions } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { requestHttp } from '#cluster/base/request-http.js';
 import type {
   JoinedLeg,
   MediaEvent,
@@ -245,12 +247,13 @@ export class RtpengineMedia implements MediaPort {
   async #runCli(command: string): Promise<string> {
     const address = this.#options.url.replace(/^ws/, 'http');
     try {
-      const answer = await fetch(`${address}/cli/${command}`, {
-        signal: AbortSignal.timeout(CLI_TIMEOUT_MS),
+      const answer = await requestHttp(this.#options.clock, {
+        ...urlToHttpOptions(new URL(`${address}/cli/${command}`)),
+        deadlineMs: CLI_TIMEOUT_MS,
         // docs/developer/media-relay.md, trap R
         headers: { connection: 'close' },
       });
-      if (answer.ok) return await answer.text();
+      if (answer.status === 200) return answer.body.toString();
       throw mediaErrors.MEDIA_REFUSED({ command, reason: `HTTP ${String(answer.status)}` });
     } catch (error) {
       throw isOperatingError(error) ? error : mediaErrors.MEDIA_UNREACHABLE({ command }, error);

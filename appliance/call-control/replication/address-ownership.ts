@@ -112,7 +112,9 @@ export class AddressOwnership {
       } catch (error) {
         log.debug({ err: error }, 'failed to read service address ownership');
       }
-      await Promise.all([clock.sleep(READ_INTERVAL_MS_MIN), isDue]);
+      const earliestMs = clock.monotonicMs() + READ_INTERVAL_MS_MIN;
+      await isDue;
+      if (clock.monotonicMs() < earliestMs) await clock.sleep(earliestMs - clock.monotonicMs());
     }
   }
 

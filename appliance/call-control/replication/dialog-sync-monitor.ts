@@ -3,6 +3,7 @@
  * engine's own status to the panel, which cannot query the engine directly.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { EngineStatus } from '#cluster/contracts/sip-engine.js';
 
 export interface DialogSyncMonitorOptions {
@@ -26,7 +27,7 @@ function readHeld({ continuity }: Pick<EngineStatus, 'continuity'>): boolean | u
 export class DialogSyncMonitor {
   readonly #options: DialogSyncMonitorOptions;
   #replicas: DialogSyncStatus | undefined;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: DialogSyncMonitorOptions) {
     this.#options = options;
@@ -38,11 +39,15 @@ export class DialogSyncMonitor {
   }
 
   start(): void {
-    void this.#follow();
+    every(
+      POLL_INTERVAL_MS,
+      { clock: this.#options.clock, signal: this.#stopping.signal, startsNow: true },
+      () => this.poll(),
+    );
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
   }
 
   /** Polls the engine once. Never rejects. */
@@ -52,12 +57,5 @@ export class DialogSyncMonitor {
     const isHeld = await ask().then(readHeld, () => undefined);
     if (isHeld === undefined) this.#replicas = undefined;
     else if (isHeld !== this.#replicas?.isHeld) this.#replicas = { isHeld, sinceWallMs: clock.wallMs() };
-  }
-
-  async #follow(): Promise<void> {
-    while (!this.#isStopped) {
-      await this.poll();
-      await this.#options.clock.sleep(POLL_INTERVAL_MS);
-    }
   }
 }

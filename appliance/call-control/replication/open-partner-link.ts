@@ -1,5 +1,6 @@
 /** Creates the link to this node's partner, if the site defines one. */
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
@@ -76,11 +77,12 @@ export function openPartner(
   });
   // Resend everything after a clock step, because messages sent before both nodes saw it were read with the wrong
   // offset.
-  const resyncOnClockStep = (knownMs: number): void => {
-    clock.schedule(CLOCK_CHECK_INTERVAL_MS, () => {
+  const resyncOnClockStep = (): void => {
+    let knownMs = generation.partnerAheadMs;
+    every(CLOCK_CHECK_INTERVAL_MS, { clock }, () => {
       const aheadMs = generation.partnerAheadMs;
       if (Math.abs(aheadMs - knownMs) >= CLOCK_STEP_MS_MIN) partnerOf().publishAll();
-      resyncOnClockStep(aheadMs);
+      knownMs = aheadMs;
     });
   };
   return {
@@ -90,7 +92,7 @@ export function openPartner(
     start: () => {
       link.start();
       void liveRecords.open();
-      resyncOnClockStep(generation.partnerAheadMs);
+      resyncOnClockStep();
     },
     stop: () => {
       link.stop();

@@ -4,6 +4,7 @@
  * Emergencies are never rejected for lack of a line; the carrier knows best whether one is free.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
 import { guestLegsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
@@ -35,18 +36,20 @@ export class TrunkCapacity {
   #full: ReadonlyMap<string, number> = new Map();
   #preferred: readonly string[] = [];
   #published = '{}';
-  #isStopped = false;
+  readonly #stopping = new AbortController();
 
   constructor(options: TrunkCapacityOptions) {
     this.#options = options;
   }
 
   start(): void {
-    void this.#poll();
+    every(PUBLISH_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () => {
+      this.#poll();
+    });
   }
 
   stop(): void {
-    this.#isStopped = true;
+    this.#stopping.abort();
   }
 
   /** The lines that this node's calls use. */
@@ -124,14 +127,11 @@ export class TrunkCapacity {
     return new Set(full.map(({ id }) => id));
   }
 
-  async #poll(): Promise<void> {
+  #poll(): void {
     const { clock } = this.#options;
-    while (!this.#isStopped) {
-      await clock.sleep(PUBLISH_INTERVAL_MS);
-      const full = [...this.#findFull(this.inUse)];
-      this.#full = new Map(full.map((id) => [id, this.#full.get(id) ?? clock.wallMs()]));
-      this.publish();
-    }
+    const full = [...this.#findFull(this.inUse)];
+    this.#full = new Map(full.map((id) => [id, this.#full.get(id) ?? clock.wallMs()]));
+    this.publish();
   }
 }
 

@@ -127,7 +127,8 @@ spec('node link', (it) => {
 
   it('batches non-urgent messages, and flushes them before an urgent one and on stop', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
-    const [a, b] = [new End(A, B, port, key, new LazyClock()), new End(B, A, port, key)];
+    // B listens first, because this clock might also swallow the timer for a second attempt.
+    const [b, a] = [new End(B, A, port, key), new End(A, B, port, key, new LazyClock())];
     t.defer(() => {
       a.link.stop();
       b.link.stop();

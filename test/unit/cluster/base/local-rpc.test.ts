@@ -1,10 +1,17 @@
+import { once } from 'node:events';
 import { mkdtemp, rm, stat } from 'node:fs/promises';
-import { createConnection } from 'node:net';
+import { createConnection, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { OperatingError } from '#cluster/base/errors.js';
-import { callRpc, REQUEST_BYTES_MAX, serveRpc, type RpcMethods } from '#cluster/base/local-rpc.js';
+import {
+  callRpc,
+  REQUEST_BYTES_MAX,
+  serveRpc,
+  type RpcMethods,
+  type RpcPool,
+} from '#cluster/base/local-rpc.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
 const clock = new RealClock();
@@ -116,6 +123,35 @@ spec('local RPC', (it) => {
       callRpc({ path: '/nonexistent/x.sock', method: 'x', deadlineMs: 500, clock }),
       /cannot connect to/,
     );
+  });
+
+  it('reuses a pooled connection, replaces a closed one, and never repeats a delivered request', async (t) => {
+    const path = `${await serve(t, {})}2`;
+    const sockets: Socket[] = [];
+    let requests = 0;
+    const server = createServer((socket) => {
+      sockets.push(socket);
+      t.defer(() => void socket.destroy());
+      socket.on('data', (line) => {
+        requests += 1;
+        if (line.includes('crash')) socket.destroy();
+        else if (!line.includes('hang')) socket.write(`{"result":${String(sockets.indexOf(socket))}}\n`);
+      });
+    });
+    await once(server.listen(path), 'listening');
+    t.defer(() => void server.close());
+    const pool: RpcPool = new Map();
+    const call = (method = 'connection', deadlineMs = 5000) =>
+      callRpc({ path, method, deadlineMs, clock, pool });
+    assert.equal([await call(), await call()], [0, 0]);
+    sockets[0]?.destroy();
+    assert.is(await call(), 1);
+    await assertRejects(call('crash'), /cannot connect to/);
+    assert.is(requests, 4);
+    assert.is(await call(), 2);
+    await assertRejects(call('hang', 10), /no answer/);
+    assert.is(await call(), 3);
+    assert.equal(await Promise.all([call(), call()]), [3, 4]);
   });
 
   it('only the owner may connect', async (t) => {

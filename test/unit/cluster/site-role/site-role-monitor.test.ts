@@ -5,7 +5,7 @@ import { FakeClock, RealClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { DrRole } from '#cluster/site-role/decide-site-role.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
-import { serveDrQueries, queryNode } from '#cluster/site-role/dr-query.js';
+import { serveDrQueries, DrQueryClient } from '#cluster/site-role/dr-query.js';
 import { findSiteRole, isIsolated, SiteRoleMonitor } from '#cluster/site-role/site-role-monitor.js';
 import { findFreePort } from '#test/support/free-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -147,7 +147,7 @@ spec('DR site query', (it) => {
     const port = await findFreePort();
     const address = '127.0.0.1';
     const options = (siteKey: string) => ({ own: { id: 'a', address }, port, siteKey, clock, log });
-    const phaseWith = async (key: string) => (await queryNode(options(key), address))?.phase;
+    const phaseWith = async (key: string) => (await new DrQueryClient(options(key)).query(address))?.phase;
     assert.is(await phaseWith('right'), undefined, 'no server is listening');
     let phase: DrRole = 'waiting';
     t.defer(
