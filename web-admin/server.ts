@@ -247,7 +247,9 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
       readStatus,
     };
     const routes = new RouteRegistry(scope, CONTRACT, parts);
-    routes.onClose(() => parts.workers.endSpare());
+    routes.onClose(() => {
+      parts.workers.endSpare();
+    });
     for (const { setUp } of FEATURES) setUp?.(routes, parts);
     routes.close();
     await scope.register(addApiReference);

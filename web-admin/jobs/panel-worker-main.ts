@@ -13,8 +13,12 @@ function post(message: FromWorker): void {
 }
 
 const link: TaskLink = {
-  report: (done, total) => post({ kind: 'progress', done, total }),
-  write: (bytes) => post({ kind: 'chunk', bytes }),
+  report: (done, total) => {
+    post({ kind: 'progress', done, total });
+  },
+  write: (bytes) => {
+    post({ kind: 'chunk', bytes });
+  },
   async *readRows(sheet) {
     for (;;) {
       post({ kind: 'read', sheet });

@@ -107,7 +107,12 @@ export class Workers {
   #keep(worker: Worker): void {
     this.endSpare();
     worker.unref();
-    this.#spare = { worker, expiry: this.#clock.schedule(SPARE_MS, () => this.endSpare()) };
+    this.#spare = {
+      worker,
+      expiry: this.#clock.schedule(SPARE_MS, () => {
+        this.endSpare();
+      }),
+    };
   }
 
   #takeSpare(): Worker | undefined {

@@ -74,7 +74,9 @@ export async function exportContacts(
   const sheet = await openSheet(words.t('reports.contacts'), columns, readPages());
   // The total only serves the progress bar, so the export neither waits for it nor fails with it.
   countContacts(context, drill, account, ROWS_MAX).then(
-    (total) => job.report({ total }),
+    (total) => {
+      job.report({ total });
+    },
     () => undefined,
   );
   const file = Readable.from(workers.sheetWriter(format, job)([sheet]), { objectMode: false });
