@@ -22,6 +22,7 @@ import {
 } from './markers.js';
 import {
   endsPlainly,
+  followsPerson,
   isCalm,
   isCompared,
   isPlainCondition,
@@ -31,6 +32,7 @@ import {
   isPlainTopic,
   leadsToPresent,
   precedesErrand,
+  precedesQuestion,
   SET_PHRASES,
   type Figure,
 } from './plain-forms.js';
@@ -243,11 +245,17 @@ export class Clauses {
     if (SELF_HARM.test(words) && !isOver && !this.#isName(mention)) return false;
     const figure = this.#findFigure(mention);
     if (figure !== undefined) return isPlainFigure(mention, figure);
-    if (leadsToPresent(rest.replace(RESOLVED, '')) || !(isOver || endsPlainly(rest))) return false;
+    if (precedesErrand(mention)) return true;
+    if (leadsToPresent(rest.replace(RESOLVED, ''))) return false;
+    if (isOver && this.#isPast(mention)) return true;
+    return (isOver || endsPlainly(rest) || precedesQuestion(mention)) && this.#hasPlainMarker(mention);
+  }
+
+  #hasPlainMarker(mention: Mention): boolean {
     if (isPlainCondition(mention) || isPlainHistory(mention)) return true;
-    if (this.#isPast(mention) && (isOver || precedesErrand(mention))) return true;
     const has = (pattern: RegExp): boolean => this.#has(pattern);
-    return isCalm(has) && (isPlainName(mention) || isPlainTopic(mention, has));
+    const isAskedAbout = this.#isName(mention) && precedesQuestion(mention) && !followsPerson(mention);
+    return isCalm(has) && (isAskedAbout || isPlainName(mention) || isPlainTopic(mention, has));
   }
 
   #isSetPhrase({ start, end, rest }: Mention): boolean {

@@ -28,7 +28,7 @@ const FILLER = `(?:${SOMEBODY}|${SUDDENLY}|家里?|人|病人|半夜|晚上|夜�
 const FILLER_EN =
   '(?: (?:s?he|i|you|my \\w+|some\\w+|an?|the|has|have|had|having|is|gets?|starts?|becomes?|ever))* ';
 const PLAIN_CONDITION = atEnd(
-  `(?:如果|(?<![主只])要是|万一|假如|假设|一旦|哪天|以防|下次|[会能易否](?:引起|导致|造成|诱发)|会不会|可能会|情况下才?需?要?叫?|预防|防止|避免|识别|判断|梦[见到])${FILLER}`,
+  `(?:如果|(?<![主只])要是|万一|假如|假设|一旦|哪天|以防|下次|[会能易否](?:引起|导致|造成|诱发)|会不会|可能会|为什么会|[是度]容易|比如说|[遇碰]到有人|情况下才?需?要?叫?|预防|防止|避免|识别|判断|梦[见到])${FILLER}`,
   `\\b(?:if|in case|cause|prevent|avoid|recogni[sz]e|spot|risk of)${FILLER_EN}`,
 );
 const PLAIN_HISTORY = atEnd(
@@ -50,7 +50,7 @@ const PLAIN_NAME = atStart(
 const NAME_START = atEnd('[在给到去是的接防脑谢们卖买级聘]|药[房店]有');
 /** Nobody follows a report of an emergency with one of these. */
 const LATER_ERRAND = anywhere(
-  ',.*(?:发票|证明|复[印查诊]|鉴定|理赔|锦旗|建档|体检|拆线|饮食|想[做办查配约借])',
+  '(?:发票|证明|复[印查诊]|鉴定|理赔|报销|补打|锦旗|感谢|建档|体检|拆线|饮食|康复|随访|志愿者|证书|想再?[做办查配约借开])[^,.;!?不没了着先]{0,8}$',
 );
 /** After a history or a condition, these may bring it into the present. */
 const STILL = anywhere(
@@ -120,7 +120,7 @@ export const SET_PHRASES = everywhere(
   ),
 );
 /** The words with which people exaggerate. Nobody says 忙得我胸痛 for effect. */
-const STOCK_EXAGGERATION = /血|[晕昏死疯炸]|心梗|心肌梗|心脏病|脑梗|中风|不行|不醒|heart attack|stroke/;
+const STOCK_EXAGGERATION = /血|[晕昏死疯炸]|断气|心梗|心肌梗|心脏病|脑梗|中风|不行|不醒|heart attack|stroke/;
 const BURDEN = atEnd('(?:压|笑)得我?[都快]{0,2}');
 const FAULTY_DEVICE = new RegExp(
   `${DEVICE_NAME}(?:[又都也就快还老总是了]|一直|突然|怎么|好像|是不是|彻底|[点按]了?|半天|\\b(?:is|has|keeps)\\b| )*$`,
@@ -158,8 +158,11 @@ export function isPlainName({ before, words, after }: Mention): boolean {
   return (isNoun && PLAIN_NAME.test(words + after)) || PLAIN_THEORY_AFTER.test(after);
 }
 
-export function isPlainCondition({ before, after }: Mention): boolean {
-  return PLAIN_CONDITION.test(before) || (/(?<![不这那开])会$|容易$/.test(before) && after === '吗');
+export function isPlainCondition({ before, rest }: Mention): boolean {
+  return (
+    PLAIN_CONDITION.test(before) ||
+    (/(?<![不这那开一])会$|容易$/.test(before) && /^(?:吗|,?是真的吗)/.test(rest))
+  );
 }
 
 export function isPlainHistory({ before, after }: Mention): boolean {
@@ -170,8 +173,23 @@ export function isCompared({ before }: Mention): boolean {
   return COMPARED.test(before);
 }
 
-export function precedesErrand({ before, rest }: Mention): boolean {
-  return LATER_ERRAND.test(rest) && !PATIENT.test(before);
+/** Whether the text ends with an errand that can wait, and tells of no change on the way. */
+export function precedesErrand(mention: Mention): boolean {
+  const { before, rest } = mention;
+  const isOfSomebody = PATIENT.test(before) && !isPlainHistory(mention);
+  const isTroubled = [ONSET, WORRY, TROUBLE, COMPLAINT].some((pattern) => pattern.test(rest));
+  return LATER_ERRAND.test(rest.replace(COURTESY, '')) && !isOfSomebody && !isTroubled;
+}
+
+/** Whether all that follows is one short question, which leaves no room for a report. */
+export function precedesQuestion({ rest }: Mention): boolean {
+  const ending = rest.replace(COURTESY, '').replace(/^了?,?/, '');
+  const isQuestion = QUESTION_ENDING.test(ending) || /(.)不\1.{0,3}$|还是.{2,6}$/.test(ending);
+  return isQuestion && /^[^,.;!?没了着吗]{0,16}吗?$/.test(ending);
+}
+
+export function followsPerson({ before }: Mention): boolean {
+  return PATIENT.test(before);
 }
 
 /** Whether the sign is the topic of a question or an errand, and not said of anybody. */
