@@ -203,7 +203,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'pinyin-pro',
     names: 'pinyin-pro',
-    room: '^(ops/prompts/dictionary|appliance/business/patients/knowledge/article-store)[.]ts$',
+    room: '^(ops/prompts/dictionary|appliance/business/patients/knowledge/article-store|web-admin/ui/search/pinyin)[.]ts$',
   },
   {
     package: 'sanitize-html',

@@ -3,8 +3,9 @@ import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { EntryName } from './entries.ts';
-import type { FeatureMessages, TextKey } from './messages.ts';
+import type { FeatureMessages, TextKey, Translator } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
+import type { SiteSnapshot } from '../site-state/site-snapshot.ts';
 
 export interface UiFeature {
   readonly messages?: FeatureMessages;
@@ -38,6 +39,39 @@ export interface Page {
   readonly badge?: ComponentType<FrameProps>;
   /** A condition for opening the page, in addition to `roles`. */
   readonly isAvailable?: (site: SiteContext) => boolean;
+  /** The page's rows in the to-do list (todo.tsx). Like `actions` and `finder`, it is used only if the user's menu has the page. */
+  readonly todo?: ComponentType;
+  /** What Ctrl-K offers to do on this page. */
+  readonly actions?: readonly PageAction[];
+  /** The records that Ctrl-K finds on this page. */
+  readonly finder?: Finder;
+  /** If true when the panel opens, this page replaces the user's usual first page. */
+  readonly isUrgent?: (site: SiteContext, snapshot: SiteSnapshot) => boolean;
+}
+
+interface PageAction {
+  /** Choosing the action opens the page, and presses the `ActionButton` that has this key, if any. */
+  readonly title: TextKey;
+  /** Default: the roles of the page. */
+  readonly roles?: readonly string[];
+  /** Default: the page's route. */
+  readonly path?: string;
+}
+
+export interface FoundRecord {
+  /** The URL after `#/`. */
+  readonly path: string;
+  readonly title: string;
+  /** Shown beside the title, and searched as well. */
+  readonly detail: string;
+}
+
+/** Reads through the ordinary API, which applies the user's roles and departments. */
+export interface Finder {
+  /** Called once per search. The browser then matches the records as the user types. */
+  readonly list: (translator: Translator, site: SiteContext) => Promise<readonly FoundRecord[]>;
+  /** For records that are too many to list: returns those that the typed text identifies. */
+  readonly lookUp?: (translator: Translator, text: string) => Promise<readonly FoundRecord[]>;
 }
 
 /** The usual values of `menuRoles`. */

@@ -21,7 +21,8 @@ import { useLogOut } from '../features/platform/login/ui/use-log-out.ts';
 import { WallPage } from '../features/console/overview/ui/wall-page.tsx';
 import { getInstalled } from './installed-features.ts';
 import { MenuButton, PageTabs, SideMenu } from './navigation.tsx';
-import { useAllowedPages } from './use-pages.ts';
+import { useAllowedPages, useUrgentPage } from './use-pages.ts';
+import { SearchButton } from './search/search-button.tsx';
 
 /**
  * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error
@@ -120,6 +121,7 @@ function Header({ page, ...theme }: GateProps & { readonly page: Page }): ReactN
         <UserControls {...theme} />
       </MenuButton>
       <SiteLight />
+      <SearchButton />
       <span className="head-rest">
         <span className="served">
           {node === undefined ? '' : t('head.servedBy', { node: node.toUpperCase() })}
@@ -146,6 +148,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
   useEffect(() => {
     if (isLanding) navigate('/seat', { replace: true });
   }, [isLanding, navigate]);
+  useUrgentPage(name);
   const allowed = useAllowedPages();
   const findPage = (route: string): Page | undefined => allowed.find((one) => one.route === route);
   const page = findPage(isLanding ? 'seat' : name) ?? findPage('overview');

@@ -1,12 +1,17 @@
 /** What the features declare, combined. main.tsx passes them in, so that the features can import this file. */
 import { combineApprovals, type ApprovalRule } from '../auth/model/approval-actions.ts';
 import { createFixTranslator } from '../http/model/fixes-zh.ts';
-import type { UiFeature } from './feature.ts';
+import { ENTRIES } from './entries.ts';
+import type { Page, UiFeature } from './feature.ts';
 import { combineMessages } from './messages.ts';
+
+const placeOf = ({ entry }: Page): number => ENTRIES.findIndex(({ name }) => name === entry);
 
 function combine(features: readonly UiFeature[]) {
   return {
-    pages: features.flatMap(({ pages = [] }) => pages).sort((a, b) => a.position - b.position),
+    pages: features
+      .flatMap(({ pages = [] }) => pages)
+      .sort((a, b) => placeOf(a) - placeOf(b) || a.position - b.position),
     strips: features.flatMap(({ strips = [] }) => strips),
     approvals: combineApprovals(features),
     messages: combineMessages(features),

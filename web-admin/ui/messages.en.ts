@@ -215,4 +215,18 @@ export const en: Record<keyof typeof zh, string> = {
   'login.needed': 'This field is required',
 
   'records.all': 'No more records',
+
+  'todo.title': 'To do',
+  'todo.none': 'Nothing is waiting for you',
+  'todo.unknown': '{text}: could not be checked',
+  'finder.title': 'Go to',
+  'finder.help': 'A page, action, agent, phone or ticket',
+  'finder.page': 'Page',
+  'finder.action': 'Action',
+  'finder.pinyin': 'Pinyin',
+  'finder.count': 'Results: {count}',
+  'finder.tooMany': 'Showing the first {count}; keep typing',
+  'finder.loading': 'Searching…',
+  'finder.failed': 'Could not search: {sources}',
+  'finder.keys': '↑↓ choose · Enter open · Esc close',
 };

@@ -189,4 +189,18 @@ export const zh = {
   'login.needed': '此项为必填项',
 
   'records.all': '没有更多记录',
+
+  'todo.title': '我的待办',
+  'todo.none': '暂无待办事项',
+  'todo.unknown': '{text}：暂时无法查询',
+  'finder.title': '快速查找',
+  'finder.help': '页面、操作、坐席、话机或工单，支持拼音首字母',
+  'finder.page': '页面',
+  'finder.action': '操作',
+  'finder.pinyin': '拼音',
+  'finder.count': '{count} 条结果',
+  'finder.tooMany': '仅显示前 {count} 条，请继续输入',
+  'finder.loading': '正在查找…',
+  'finder.failed': '暂时无法查找：{sources}',
+  'finder.keys': '↑↓ 选择 · Enter 打开 · Esc 关闭',
 };

@@ -11,7 +11,9 @@ export function useDialogFocus(): RefObject<InputRef | null> {
     if (input) observer.observe(input);
     return () => {
       observer.disconnect();
-      if (before instanceof HTMLElement) before.focus();
+      // What the dialog has opened may have taken the focus already.
+      const isTaken = document.activeElement !== document.body && document.activeElement !== input;
+      if (before instanceof HTMLElement && !isTaken) before.focus();
     };
   }, []);
   return field;

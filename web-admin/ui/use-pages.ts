@@ -1,6 +1,9 @@
+import { useEffect, useRef } from 'react';
+import { useLocation } from 'wouter';
 import type { Page } from './feature.ts';
 import { getInstalled } from './installed-features.ts';
 import { hasRole, useSite } from './site-context.ts';
+import { useLivePart } from './live.ts';
 
 /** Returns the pages that the user may open. */
 export function useAllowedPages(): readonly Page[] {
@@ -17,4 +20,25 @@ export function useListedPages(): readonly Page[] {
   return useAllowedPages().filter(
     ({ menuRoles }) => menuRoles === undefined || hasRole(account, ...menuRoles),
   );
+}
+
+/**
+ * Opens an urgent page in place of the usual first page. Only the first snapshot counts, so that the page never changes
+ * under a user who is working.
+ */
+export function useUrgentPage(route: string): void {
+  const site = useSite();
+  const pages = useAllowedPages();
+  const [, navigate] = useLocation();
+  const isKnown = useLivePart(({ snapshot }) => snapshot !== undefined);
+  const urgent = useLivePart(
+    ({ snapshot }) => snapshot && pages.find(({ isUrgent }) => isUrgent?.(site, snapshot) === true),
+  );
+  const isDecided = useRef(false);
+  useEffect(() => {
+    if (!isKnown || isDecided.current) return;
+    isDecided.current = true;
+    if (urgent !== undefined && ['', 'overview', 'seat'].includes(route))
+      navigate(`/${urgent.route}`, { replace: true });
+  }, [isKnown, urgent, route, navigate]);
 }

@@ -130,6 +130,7 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await fresh.page.locator('#name').waitFor();
     await fresh.screenshot('primary-site-dark-login');
     await logIn(fresh);
+    await fresh.page.getByRole('button', { name: '申请切换' }).waitFor();
     assert.match(await fresh.page.locator('.served').innerText(), /节点 D/);
     await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 离线` }).waitFor();
     await fresh.goTo('approvals');

@@ -72,7 +72,7 @@ export class PagesBrowser {
   /** Console errors and uncaught page errors. */
   readonly errors: string[] = [];
   readonly #browser: Browser;
-  readonly #cookie: string;
+  #cookie: string;
 
   private constructor(browser: Browser, page: Page, panel: OpenedPanel, cookie: string) {
     this.#browser = browser;
@@ -111,6 +111,16 @@ export class PagesBrowser {
     await page.addInitScript(STREAM);
     await page.route(`${PANEL}/**`, (route) => pages.#answer(route));
     return pages;
+  }
+
+  /** Continues as a new user, from the next `goTo`. */
+  async changeUser(
+    roles: readonly string[],
+    departments?: readonly string[],
+    displayName?: string,
+  ): Promise<void> {
+    await this.page.goto('about:blank');
+    this.#cookie = await this.panel.logIn(roles, departments, displayName);
   }
 
   /** Opens the login page in another browser profile. */

@@ -96,6 +96,7 @@ export const TicketFilter = Type.Partial(
     department,
     assignee: fields.assignee,
     isOverdue: flag,
+    number: Type.Integer({ minimum: 1, maximum: 999_999_999, description: 'Enter a ticket number.' }),
     search: text(40, 'Enter a ticket number, a whole phone number or a patient ID.'),
     order: Type.Enum(['newest', 'due'], { description: FROM_LIST }),
     offset: Type.Integer({ minimum: 0, maximum: 10_000_000, description: FROM_LIST }),

@@ -44,7 +44,7 @@ function conditionsOf(filter: TicketFilter, scope: CallerScope, nowWallMs: numbe
   if (scope.kind !== 'all') conditions.push([`department IN ${LISTED}`, JSON.stringify([...scope.ids])]);
   if (filter.statuses !== undefined)
     conditions.push([`status IN ${LISTED}`, JSON.stringify(filter.statuses)]);
-  for (const column of ['type', 'priority', 'department'] as const)
+  for (const column of ['number', 'type', 'priority', 'department'] as const)
     if (filter[column] !== undefined) conditions.push([`${column} = ?`, filter[column]]);
   if (filter.assignee !== undefined) conditions.push(["COALESCE(assignee, '') = ?", filter.assignee]);
   if (filter.isOverdue === true) conditions.push([`${DUE} <= ?`, Math.floor(nowWallMs)]);
@@ -63,7 +63,7 @@ export function planSearch(
 ): { readonly page: Statement; readonly total: Statement } {
   const { order = 'newest', offset = 0, limit = PAGE_SIZE } = filter;
   const conditions = [...conditionsOf(filter, scope, nowWallMs), ...(match === undefined ? [] : [match])];
-  const from = `FROM tickets ${match === undefined ? 'INDEXED BY tickets_list' : ''}
+  const from = `FROM tickets ${match === undefined && filter.number === undefined ? 'INDEXED BY tickets_list' : ''}
     WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`;
   const values = conditions.flatMap(([, ...own]) => own);
   const orderBy = `ORDER BY ${ORDERS[order]}`;

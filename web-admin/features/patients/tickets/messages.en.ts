@@ -132,4 +132,8 @@ export const en: Record<keyof typeof zh, string> = {
   'tickets.call': 'Call the patient',
   'tickets.dialling': 'Calling from your desk phone',
   'tickets.noSeat': 'Log in at a phone in the workspace first.',
+
+  'todo.ownTickets': 'Tickets assigned to you',
+  'todo.overdueTickets': 'Overdue tickets',
+  'tickets.unresolved': 'Not resolved',
 };

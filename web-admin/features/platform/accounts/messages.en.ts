@@ -244,4 +244,9 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.accountsUnreviewed.next': 'They keep working. Review them under Approvals.',
   'alarm.consoleOverride': 'Console overrides awaiting review: {count}',
   'alarm.consoleOverride.next': 'A person other than the one who acted must review them under Approvals.',
+
+  'todo.approvals': 'Requests for you to decide',
+  'todo.breakGlass': 'Break-glass access to review',
+  'todo.confirmations': 'Accounts for you to confirm',
+  'todo.outcomes': 'Answers to your requests',
 };

@@ -234,4 +234,9 @@ export const zh = {
   'alarm.accountsUnreviewed.next': '这些账号可照常使用。请在“审批”页复核。',
   'alarm.consoleOverride': '有 {count} 次控制台单人操作待复核',
   'alarm.consoleOverride.next': '请由操作人以外的人员在“审批”页复核。',
+
+  'todo.approvals': '待我处理的申请',
+  'todo.breakGlass': '待复核的紧急调阅',
+  'todo.confirmations': '待我确认的账号',
+  'todo.outcomes': '我的申请有新结果',
 };

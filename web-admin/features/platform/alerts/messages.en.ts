@@ -103,4 +103,6 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.channelType': 'Type: {value}',
   'auditDetail.destination': 'Destination: {value}',
   'auditDetail.minimumSeverity': 'Lowest severity: {value}',
+
+  'todo.alarms': 'Alarms to acknowledge',
 };

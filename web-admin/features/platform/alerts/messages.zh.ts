@@ -97,4 +97,6 @@ export const zh = {
   'auditDetail.channelType': '类型：{value}',
   'auditDetail.destination': '接收方：{value}',
   'auditDetail.minimumSeverity': '最低级别：{value}',
+
+  'todo.alarms': '待确认的告警',
 };

@@ -159,4 +159,6 @@ export const en: Record<keyof typeof zh, string> = {
     'The key vault {vault} cannot release keys ({state}). Run "wardline vault status" on its host.',
   'error.DRILL_TEST_CALL_FAILED':
     'The test call through node {node} failed ({problem}). Check the Nodes page and the Trunks page.',
+
+  'todo.drill': 'Run the overdue drill: {drill}',
 };

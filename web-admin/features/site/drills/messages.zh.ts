@@ -151,4 +151,6 @@ export const zh = {
   'error.DRILL_VAULT_NOT_READY':
     '密钥库 {vault} 无法提供密钥（{state}）。请在其主机上运行“wardline vault status”。',
   'error.DRILL_TEST_CALL_FAILED': '通过节点 {node} 的拨测失败（{problem}）。请查看“节点”页和“中继”页。',
+
+  'todo.drill': '补做逾期演练：{drill}',
 };

@@ -190,4 +190,8 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'auditDetail.course': 'course {value}',
   'auditDetail.completedOn': 'completed on {value}',
   'auditDetail.quizPercent': '{value} % correct',
+
+  'todo.ownBarred': 'Complete your licence or training',
+  'todo.barred': 'Agents who lack a licence or training',
+  'todo.licences': 'Licences that expire soon',
 };

@@ -176,4 +176,8 @@ export const zh = {
   'auditDetail.course': '课程 {value}',
   'auditDetail.completedOn': '完成于 {value}',
   'auditDetail.quizPercent': '正确率 {value}%',
+
+  'todo.ownBarred': '补齐我的证书或培训',
+  'todo.barred': '缺少证书或培训的坐席',
+  'todo.licences': '即将到期的执业证书',
 };

@@ -1,5 +1,5 @@
 /** The pages for reminders and for broadcasts, which differ in the campaigns that they list. */
-import { Button, Tabs } from 'antd';
+import { Tabs } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
@@ -9,6 +9,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { OptOuts } from '../../sms/ui/opt-outs.tsx';
 import { managersOf } from '../model/roles.ts';
 import { CampaignDetail } from './campaign-detail.tsx';
@@ -74,9 +75,11 @@ export default function CampaignsPage(): ReactNode {
     <>
       <PageHead title={t(`nav.${page}`)}>
         {hasRole(account, ...managersOf(kind)) && (
-          <Button type="primary" onClick={() => setCreating(true)}>
-            {t(kind === 'broadcast' ? 'campaign.newBroadcast' : 'campaign.newReminder')}
-          </Button>
+          <ActionButton
+            action={kind === 'broadcast' ? 'campaign.newBroadcast' : 'campaign.newReminder'}
+            type="primary"
+            onClick={() => setCreating(true)}
+          />
         )}
       </PageHead>
       <p className="hint">{t(`campaignHelp.${page}`)}</p>

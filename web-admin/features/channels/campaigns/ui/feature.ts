@@ -3,7 +3,7 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';
-import { CAMPAIGN_VIEWERS } from '../model/roles.ts';
+import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../model/roles.ts';
 
 export const campaigns: UiFeature = {
   messages,
@@ -24,6 +24,7 @@ export const campaigns: UiFeature = {
       title: 'nav.reminders',
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
+      actions: [{ title: 'campaign.newReminder', roles: REMINDER_MANAGERS }],
     },
     {
       route: 'broadcasts',
@@ -32,6 +33,7 @@ export const campaigns: UiFeature = {
       title: 'nav.broadcasts',
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
+      actions: [{ title: 'campaign.newBroadcast', roles: BROADCAST_MANAGERS }],
     },
   ],
 };

@@ -13,6 +13,7 @@ export const surge: UiFeature = {
       title: 'nav.surge',
       component: lazyPage(() => import('./surge-page.tsx')),
       roles: SURGE_MANAGERS,
+      actions: [{ title: 'surge.start' }],
     },
   ],
 };

@@ -17,6 +17,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { usePageAction } from '#web-admin/ui/page-action.tsx';
 import { PlanForm } from './plan-form.tsx';
 
 interface Props {
@@ -41,6 +42,7 @@ function Controls({
     setDialog(undefined);
     void client.invalidateQueries({ queryKey: ['surge'], exact: true });
   };
+  usePageAction('surge.start', () => setDialog('start'));
   const startText = t(isRunning ? 'surge.extend' : 'surge.start');
   return (
     <Flex gap={8}>

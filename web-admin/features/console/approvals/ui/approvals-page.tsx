@@ -1,5 +1,4 @@
 /** Page for two-person approvals. */
-import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { IntegerField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
@@ -16,6 +15,7 @@ import { isRecordingKind, REQUEST_READER_ROLES } from '../../../recording/record
 import { RecordingInbox } from '../../../recording/recordings/ui/request-list.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { Confirmations, TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
@@ -72,14 +72,13 @@ export default function ApprovalsPage(): ReactNode {
     <>
       <PageHead title={t('nav.approvals')}>
         {mayRequest(findApprovalRule('general'), account.roles) ? (
-          <Button
+          <ActionButton
+            action="approval.ask"
             type="primary"
             onClick={() => {
               setAsking(true);
             }}
-          >
-            {t('approval.ask')}
-          </Button>
+          />
         ) : null}
       </PageHead>
       <TwoPeopleHelp />

@@ -3,6 +3,7 @@ import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { GENERAL_APPROVALS } from '../model/approvals.ts';
 import { ApprovalsBadge } from './menu-badge.tsx';
+import { ApprovalTodos } from './todo.tsx';
 
 export const approvals: UiFeature = {
   approvals: GENERAL_APPROVALS,
@@ -15,6 +16,8 @@ export const approvals: UiFeature = {
       component: lazyPage(() => import('./approvals-page.tsx')),
       roles: APPROVAL_READERS,
       badge: ApprovalsBadge,
+      actions: [{ title: 'approval.ask', roles: GENERAL_APPROVALS.general.requesters }],
+      todo: ApprovalTodos,
     },
   ],
 };

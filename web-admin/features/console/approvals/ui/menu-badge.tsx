@@ -13,13 +13,13 @@ import {
   isRecordingKind,
 } from '../../../recording/recordings/model/access-request.ts';
 
-export function ApprovalsBadge({ route }: FrameProps): ReactNode {
+export function useApprovalCounts(isShown: boolean): Record<'waiting' | 'reviews' | 'outcomes', number> {
   const { account } = useSite();
   const approvals = useLivePart(({ snapshot }) => snapshot?.approvals);
   const breakGlassCount = useLivePart(({ snapshot }) =>
     Number(snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'] ?? 0),
   );
-  const outcomes = useOutcomes('wardline.outcomes', (kind) => !isRecordingKind(kind), route === 'approvals');
+  const outcomes = useOutcomes('wardline.outcomes', (kind) => !isRecordingKind(kind), isShown);
   // Users cannot approve their own requests.
   const waiting = (approvals ?? []).filter(
     ({ kind, requestedBy }) =>
@@ -29,5 +29,10 @@ export function ApprovalsBadge({ route }: FrameProps): ReactNode {
         : mayDecide(findApprovalRule(kind), account.roles)),
   );
   const reviews = hasRole(account, 'securityAdministrator') ? breakGlassCount : 0;
-  return <Badge count={outcomes + waiting.length + reviews} size="small" />;
+  return { waiting: waiting.length, reviews, outcomes };
+}
+
+export function ApprovalsBadge({ route }: FrameProps): ReactNode {
+  const { waiting, reviews, outcomes } = useApprovalCounts(route === 'approvals');
+  return <Badge count={outcomes + waiting + reviews} size="small" />;
 }

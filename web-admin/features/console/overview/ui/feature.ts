@@ -1,4 +1,4 @@
-import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { messages } from '../messages.ts';
 import { OverviewBadge } from './menu-badge.tsx';
 import { OverviewPage } from './overview-page.tsx';
@@ -10,11 +10,11 @@ export const overview: UiFeature = {
       route: 'overview',
       entry: 'overview',
       position: 10,
-      menuRoles: SITE_STAFF,
       title: 'nav.overview',
       component: OverviewPage,
       isLive: true,
       badge: OverviewBadge,
+      actions: [{ title: 'overview.wall', path: 'wall' }],
     },
   ],
 };

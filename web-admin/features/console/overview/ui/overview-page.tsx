@@ -7,6 +7,7 @@ import { useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
+import { TodoList } from '#web-admin/ui/todo.tsx';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
 import { Alarms, Capacity, EmergencyLight, Figures, QueueCard } from './overview-parts.tsx';
@@ -50,6 +51,7 @@ export function OverviewPage(): ReactNode {
           </Card>
         </div>
         <div className="overview-right">
+          <TodoList />
           <Alarms snapshot={snapshot} />
           <Topology snapshot={snapshot} />
           <Capacity snapshot={snapshot} />

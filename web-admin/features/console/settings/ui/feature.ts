@@ -11,6 +11,7 @@ export const settings: UiFeature = {
       position: 80,
       title: 'nav.settings',
       component: lazyPage(() => import('./settings-page.tsx')),
+      actions: [{ title: 'settings.changePassword', path: 'settings/own' }],
     },
   ],
 };

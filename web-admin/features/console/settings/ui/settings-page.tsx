@@ -1,6 +1,7 @@
 /** The settings page: call-handling settings, the user's own account, and the site's fixed setup. */
 import { Card, Tabs } from 'antd';
 import type { ReactNode } from 'react';
+import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
@@ -45,6 +46,7 @@ function SetUp(): ReactNode {
 export default function SettingsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
+  const linked = useRoute('/settings/:tab')[1]?.tab;
   const own = (
     <>
       {hasRole(account, ...KEY_HOLDER_ROLES) ? <OwnApprovalKeys /> : null}
@@ -58,6 +60,8 @@ export default function SettingsPage(): ReactNode {
   return (
     <Page title={t('nav.settings')}>
       <Tabs
+        key={linked}
+        {...(linked !== undefined && { defaultActiveKey: linked })}
         items={[
           ...(hasRole(account, ...READERS) ? [hospital] : []),
           { key: 'own', label: t('settings.own'), children: own },

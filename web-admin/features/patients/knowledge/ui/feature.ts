@@ -1,7 +1,7 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { ARTICLE_READERS } from '#appliance/business/patients/knowledge/model/articles.ts';
+import { ARTICLE_READERS, ARTICLE_EDITORS } from '#appliance/business/patients/knowledge/model/articles.ts';
 
 export const knowledge: UiFeature = {
   messages,
@@ -13,6 +13,7 @@ export const knowledge: UiFeature = {
       title: 'nav.knowledge',
       component: lazyPage(() => import('./knowledge-page.tsx')),
       roles: ARTICLE_READERS,
+      actions: [{ title: 'article.new', roles: ARTICLE_EDITORS }],
     },
   ],
 };

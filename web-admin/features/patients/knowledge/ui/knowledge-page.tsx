@@ -17,6 +17,7 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { ArticleDetail } from './article-detail.tsx';
 import type { Edit } from './article-editor.tsx';
 import { ArticleTags, StateTag, useSettled } from './article-parts.tsx';
@@ -155,9 +156,7 @@ export default function KnowledgePage(): ReactNode {
               options={LISTS.map((value) => ({ value, label: labelOf(value) }))}
             />
             <Button onClick={() => setImporting(true)}>{t('common.import')}</Button>
-            <Button type="primary" onClick={() => setEdit(newEdit(category))}>
-              {t('article.new')}
-            </Button>
+            <ActionButton action="article.new" type="primary" onClick={() => setEdit(newEdit(category))} />
           </span>
         ) : null}
       </PageHead>

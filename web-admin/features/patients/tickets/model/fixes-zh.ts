@@ -19,4 +19,5 @@ export const TICKETS_FIXES: Readonly<Record<string, string>> = {
   'Attach a PDF, JPEG, PNG, DOCX, XLSX, TXT, MP3 or WAV file without macros.':
     '请添加不含宏的 PDF、JPEG、PNG、DOCX、XLSX、TXT、MP3 或 WAV 文件。',
   'Remove an attachment; a ticket can have 20.': '每张工单最多 20 个附件，请先删除一个。',
+  'Enter a ticket number.': '请输入工单编号。',
 };

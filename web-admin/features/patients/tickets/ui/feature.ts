@@ -1,7 +1,10 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import { TICKET_READERS, SLA_EDITORS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import { TicketTodos } from './todo.tsx';
+import { ticketFinder } from './finder.ts';
 
 export const tickets: UiFeature = {
   messages,
@@ -13,6 +16,12 @@ export const tickets: UiFeature = {
       title: 'nav.tickets',
       component: lazyPage(() => import('./tickets-page.tsx')),
       roles: TICKET_READERS,
+      todo: TicketTodos,
+      actions: [
+        { title: 'tickets.new', roles: AGENT_ROLES },
+        { title: 'tickets.sla', roles: SLA_EDITORS },
+      ],
+      finder: ticketFinder,
     },
   ],
 };

@@ -1,5 +1,5 @@
 /** The tickets of the user's departments, as a list or a board. `#/tickets/<ID>` also opens one of them. */
-import { Button, Checkbox, Empty, Input, Segmented, Select } from 'antd';
+import { Checkbox, Empty, Input, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation, useRoute } from 'wouter';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '#appliance/business/base/model/roles.ts';
@@ -19,10 +19,12 @@ import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
 import { SlaDialog } from './sla-dialog.tsx';
 import { TicketDrawer } from './ticket-drawer.tsx';
 import { NewTicket } from './ticket-forms.tsx';
 import { Due, minuteText, PriorityTag, StatusTag, titleOf, useTicketSearch } from './ticket-parts.tsx';
+import { UNRESOLVED } from './todo.tsx';
 
 const PAGE_SIZE = 20;
 const UNCLOSED: TicketStatus[] = ['open', 'inProgress', 'resolved'];
@@ -52,6 +54,7 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
       placeholder={t(`ticketField.${name}`)}
       popupMatchSelectWidth={false}
       options={options}
+      value={filter[name] ?? null}
       onChange={(value) => {
         set({ [name]: value });
       }}
@@ -61,6 +64,7 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
   const departments = directory.departments.filter(({ id }) => isInScope(scope, id));
   const statusOptions = [
     { value: UNCLOSED.join(), label: t('tickets.unclosed') },
+    { value: UNRESOLVED.statuses.join(), label: t('tickets.unresolved') },
     ...codeOptions(t, 'ticketStatus', TICKET_STATUSES),
     { value: '', label: t('tickets.anyStatus') },
   ];
@@ -99,6 +103,7 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
       {select('type', codeOptions(t, 'ticketType', TICKET_TYPES))}
       {select('priority', codeOptions(t, 'ticketPriority', TICKET_PRIORITIES))}
       <Checkbox
+        checked={filter.isOverdue === true}
         onChange={({ target }) => {
           set({ isOverdue: target.checked });
         }}
@@ -212,6 +217,8 @@ export default function TicketsPage(): ReactNode {
     setDialog(name);
   };
   const mayOpen = hasRole(account, ...AGENT_ROLES);
+  usePageAction('todo.ownTickets', () => setFilter({ ...UNRESOLVED, assignee: account.accountId }));
+  usePageAction('todo.overdueTickets', () => setFilter({ ...UNRESOLVED, isOverdue: true }));
   useShortcut('Alt+T', t('tickets.new'), show('new'), mayOpen);
   return (
     <>
@@ -227,13 +234,9 @@ export default function TicketsPage(): ReactNode {
             ]}
           />
           {hasRole(account, ...SLA_EDITORS) ? (
-            <Button onClick={show('sla')}>{t('tickets.sla')}</Button>
+            <ActionButton action="tickets.sla" onClick={show('sla')} />
           ) : null}
-          {mayOpen ? (
-            <Button type="primary" onClick={show('new')}>
-              {t('tickets.new')}
-            </Button>
-          ) : null}
+          {mayOpen ? <ActionButton action="tickets.new" type="primary" onClick={show('new')} /> : null}
         </span>
       </PageHead>
       <Filters filter={filter} hasStatus={view === 'list'} onChange={setFilter} />

@@ -1,5 +1,5 @@
 /** Page for panel accounts and their roles. */
-import { App, Button, Tag, Typography } from 'antd';
+import { App, Tag, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -17,6 +17,7 @@ import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { RoleTags, TwoPeopleHelp } from './confirmations.tsx';
 
 interface Values {
@@ -243,15 +244,14 @@ function Accounts(): ReactNode {
   return (
     <>
       {mayChange ? (
-        <Button
+        <ActionButton
+          action="account.add"
           type="primary"
           className="gap-below"
           onClick={() => {
             setShown({ account: undefined });
           }}
-        >
-          {t('account.add')}
-        </Button>
+        />
       ) : null}
       <QueryResult query={query}>
         {(accounts) => (

@@ -15,6 +15,7 @@ export const accounts: UiFeature = {
       title: 'nav.accounts',
       component: lazyPage(() => import('./accounts-page.tsx')),
       roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+      actions: [{ title: 'account.add', roles: ['securityAdministrator'] }],
     },
   ],
   strips: [AccountStrips],

@@ -43,6 +43,7 @@ function AlertTable({ alerts }: { readonly alerts: readonly Alert[] }): ReactNod
   const wordsOf = useAlarmWords();
   return (
     <DataTable<Alert>
+      className="alert-table"
       rowKey="alertId"
       rows={alerts}
       columns={[
@@ -54,7 +55,9 @@ function AlertTable({ alerts }: { readonly alerts: readonly Alert[] }): ReactNod
         column(t('alerts.cleared'), ({ clearedWallMs }) =>
           clearedWallMs === null ? <b>{t('alerts.open')}</b> : dateTime(clearedWallMs),
         ),
-        column(t('alerts.delivery'), ({ deliveries }) => <Deliveries deliveries={deliveries} />),
+        column(t('alerts.delivery'), ({ deliveries }) => <Deliveries deliveries={deliveries} />, {
+          responsive: ['md'],
+        }),
         column(t('alerts.acknowledgement'), (alert) => <Acknowledgement alert={alert} />),
       ]}
     />
@@ -83,7 +86,7 @@ export function AlertHistory(): ReactNode {
   };
   return (
     <>
-      <Form<SearchValues> name="alerts" layout="inline" onFinish={search} className="gap-below">
+      <Form<SearchValues> name="alerts" layout="inline" onFinish={search} className="gap-below form-wrapped">
         <Field name="days" label={t('records.days')}>
           <OptionalDaysPicker />
         </Field>

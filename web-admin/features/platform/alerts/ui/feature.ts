@@ -1,6 +1,7 @@
 import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
+import { AlarmTodos } from './todo.tsx';
 
 export const alerts: UiFeature = {
   messages,
@@ -12,6 +13,7 @@ export const alerts: UiFeature = {
       menuRoles: SITE_STAFF,
       title: 'nav.alerts',
       component: lazyPage(() => import('./alerts-page.tsx')),
+      todo: AlarmTodos,
     },
   ],
 };

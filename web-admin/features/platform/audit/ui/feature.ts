@@ -13,6 +13,7 @@ export const audit: UiFeature = {
       title: 'auditPage.title',
       component: lazyPage(() => import('./audit-page.tsx')),
       roles: AUDIT_READERS,
+      actions: [{ title: 'auditPage.verification', path: 'audit/verification' }],
     },
   ],
 };

@@ -1,5 +1,6 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
 import { messages } from '../messages.ts';
 import { BACKUP_APPROVALS } from '../model/approvals.ts';
@@ -15,6 +16,10 @@ export const backups: UiFeature = {
       title: 'nav.backups',
       component: lazyPage(() => import('./backups-page.tsx')),
       roles: OPERATION_READERS,
+      actions: [
+        { title: 'backups.create', roles: OPERATOR_ROLES },
+        { title: 'backups.restore', roles: OPERATOR_ROLES },
+      ],
     },
   ],
 };

@@ -13,6 +13,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { usePageAction } from '#web-admin/ui/page-action.tsx';
 import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
 import {
   OperationPreview,
@@ -95,6 +96,7 @@ function DrillCard(props: {
   const finished = data.filter(({ endedWallMs }) => endedWallMs !== undefined).slice(0, CHART_BARS);
   const [last] = finished;
   const mayStart = useHasRole(...OPERATOR_ROLES);
+  usePageAction(`drill.${kind}`, onOpen, mayStart && choices.length > 0);
   const open = (
     <Button type="primary" disabled={choices.length === 0} onClick={onOpen}>
       {t('drills.run')}

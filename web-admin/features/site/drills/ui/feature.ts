@@ -1,7 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
 import { messages } from '../messages.ts';
+import { DrillTodos } from './todo.tsx';
 
 export const drills: UiFeature = {
   messages,
@@ -13,6 +15,13 @@ export const drills: UiFeature = {
       title: 'nav.drills',
       component: lazyPage(() => import('./drills-page.tsx')),
       roles: OPERATION_READERS,
+      todo: DrillTodos,
+      actions: [
+        { title: 'drill.healthCheck', roles: OPERATOR_ROLES },
+        { title: 'drill.nodeFailover', roles: OPERATOR_ROLES },
+        { title: 'drill.shadow', roles: OPERATOR_ROLES },
+        { title: 'drill.fullSite', roles: OPERATOR_ROLES },
+      ],
     },
   ],
 };

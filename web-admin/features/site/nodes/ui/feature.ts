@@ -15,6 +15,10 @@ export const nodes: UiFeature = {
       title: 'nav.nodes',
       component: lazyPage(() => import('./nodes-page.tsx')),
       isLive: true,
+      actions: [
+        { title: 'drain.start', roles: ['operations', 'systemAdministrator'] },
+        { title: 'restart.choose', roles: ['operations', 'systemAdministrator'] },
+      ],
     },
   ],
 };

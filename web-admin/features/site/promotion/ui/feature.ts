@@ -1,5 +1,7 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import { hasRole } from '#web-admin/ui/site-context.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
 import { messages } from '../messages.ts';
 import { PROMOTION_APPROVALS } from '../model/approvals.ts';
@@ -15,6 +17,13 @@ export const promotion: UiFeature = {
       title: 'nav.promotion',
       component: lazyPage(() => import('./promotion-page.tsx')),
       roles: OPERATION_READERS,
+      actions: [
+        { title: 'promotion.ask.promote', roles: OPERATOR_ROLES },
+        { title: 'promotion.ask.failback', roles: OPERATOR_ROLES },
+      ],
+      // Only a DR node can report this alarm.
+      isUrgent: ({ account }, { alarms }) =>
+        hasRole(account, ...OPERATOR_ROLES) && alarms.some(({ code }) => code === 'primarySiteDown'),
     },
   ],
 };

@@ -2,6 +2,7 @@
 import { EditOutlined } from '@ant-design/icons';
 import { Card, Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { AGENT_MANAGERS, mayManageAgent } from '#appliance/business/base/model/supervised.ts';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
@@ -13,6 +14,7 @@ import { useLive } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
 
 interface SeatProps {
@@ -71,6 +73,10 @@ function OneSided(): ReactNode {
   ));
 }
 
+function focus(row: HTMLElement | null): void {
+  row?.focus();
+}
+
 export default function AgentsPage(): ReactNode {
   const { t, department } = useTranslator();
   const { directory, account } = useSite();
@@ -78,6 +84,7 @@ export default function AgentsPage(): ReactNode {
   const nowMs = useNow();
   const [seatId, setSeatId] = useState<string>();
   const [shown, setShown] = useState<{ readonly agent: Agent | undefined }>();
+  const foundId = useRoute('/agents/:id')[1]?.id;
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
   if (snapshot === undefined) return <Skeleton active />;
   const callOf = (seatId: string): SnapshotCall | undefined =>
@@ -128,7 +135,7 @@ export default function AgentsPage(): ReactNode {
         className="gap-above"
         extra={
           hasRole(account, ...AGENT_MANAGERS) ? (
-            <SmallButton onClick={() => setShown({ agent: undefined })}>{t('staff.add')}</SmallButton>
+            <ActionButton action="staff.add" size="small" onClick={() => setShown({ agent: undefined })} />
           ) : null
         }
       >
@@ -136,7 +143,7 @@ export default function AgentsPage(): ReactNode {
           {directory.agents.map((agent) => {
             const { id, name, departments, skills } = agent;
             return (
-              <li key={id}>
+              <li key={id} {...(id === foundId && { className: 'is-found', tabIndex: -1, ref: focus })}>
                 <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
                 <b>{name}</b> <span className="hint">{id}</span>
                 <span className="hint">{[...departments.map(department), ...skills].join(' · ')}</span>

@@ -1,5 +1,7 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import { messages } from '../messages.ts';
 import { DEVICE_READERS } from '../model/roles.ts';
 
@@ -13,6 +15,17 @@ export const phones: UiFeature = {
       title: 'nav.phones',
       component: lazyPage(() => import('./phones-page.tsx')),
       roles: DEVICE_READERS,
+      actions: [{ title: 'phone.add', roles: OPERATOR_ROLES }],
+      finder: {
+        list: async ({ department }) => {
+          const { phones } = await callApi('GET /api/devices', { query: {} });
+          return phones.map(({ extension, label, mac, departments }) => ({
+            path: `phones/${extension}`,
+            title: [extension, label].join(' '),
+            detail: [...departments.map(department), mac].filter(Boolean).join(' · '),
+          }));
+        },
+      },
     },
   ],
 };

@@ -1,6 +1,7 @@
 /** The phones page: each phone's registration and device, provisioning, and the version history. */
-import { Badge, Button, Input, Tabs, Tag, Tooltip } from 'antd';
+import { Badge, Input, Tabs, Tag, Tooltip } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
@@ -11,6 +12,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../api.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { CredentialsDialog } from './credentials-dialog.tsx';
@@ -93,10 +95,15 @@ interface PhoneTableProps {
   readonly edit: ((phone: Phone) => void) | undefined;
 }
 
+/** `#/phones/<extension>` filters the list. */
+function useLinkedExtension(): string {
+  return useRoute('/phones/:extension')[1]?.extension ?? '';
+}
+
 function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
   const { t, department } = useTranslator();
   const { data: nodes } = useDeviceStatus();
-  const [search, setSearch] = useState('');
+  const [search, setSearch] = useState(useLinkedExtension());
   const found = phones
     .filter(({ extension, label, mac }) =>
       [extension, label, mac].join(' ').toLowerCase().includes(search.toLowerCase()),
@@ -115,6 +122,7 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
     <>
       <Input
         allowClear
+        defaultValue={search}
         className="input-id gap-below"
         aria-label={t('phone.search')}
         placeholder={t('phone.search')}
@@ -160,6 +168,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   const mayChange = useHasRole(...OPERATOR_ROLES);
   const requests = useDeviceRequests();
   const [form, setForm] = useState<{ readonly phone?: Phone; readonly mac?: string }>();
+  const linked = useLinkedExtension();
   const { phones } = devices;
   const waiting = requests.data?.filter(({ state }) => state === 'waiting').length ?? 0;
   const edit = (phone: Phone): void => {
@@ -172,20 +181,20 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
     <span className="row-acts">
       <OptionsButton devices={devices} />
       <CsvImport kind="phones" />
-      <Button
+      <ActionButton
+        action="phone.add"
         type="primary"
         onClick={() => {
           setForm({});
         }}
-      >
-        {t('phone.add')}
-      </Button>
+      />
     </span>
   );
   return (
     <>
       {mayChange ? buttons : null}
       <Tabs
+        key={linked}
         items={[
           {
             key: 'phones',

@@ -1,5 +1,6 @@
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { messages } from '../messages.ts';
 
 export const prompts: UiFeature = {
@@ -12,6 +13,7 @@ export const prompts: UiFeature = {
       menuRoles: CALL_MANAGERS,
       title: 'nav.prompts',
       component: lazyPage(() => import('./prompts-page.tsx')),
+      actions: [{ title: 'prompt.add', roles: OPERATOR_ROLES }],
     },
   ],
 };

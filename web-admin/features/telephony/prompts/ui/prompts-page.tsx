@@ -16,6 +16,7 @@ import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { ErrorNotice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { findSpokenLanguage, isCustomPrompt } from '../model/custom-prompt.ts';
 import { PromptDialog } from './prompt-dialog.tsx';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
@@ -158,14 +159,13 @@ export default function PromptsPage(): ReactNode {
     <>
       <PageHead title={t('nav.prompts')}>
         {mayChange ? (
-          <Button
+          <ActionButton
+            action="prompt.add"
             type="primary"
             onClick={() => {
               setDialog({});
             }}
-          >
-            {t('prompt.add')}
-          </Button>
+          />
         ) : null}
       </PageHead>
       {dialog === undefined ? null : (

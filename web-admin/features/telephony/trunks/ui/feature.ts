@@ -1,5 +1,6 @@
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { messages } from '../messages.ts';
 
 export const trunks: UiFeature = {
@@ -13,6 +14,7 @@ export const trunks: UiFeature = {
       title: 'nav.trunks',
       component: lazyPage(() => import('./trunks-page.tsx')),
       isLive: true,
+      actions: [{ title: 'trunk.add', roles: OPERATOR_ROLES }],
     },
   ],
 };

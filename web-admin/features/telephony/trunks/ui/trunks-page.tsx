@@ -1,5 +1,5 @@
 /** The trunks page: each trunk's settings, reachability, registrations and channels, and test calls. */
-import { Button, Skeleton, Tag } from 'antd';
+import { Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { SnapshotTest, SnapshotTrunk } from '#web-admin/site-state/site-snapshot.ts';
@@ -12,6 +12,7 @@ import { useLivePart } from '#web-admin/ui/live.ts';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { CsvImport } from '../../phones/ui/csv-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
 import { useDevices, useDeviceStatus, useShowAnswers } from '../../phones/ui/use-devices.ts';
@@ -103,14 +104,13 @@ function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
   return (
     <>
       {trunkId === undefined ? (
-        <Button
+        <ActionButton
+          action="trunk.add"
           type="primary"
           onClick={() => {
             setForm({});
           }}
-        >
-          {t('trunk.add')}
-        </Button>
+        />
       ) : (
         <SmallButton aria-label={`${t('common.edit')} ${trunkId}`} onClick={edit}>
           {t('common.edit')}

@@ -3,6 +3,7 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { QUALIFICATION_READERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import { QualificationStrip } from './notices.tsx';
+import { LicenceTodos } from './todo.tsx';
 
 export const qualifications: UiFeature = {
   messages,
@@ -14,6 +15,7 @@ export const qualifications: UiFeature = {
       title: 'nav.qualifications',
       component: lazyPage(() => import('./qualifications-page.tsx')),
       roles: QUALIFICATION_READERS,
+      todo: LicenceTodos,
     },
   ],
   strips: [QualificationStrip],
