@@ -100,7 +100,7 @@ export const zh = {
   'unsaved.nodes': '暂时无法保存更改：节点 {nodes} 离线。通话、登录、审批和节点操作不受影响。',
   'unsaved.primarySite': '暂时无法保存更改：节点 {nodes} 离线。登录和审批不受影响。',
   'unsaved.store': '暂时无法保存更改：多数节点的数据库无响应。通话、登录、审批和节点操作不受影响。',
-  'unsaved.isolated': '暂时无法保存更改：节点 {nodes} 处于孤岛运行状态，或灾备站点已接管。详见“节点”页。',
+  'unsaved.isolated': '暂时无法保存更改：节点 {nodes} 处于孤岛运行状态，或灾备站点已接管。详见“系统 → 节点”页。',
 
   'light.unknown': '状态未知',
   'light.good': '运行正常',
@@ -138,12 +138,12 @@ export const zh = {
   'error.PANEL_CONFLICT': '数据已被其他用户修改，请查看最新内容后重试。',
   'error.PANEL_ROLES_SEPARATED': '安全管理员和审计管理员须专人担任，除“审计员”外不能兼任其他角色。',
   'error.PANEL_LAST_ADMINISTRATOR': '必须至少保留一名启用的安全管理员。',
-  'error.PANEL_NODE_UNAVAILABLE': '该节点的管理服务无响应，通话可能仍然正常。详见“节点”页。',
+  'error.PANEL_NODE_UNAVAILABLE': '该节点的管理服务无响应，通话可能仍然正常。详见“系统 → 节点”页。',
   'error.PANEL_TOO_MANY_REQUESTS': '请求过于频繁，请 {seconds} 秒后重试。',
   'error.PANEL_BAD_REQUEST': '输入内容有误，请修改后重试。',
   'error.STORE_NO_LEADER':
     '多数节点离线，保存失败，请在节点恢复后重试。监控和审批不受影响，已绑定双因素认证的账号可正常登录。',
-  'error.STORE_CLOSED': '本节点当前为只读：处于孤岛运行状态，或灾备站点已接管。详见“节点”页。',
+  'error.STORE_CLOSED': '本节点当前为只读：处于孤岛运行状态，或灾备站点已接管。详见“系统 → 节点”页。',
   'error.DATA_KEY_MISSING': '本节点缺少站点数据密钥。请改用其他节点，并通知管理员。',
   'error.DATA_KEY_WRONG': '本节点的站点数据密钥不正确。请改用其他节点，并通知管理员。',
   'error.DATA_KEY_DAMAGED_VALUE': '数据库中的加密字段已被改动，请通知安全管理员。',
@@ -169,7 +169,7 @@ export const zh = {
   'error.NODE_UNKNOWN_ADDRESS': '该节点没有可切换的虚拟IP。',
   'error.NODE_MOVE_NOT_POSSIBLE':
     '暂时无法切换：对端节点未就绪，或两节点时钟不一致。请先处理“总览”页的告警，或稍后重试。',
-  'error.NODE_MOVE_FAILED': '虚拟IP切换失败。请在“节点”页确认其当前所在节点后重试。',
+  'error.NODE_MOVE_FAILED': '虚拟IP切换失败。请在“系统 → 节点”页确认其当前所在节点后重试。',
   'error.NODE_RESTART_FAILED':
     '服务重启失败：节点未执行重启指令。请登录该节点，执行 systemctl status wardline-restart.path。',
   'error.LIVE_STATE_UNAVAILABLE': '该节点的通话状态库（Redis）无响应，将自动重启。请稍后重试。',
@@ -182,7 +182,7 @@ export const zh = {
   'error.CALLS_NO_SUCH_CALL': '该通话已结束或已切换到另一节点，请查看最新的通话列表。',
   'error.BUSINESS_BAD_PARAM': '请求参数无效（{message}）。请更正后重试。',
   'error.BUSINESS_NO_ROUTING': '路由配置尚未就绪。请等待呼叫控制启动后重试。',
-  'error.RPC_TIMEOUT': '该节点的服务响应超时。请查看“节点”页，稍后重试。',
+  'error.RPC_TIMEOUT': '该节点的服务响应超时。请查看“系统 → 节点”页，稍后重试。',
   'error.PROMPT_BAD_WAV': '录音无效：没有声音、过长或格式不支持，请重新上传。原提示音未更改。',
   'error.INTERNAL': '节点服务内部错误，通话不受影响。请重试，如仍失败请查看该服务的日志。',
 

@@ -43,7 +43,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Nothing has been sent. Recipients: {counts}. Numbers that will be skipped because of the do-not-contact list: {doNotContact}.',
   'campaign.draftOfHis':
     'Nothing has been sent. Once started, the campaign follows the appointments of the HIS until it is stopped.',
-  'campaign.noSms': 'SMS is disabled, or the template no longer fits this campaign. Check the SMS page.',
+  'campaign.noSms': 'SMS is disabled, or the template no longer fits this campaign. Check Connections → SMS.',
   'campaign.unwritten':
     'Cancellations that could not be written to the HIS: {count}. Filter by that result, and cancel them in the HIS by hand.',
   'campaign.askApproval': 'Request approval',

@@ -37,7 +37,7 @@ export const zh = {
   'campaign.preparing': '正在筛选联系对象，患者较多时约需一分钟。',
   'campaign.draft': '尚未发送。联系对象：{counts}。其中 {doNotContact} 个号码在免打扰名单中，将被跳过。',
   'campaign.draftOfHis': '尚未发送。开始后将持续跟踪 HIS 中的预约，直至终止。',
-  'campaign.noSms': '短信未启用，或模板已不适用于此任务。请检查“短信”页面。',
+  'campaign.noSms': '短信未启用，或模板已不适用于此任务。请检查“接入管理 → 短信”页面。',
   'campaign.unwritten': '有 {count} 条取消预约未能回写 HIS。请按该结果筛选，并在 HIS 中手工取消。',
   'campaign.askApproval': '提交审批',
   'campaign.approvalHelp': '另一位值班主任或合规专员批准后立即开始发送。',

@@ -43,7 +43,7 @@ export const en: Record<keyof typeof zh, string> = {
   'webChat.saved': 'Saved. It takes effect within 10 seconds.',
   'alarm.business.publicListenerDown': 'The public listener of node {node} is not running',
   'alarm.business.publicListenerDown.next':
-    'Patients cannot chat through this node. Restart the service “public” on the Nodes page, and read its log.',
+    'Patients cannot chat through this node. Restart the service “public” under System → Nodes, and read its log.',
   'error.CHAT_SETTINGS_CHANGED':
     'Another user has changed the web chat settings. Reload the page and make your change again.',
   'audit.chatSettingsSaved': 'Saved the web chat settings',

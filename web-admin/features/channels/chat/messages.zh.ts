@@ -37,7 +37,7 @@ export const zh = {
   'webChat.saved': '已保存，10 秒内生效。',
   'alarm.business.publicListenerDown': '节点 {node} 的公网服务未运行',
   'alarm.business.publicListenerDown.next':
-    '患者无法通过该节点在线咨询。请在“节点”页重启 public 服务，并查看其日志。',
+    '患者无法通过该节点在线咨询。请在“系统 → 节点”页重启 public 服务，并查看其日志。',
   'error.CHAT_SETTINGS_CHANGED': '其他用户已修改在线咨询设置。请刷新页面后重新修改。',
   'audit.chatSettingsSaved': '保存在线咨询设置',
   'auditDetail.chatOrigins': '允许的网站：{value}',

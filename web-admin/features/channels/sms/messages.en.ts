@@ -113,7 +113,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.business.smsGatewayDown.next':
     'Messages wait until they expire. Open “SMS” for the cause, and send a test message.',
   'error.SMS_INVALID': '{message}. {action}',
-  'error.SMS_DISABLED': 'SMS is not enabled. Ask an operator to enable it on the SMS page.',
+  'error.SMS_DISABLED': 'SMS is not enabled. Ask an operator to enable it under Connections → SMS.',
   'error.SMS_SETTINGS_CHANGED':
     'Another user has changed the SMS settings. Reload the page and make your change again.',
   'error.SMS_NOT_FOUND': 'This message no longer exists.',

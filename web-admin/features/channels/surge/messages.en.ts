@@ -40,7 +40,7 @@ export const en: Record<keyof typeof zh, string> = {
   'surge.isAutomatic': 'Start automatically',
   'surge.trunkIds': 'Backup trunks',
   'surge.trunkIdsHelp': 'Outgoing calls use them first, which frees lines for callers.',
-  'surge.noBackups': 'No trunk is a backup. Set one on the Trunks page.',
+  'surge.noBackups': 'No trunk is a backup. Set one under Connections → Trunks.',
   'surge.callbackAfter': 'Offer a callback after (seconds)',
   'surge.callbackHelp': 'If empty, each department’s own time applies.',
   'surge.announcement': 'Announcement',

@@ -108,7 +108,7 @@ export const en: Record<keyof typeof zh, string> = {
   'step.surveyExit': 'Left the survey',
   'alarm.business.surveyLinksStalled': 'Node {node} cannot send survey links or fetch their answers',
   'alarm.business.surveyLinksStalled.next':
-    'Links wait until they expire. Open “SMS links” on the Surveys page, and check the SMS settings and the outside service.',
+    'Links wait until they expire. Open “SMS links” under Outreach → Surveys, and check the SMS settings and the outside service.',
   'error.SURVEY_SETTINGS_CHANGED':
     'Another user has changed the survey settings. Reload the page and make your change again.',
   'audit.surveySettingsSaved': 'Saved the survey settings',

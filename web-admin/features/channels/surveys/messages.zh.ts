@@ -95,7 +95,7 @@ export const zh = {
   'step.surveyExit': '结束满意度评价',
   'alarm.business.surveyLinksStalled': '节点 {node} 无法发送问卷链接或取回答案',
   'alarm.business.surveyLinksStalled.next':
-    '链接会等待直至过期。请打开“满意度调查”页的“短信链接”，检查短信设置和院外服务。',
+    '链接会等待直至过期。请打开“患者联络 → 满意度调查”页的“短信链接”，检查短信设置和院外服务。',
   'error.SURVEY_SETTINGS_CHANGED': '其他用户已修改调查设置。请刷新页面后重新修改。',
   'audit.surveySettingsSaved': '保存满意度调查设置',
   'audit.surveyResponsesRead': '查看评价明细',

@@ -32,7 +32,7 @@ export const en: Record<keyof typeof zh, string> = {
   'capacity.text': 'One node can carry {max} calls. Current load: {now}.',
   'capacity.bound.mediaPorts': 'Limited by media ports',
   'capacity.bound.trunkLines': 'Limited by trunk channels',
-  'capacity.bound.machine': 'Limited by hardware (as measured on the Nodes page)',
+  'capacity.bound.machine': 'Limited by hardware (as measured under System → Nodes)',
 
   'site.title': 'Topology',
   'site.carrier': 'Trunks: {up}/{all} up',
@@ -140,7 +140,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.calls.noticeFailed':
     'The recording notice cannot be played on node {node}; the affected calls are not recorded',
   'alarm.calls.noticeFailed.next':
-    'Calls continue. Check the recording notice on the Prompts page and the call control log.',
+    'Calls continue. Check the recording notice under Call handling → Prompts and the call control log.',
   'alarm.recorder.unreachable':
     'The recorder on node {node} is not responding: its calls may not be recorded',
   'alarm.recorder.unreachable.next':
@@ -173,7 +173,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.trunkMediaBlocked':
     'Calls on trunk {party} cannot be heard: the firewall of node {node} drops audio from {address}',
   'alarm.trunkMediaBlocked.next':
-    "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses on the Trunks page.",
+    "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses under Connections → Trunks.",
   'alarm.mediaSourceMismatch':
     '{party} cannot be heard on node {node}: audio comes from {source}, but its SDP gives {expected}',
   'alarm.mediaSourceMismatch.next':

@@ -21,16 +21,16 @@ export const en: Record<keyof typeof zh, string> = {
   'complianceCheck.retention.rule':
     'Medical Records Management Provisions, Art. 29: outpatient 15 years, inpatient 30 years. Local ambulance rules: emergency calls 2 years.',
   'complianceCheck.retention.fix':
-    'A compliance officer extends the periods on the Retention page. Resolve any alarm listed here.',
+    'A compliance officer extends the periods under Compliance → Retention. Resolve any alarm listed here.',
   'complianceCheck.logAge': 'Age of the audit log',
   'complianceCheck.logAge.rule':
     'Cybersecurity Law (Art. 21 of the 2017 text): logs are kept for at least six months.',
-  'complianceCheck.logAge.fix': 'An audit administrator verifies the log on the Audit log page.',
+  'complianceCheck.logAge.fix': 'An audit administrator verifies the log under Compliance → Audit log.',
   'complianceCheck.auditIntegrity': 'Protection of the audit log',
   'complianceCheck.auditIntegrity.rule':
     'GB/T 22239-2019 8.1.4.3: audit records are protected from deletion, change and overwriting.',
   'complianceCheck.auditIntegrity.fix':
-    'An audit administrator verifies the log on the Audit log page, and follows the advice for any problem.',
+    'An audit administrator verifies the log under Compliance → Audit log, and follows the advice for any problem.',
   'complianceCheck.twoFactor': 'Two-factor login',
   'complianceCheck.twoFactor.rule':
     'GB/T 22239-2019 8.1.4.1: two authentication methods, one of them cryptographic.',
@@ -40,7 +40,7 @@ export const en: Record<keyof typeof zh, string> = {
   'complianceCheck.separation.rule':
     'GB/T 22239-2019 8.1.5: different people administer the system, its security and its audit.',
   'complianceCheck.separation.fix':
-    'On the Users page, give the system, security and audit administrator roles to three different people.',
+    'Under System → Users, give the system, security and audit administrator roles to three different people.',
   'complianceCheck.fieldEncryption': 'Encryption of stored patient data',
   'complianceCheck.fieldEncryption.rule':
     'Personal Information Protection Law, Art. 28 and 51; GB/T 22239-2019 8.1.4.8: sensitive data is stored confidentially.',
@@ -49,7 +49,7 @@ export const en: Record<keyof typeof zh, string> = {
   'complianceCheck.recordingKeys.rule':
     'Personal Information Protection Law, Art. 28 and 51: sensitive personal information is strictly protected, including by encryption.',
   'complianceCheck.recordingKeys.fix':
-    'A security administrator checks the vaults on the Keys page. Resolve any alarm listed here.',
+    'A security administrator checks the vaults under Compliance → Keys. Resolve any alarm listed here.',
   'complianceCheck.offsiteCopy': 'Real-time copy at another site',
   'complianceCheck.offsiteCopy.rule':
     'GB/T 22239-2019 8.1.4.9: important data is copied to another site in real time.',
@@ -57,10 +57,10 @@ export const en: Record<keyof typeof zh, string> = {
   'complianceCheck.backup': 'Last backup',
   'complianceCheck.backup.rule': 'GB/T 22239-2019 8.1.4.9: data can be backed up and restored locally.',
   'complianceCheck.backup.fix':
-    'On the Backups page, save the recovery kit, make a backup and set a schedule.',
+    'Under Recovery → Backups, save the recovery kit, make a backup and set a schedule.',
   'complianceCheck.drill': 'Last DR drill',
   'complianceCheck.drill.rule': 'GB/T 22239-2019 8.1.10.13: the contingency plan is exercised regularly.',
-  'complianceCheck.drill.fix': 'Run a shadow drill or a full-site drill on the Drills page.',
+  'complianceCheck.drill.fix': 'Run a shadow drill or a full-site drill under Recovery → Drills.',
   'complianceCheck.clock': 'Clock synchronisation',
   'complianceCheck.clock.rule':
     'Rules for Electronic Medical Records (2017): times come from an authoritative source.',

@@ -18,7 +18,7 @@ export const zh = {
   'complianceCheck.retention': '录音保存期限',
   'complianceCheck.retention.rule':
     '《医疗机构病历管理规定》第 29 条：门诊 15 年，住院 30 年。地方急救规定：急救电话录音 2 年。',
-  'complianceCheck.retention.fix': '请合规专员在“保存期限”页延长期限，并处理所列告警。',
+  'complianceCheck.retention.fix': '请合规专员在“合规 → 保存期限”页延长期限，并处理所列告警。',
   'complianceCheck.logAge': '日志留存时间',
   'complianceCheck.logAge.rule': '《网络安全法》（2017 年文本第 21 条）：日志留存不少于六个月。',
   'complianceCheck.logAge.fix': '请审计管理员在审计日志页执行校验。',

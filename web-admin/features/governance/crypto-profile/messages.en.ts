@@ -30,7 +30,7 @@ export const en: Record<keyof typeof zh, string> = {
   'profileObstacle.nodeSilent':
     'The recorder of node {id} is not responding, so its release is unknown. Start the node.',
   'profileObstacle.nodeTooOld': 'Node {id} runs a release that cannot read SM objects. Upgrade it.',
-  'profileObstacle.vaultNotReady': 'Vault {id} is sealed or not responding. See the Keys page.',
+  'profileObstacle.vaultNotReady': 'Vault {id} is sealed or not responding. See Compliance → Keys.',
   'profileObstacle.vaultTooOld': 'Vault {id} supplies no SM2 key. Upgrade its host, or check its token.',
   'reencryption.title': 'Re-encryption',
   'reencryption.complete': 'Complete',
@@ -55,13 +55,13 @@ export const en: Record<keyof typeof zh, string> = {
     'The data stays readable. Check the store and the site data key; the work then continues by itself.',
   'alarm.recorder.recordingSm2KeyMissing': 'Node {node} is storing recording keys without the SM2 envelope',
   'alarm.recorder.recordingSm2KeyMissing.next':
-    'Recording continues. Make sure that every key vault is unsealed and reachable. See the Keys page.',
+    'Recording continues. Make sure that every key vault is unsealed and reachable. See Compliance → Keys.',
   'complianceState.notApplicable': 'Not applicable',
   'complianceCheck.smProfile': 'Commercial cryptography (SM)',
   'complianceCheck.smProfile.rule':
     'Cryptography Law, Art. 27; GB/T 39786-2021: approved algorithms protect stored data and logs, where an assessment is required.',
   'complianceCheck.smProfile.fix':
-    'A security administrator selects the profile and follows its progress on the Cryptography page.',
+    'A security administrator selects the profile and follows its progress under Compliance → Cryptography.',
   'complianceFinding.smOff': 'The site uses the international profile.',
   'complianceFinding.smIncomplete':
     'The SM profile is selected, but some stored data or a recorder does not use it yet.',

@@ -27,7 +27,7 @@ export const zh = {
   'profileObstacle.upgrading': '正在升级，请等待升级结束。',
   'profileObstacle.nodeSilent': '节点 {id} 的录音服务无响应，无法确认其版本。请启动该节点。',
   'profileObstacle.nodeTooOld': '节点 {id} 的版本无法读取国密数据，请先升级。',
-  'profileObstacle.vaultNotReady': '密钥库 {id} 已封存或无响应，请查看“密钥”页。',
+  'profileObstacle.vaultNotReady': '密钥库 {id} 已封存或无响应，请查看“合规 → 密钥”页。',
   'profileObstacle.vaultTooOld': '密钥库 {id} 无法提供 SM2 密钥。请升级其主机或检查令牌。',
   'reencryption.title': '重新加密',
   'reencryption.complete': '已完成',
@@ -49,12 +49,12 @@ export const zh = {
   'alarm.reencryptionFailing.next': '数据仍可正常读取。请检查数据库和站点数据密钥，恢复后将自动继续。',
   'alarm.recorder.recordingSm2KeyMissing': '节点 {node} 保存的录音密钥缺少 SM2 数字信封',
   'alarm.recorder.recordingSm2KeyMissing.next':
-    '录音不受影响。请确认各密钥库已解封且可以连接。详见“密钥”页。',
+    '录音不受影响。请确认各密钥库已解封且可以连接。详见“合规 → 密钥”页。',
   'complianceState.notApplicable': '不适用',
   'complianceCheck.smProfile': '商用密码（国密）算法',
   'complianceCheck.smProfile.rule':
     '《密码法》第二十七条；GB/T 39786-2021：须进行密评的系统，应使用合规的密码算法保护存储的数据和日志。',
-  'complianceCheck.smProfile.fix': '由安全管理员在“密码算法”页选择方案并查看进度。',
+  'complianceCheck.smProfile.fix': '由安全管理员在“合规 → 密码算法”页选择方案并查看进度。',
   'complianceFinding.smOff': '本站点使用国际算法。',
   'complianceFinding.smIncomplete': '已选择国密算法，但部分已存数据或录音服务尚未使用。',
   'complianceFinding.smApplied':

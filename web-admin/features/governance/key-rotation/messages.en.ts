@@ -16,7 +16,7 @@ export const en: Record<keyof typeof zh, string> = {
   'siteKeys.requestHelp':
     'The rotation starts when a second person approves it. Calls continue. The panel and the store of each node restart three times, one node at a time.',
   'siteKeys.recipients':
-    'These machines take part: {hosts}. If one of them was stolen, copied or broken into, replace it first on the Nodes page. Otherwise the attacker gets the new keys too.',
+    'These machines take part: {hosts}. If one of them was stolen, copied or broken into, replace it first under System → Nodes. Otherwise the attacker gets the new keys too.',
   'siteKeys.unmanaged':
     'This site was not set up with "wardline init" (the demo, for example), so its keys cannot be rotated here.',
   'siteKeys.stopped':
@@ -24,7 +24,7 @@ export const en: Record<keyof typeof zh, string> = {
   'siteKeys.replaced':
     'A machine was replaced after these keys were created. Rotate them unless its disk has been erased.',
   'siteKeys.needsKit':
-    'Have a security administrator save a new recovery kit on the Backups page. An older kit cannot open new backups.',
+    'Have a security administrator save a new recovery kit under Recovery → Backups. An older kit cannot open new backups.',
   'siteKeys.steps': 'Steps of a rotation',
   'siteKeys.latest': 'Latest rotation',
   'approvalAction.keyRotation': 'Replace the site data key and the cluster CA (rotation {subject})',
@@ -46,7 +46,7 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.rotationHosts': 'Machines: {value}',
   'alarm.rotationStopped': 'The rotation of the site keys is unfinished',
   'alarm.rotationStopped.next':
-    'Calls are not affected, but the old keys may still be in use. Continue on the Site keys page.',
+    'Calls are not affected, but the old keys may still be in use. Continue under System → Site keys.',
   'error.ROTATION_HOST_NOT_READY': '{message}. {action}',
   'error.ROTATION_OUT_OF_ORDER': '{message}. {action}',
 };

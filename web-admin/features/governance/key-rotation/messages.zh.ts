@@ -14,11 +14,11 @@ export const zh = {
   'siteKeys.requestHelp':
     '第二人批准后立即开始轮换，通话不受影响。各节点的管理面板和数据库将逐台重启，共三轮。',
   'siteKeys.recipients':
-    '参与轮换的主机：{hosts}。如其中有主机失窃、磁盘被复制或遭入侵，请先在“节点”页更换该主机，否则攻击者也会得到新密钥。',
+    '参与轮换的主机：{hosts}。如其中有主机失窃、磁盘被复制或遭入侵，请先在“系统 → 节点”页更换该主机，否则攻击者也会得到新密钥。',
   'siteKeys.unmanaged': '本站点不是用“wardline init”安装的（例如演示环境），无法在此轮换密钥。',
   'siteKeys.stopped': '轮换中途停止。站点运行正常，但旧密钥可能仍在使用。请修复或更换故障主机后继续轮换。',
   'siteKeys.replaced': '当前密钥生成后更换过主机。如旧主机的磁盘未被擦除，请轮换密钥。',
-  'siteKeys.needsKit': '请安全管理员在“备份与恢复”页保存新的恢复包。旧恢复包无法打开新的备份。',
+  'siteKeys.needsKit': '请安全管理员在“容灾恢复 → 备份与恢复”页保存新的恢复包。旧恢复包无法打开新的备份。',
   'siteKeys.steps': '轮换步骤',
   'siteKeys.latest': '最近一次轮换',
   'approvalAction.keyRotation': '更换站点数据密钥和集群 CA（第 {subject} 次轮换）',
@@ -38,8 +38,8 @@ export const zh = {
   'auditDetail.rotation': '轮换序号：{value}',
   'auditDetail.rotationHosts': '主机：{value}',
   'alarm.rotationStopped': '站点密钥轮换未完成',
-  'alarm.rotationStopped.next': '通话不受影响，但旧密钥可能仍在使用。请在“站点密钥”页继续轮换。',
+  'alarm.rotationStopped.next': '通话不受影响，但旧密钥可能仍在使用。请在“系统 → 站点密钥”页继续轮换。',
   'error.ROTATION_HOST_NOT_READY':
     '有主机无响应、版本较旧或尚未应用最新变更。请启动或升级该主机；如已丢失或失窃，请先更换，再重新申请轮换。（{message}）',
-  'error.ROTATION_OUT_OF_ORDER': '该申请与当前的轮换进度不符。请在“站点密钥”页重新申请。未做任何更改。',
+  'error.ROTATION_OUT_OF_ORDER': '该申请与当前的轮换进度不符。请在“系统 → 站点密钥”页重新申请。未做任何更改。',
 };

@@ -163,7 +163,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.business.consentsPending':
     'Node {node}: a consent form has waited over 10 minutes for its seal or time stamp',
   'alarm.business.consentsPending.next':
-    'The form stays pending and is retried. Test the signing settings on the Consent forms page. After a refused PIN, save them again.',
+    'The form stays pending and is retried. Test the signing settings under Outreach → Consent forms. After a refused PIN, save them again.',
   'error.CONSENT_BUSY': 'This node is checking other files. Try again in a few seconds.',
   'error.CONSENT_CHECK_FAILED': 'The file could not be checked. Try again, or check it with a PDF reader.',
   'error.CONSENT_DECEASED':
@@ -175,7 +175,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.CONSENT_NOT_SERVING':
     'This node is on standby or isolated. Open the panel of the site that serves the hospital.',
   'error.CONSENT_NOT_SET_UP':
-    'Electronic signatures have not been set up. Have an operator save the signing settings on the Consent forms page.',
+    'Electronic signatures have not been set up. Have an operator save the signing settings under Outreach → Consent forms.',
   'error.CONSENT_SETTINGS_CHANGED':
     'Another user has changed the signing settings. Reload the page and make your change again.',
   'error.CONSENT_WRONG_STATE': 'The state of the form has changed and does not allow this. Reload the page.',
@@ -212,7 +212,7 @@ export const en: Record<keyof typeof zh, string> = {
   'complianceCheck.signatures.rule':
     'Electronic Signature Law, Art. 13, 14 and 16: signatures are reliable, and third-party certification comes from a licensed provider.',
   'complianceCheck.signatures.fix':
-    'On the Consent forms page, an operator enters the key and the time-stamp service of a licensed CA. Resolve any alarm listed here.',
+    'Under Outreach → Consent forms, an operator enters the key and the time-stamp service of a licensed CA. Resolve any alarm listed here.',
   'complianceFinding.signingUnused': 'Electronic signatures are not in use.',
   'complianceFinding.signingDemo': 'The demo CA is in use, so signed forms have no legal force.',
   'complianceFinding.signingConfigured':

@@ -149,7 +149,7 @@ export const zh = {
   'signingProvider.remote.help': '使用云签名联盟（CSC）接口，只发送哈希值。',
   'alarm.business.consentsPending': '节点 {node}：有文书等待签章或时间戳已超过 10 分钟',
   'alarm.business.consentsPending.next':
-    '文书保持未完成状态并自动重试。请在“电子签署”页面测试签章设置；PIN 被拒绝后须重新保存设置。',
+    '文书保持未完成状态并自动重试。请在“患者联络 → 电子签署”页面测试签章设置；PIN 被拒绝后须重新保存设置。',
   'error.CONSENT_BUSY': '本节点正在检查其他文件，请几秒后重试。',
   'error.CONSENT_CHECK_FAILED': '未能完成检查。请重试，或使用 PDF 阅读器验证。',
   'error.CONSENT_DECEASED':
@@ -157,7 +157,7 @@ export const zh = {
   'error.CONSENT_NO_MOBILE': 'HIS 中没有该患者的手机号。请先登记，或改用纸质签署。',
   'error.CONSENT_NOT_FOUND': '文书或其 PDF 不存在。加盖时间戳后才有 PDF。',
   'error.CONSENT_NOT_SERVING': '本节点处于备用或隔离状态，不能修改文书。请使用在用站点的管理面板。',
-  'error.CONSENT_NOT_SET_UP': '尚未设置电子签署。请运维人员在“电子签署”页面保存签章设置。',
+  'error.CONSENT_NOT_SET_UP': '尚未设置电子签署。请运维人员在“患者联络 → 电子签署”页面保存签章设置。',
   'error.CONSENT_SETTINGS_CHANGED': '其他用户已修改签章设置。请刷新页面后重新修改。',
   'error.CONSENT_WRONG_STATE': '文书状态已改变，不能执行此操作。请刷新页面。',
   'error.CONSENT_NO_CLINICIAN': '该账号不是已启用的医师，请另选。',
@@ -190,7 +190,7 @@ export const zh = {
   'complianceCheck.signatures.rule':
     '《电子签名法》第十三、十四、十六条：可靠的电子签名；第三方认证由依法设立的电子认证服务提供者提供。',
   'complianceCheck.signatures.fix':
-    '请运维人员在“电子签署”页面配置持牌 CA 的密钥和时间戳服务，并处理此处列出的告警。',
+    '请运维人员在“患者联络 → 电子签署”页面配置持牌 CA 的密钥和时间戳服务，并处理此处列出的告警。',
   'complianceFinding.signingUnused': '未启用电子签署。',
   'complianceFinding.signingDemo': '正在使用演示 CA，签署的文书不具有法律效力。',
   'complianceFinding.signingConfigured': '已配置外部签章密钥和时间戳服务。软件无法核实 CA 是否持牌。',

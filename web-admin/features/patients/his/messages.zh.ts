@@ -302,13 +302,13 @@ export const zh = {
   'messageOutcome.unknown': '无有效响应',
 
   'alarm.business.hisInterfaceDown': '节点 {node} 的 HIS 接口故障',
-  'alarm.business.hisInterfaceDown.next': 'IVR 将转人工坐席。请在“HIS 接口”页面测试该接口以查明原因。',
+  'alarm.business.hisInterfaceDown.next': 'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
   'alarm.business.hisReview': '有 HIS 消息因患者身份存疑而待核对',
-  'alarm.business.hisReview.next': '患者卡片可能缺少报告或更新。请在“HIS 接口”页面处理待核对消息。',
+  'alarm.business.hisReview.next': '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
   'alarm.business.hisBacklog': 'HIS 回写已积压超过 15 分钟',
-  'alarm.business.hisBacklog.next': '系统会自动重试。请在“HIS 接口”页面查看失败原因。',
+  'alarm.business.hisBacklog.next': '系统会自动重试。请在“接入管理 → HIS 接口”页面查看失败原因。',
   'alarm.business.hisDeadLetters': '有 HIS 回写失败或结果未知',
-  'alarm.business.hisDeadLetters.next': '请在 HIS 中逐条核实，然后在“HIS 接口”页面重发或丢弃。',
+  'alarm.business.hisDeadLetters.next': '请在 HIS 中逐条核实，然后在“接入管理 → HIS 接口”页面重发或丢弃。',
   'alarm.business.hisMessagesRefused': '节点 {node} 在最近一小时内拒收了 HIS 消息',
   'alarm.business.hisMessagesRefused.next':
     '患者信息可能未更新。请在“HIS 接口”的消息日志中查明原因，并请对方重发。',

@@ -1,4 +1,4 @@
-/** English UI text for transcripts, the keyword alert and the Speech page. */
+/** English UI text for transcripts, the keyword alert and Reports → Speech. */
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {

@@ -54,7 +54,7 @@ export const en: Record<keyof typeof zh, string> = {
   'triageChange.removed': 'Removed, not approved',
   'triage.phrases': 'Emergency phrases',
   'triage.phrasesHelp':
-    'Operations staff edit these on the Phrases page. Changes since the last approval are marked.',
+    'Operations staff edit these under Call handling → Phrases. Changes since the last approval are marked.',
   'audit.triageCasesViewed': 'Triage cases viewed',
   'audit.triageCaseClosed': 'Triage case closed',
   'audit.triageExampleSaved': 'Triage example saved',

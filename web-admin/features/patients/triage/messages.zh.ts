@@ -47,7 +47,7 @@ export const zh = {
   'triageChange.added': '新增，待审定',
   'triageChange.removed': '已删除，待审定',
   'triage.phrases': '急救关键词',
-  'triage.phrasesHelp': '由运维人员在“关键词与意图”页面编辑。上次审定后的改动已标出。',
+  'triage.phrasesHelp': '由运维人员在“呼叫处理 → 关键词与意图”页面编辑。上次审定后的改动已标出。',
   'audit.triageCasesViewed': '查看急症识别记录',
   'audit.triageCaseClosed': '关闭急症识别记录',
   'audit.triageExampleSaved': '保存急症识别例句',

@@ -65,7 +65,7 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.voicemailGranted': 'Standing voicemail grant signed',
   'audit.voicemailGrantRevoked': 'Standing voicemail grant revoked',
   'error.VOICEMAIL_NO_GRANT':
-    'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you on the Voicemail page.',
+    'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you under Workspace → Voicemail.',
   'error.VOICEMAIL_NO_AUDIO':
     'No audio is stored for this message yet. Try again shortly. A message from before the last upgrade must be requested as a recording.',
   'missedCalls.call': 'Call back',

@@ -60,7 +60,7 @@ export const zh = {
   'audit.voicemailGranted': '签署科室留言长期授权',
   'audit.voicemailGrantRevoked': '撤销科室留言长期授权',
   'error.VOICEMAIL_NO_GRANT':
-    '您不是该科室留言授权的收听人，或账号在授权后被重置过。请值班主任或合规专员在“语音留言”页将您加入授权。',
+    '您不是该科室留言授权的收听人，或账号在授权后被重置过。请值班主任或合规专员在“工作台 → 语音留言”页将您加入授权。',
   'error.VOICEMAIL_NO_AUDIO': '暂无该留言的录音，请稍后重试。升级前的留言须按普通录音申请调阅。',
   'missedCalls.call': '回拨',
   'voicemailRenewal.keyRevoked': '签署人的密钥已吊销，续期后方可播放',

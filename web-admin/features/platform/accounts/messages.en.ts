@@ -148,7 +148,7 @@ export const en: Record<keyof typeof zh, string> = {
     'The username or enrolment code is incorrect, or the code is used or older than 72 hours. Check both, or ask the security administrator to reset the account for a new code.',
   'error.PANEL_ACCOUNT_RESET': 'Login refused: {message}. {action}',
   'error.PANEL_NOT_IN_SET_UP':
-    'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person on the Users page and have the account confirmed.',
+    'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person under System → Users and have the account confirmed.',
 
   'account.rolesHelp':
     'Except for Agent, Wallboard and Integration, an added role takes effect once two people confirm it',
@@ -181,7 +181,7 @@ export const en: Record<keyof typeof zh, string> = {
   'confirmation.votes': 'Confirmed by',
   'confirmation.next': 'Next step',
   'confirmation.alone':
-    'Fewer than two people can approve. Add a second person on the Users page, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
+    'Fewer than two people can approve. Add a second person under System → Users, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
   'confirmation.setUp':
     'Setup is unfinished: you can configure alone, but cannot export recordings or backups. Run “wardline account founders” at the console and give the codes to two colleagues.',
   'confirmation.own.confirmation':
@@ -207,7 +207,7 @@ export const en: Record<keyof typeof zh, string> = {
     '“wardline account founders” prints codes for the second and third founder. The first founder configures alone only until the second has enrolled.',
   'twoPeople.lostPhone': 'A lost phone.',
   'twoPeople.lostPhone.text':
-    'A security administrator resets the account on the Users page. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
+    'A security administrator resets the account under System → Users. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
   'twoPeople.clinic': 'A two-person clinic.',
   'twoPeople.clinic.text':
     'Each approves the other’s requests. After a reset, one runs “wardline account confirm” as root, and the other closes the alarm. If no administrator can log in, start with “wardline account reset”.',

@@ -128,15 +128,15 @@ export const zh = {
   'detail.from': '来源：{value}',
 
   'error.PANEL_NOT_CONFIRMED':
-    '双人规则：账号经确认后，此操作所需的角色才会生效。请把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页确认。',
+    '双人规则：账号经确认后，此操作所需的角色才会生效。请把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“合规 → 审批”页确认。',
   'error.PANEL_SPONSOR':
     '双人规则：申请人的账号由您创建、重置或重新启用，您不能审批其申请。请由其他审批人（如值班主任或合规专员）处理。',
   'error.PANEL_REQUESTER_CHANGED':
     '双人规则：提交申请后，申请人的账号已被重置、停用或失去相应角色。请由具备该角色的已确认用户重新申请。',
   'error.PANEL_APPROVAL_REQUIRED':
-    '双人规则：此操作须经另一人批准，申请已提交，尚未做任何更改。“审批”页列有可批准的角色；批准后请原样再操作一次。',
+    '双人规则：此操作须经另一人批准，申请已提交，尚未做任何更改。“合规 → 审批”页列有可批准的角色；批准后请原样再操作一次。',
   'error.PANEL_TWO_CONFIRMERS':
-    '双人规则：账号须由本人以外的两人分别确认。请联系“审批”页列出的其他人员；如无人可确认，请由 root 运行 wardline account confirm。',
+    '双人规则：账号须由本人以外的两人分别确认。请联系“合规 → 审批”页列出的其他人员；如无人可确认，请由 root 运行 wardline account confirm。',
   'error.PANEL_NOT_ENROLLED':
     '只有已启用、且本人已设置密码并绑定双因素认证的账号才能确认。请本人先激活账号；安全管理员可重新生成激活码。',
   'error.PANEL_WRONG_CHECK_CODE':
@@ -146,7 +146,7 @@ export const zh = {
   'error.PANEL_ACCOUNT_RESET':
     '此账号已被重置。请使用激活码，或激活时设置的新密码。如果您没有申请重置，请立即报告值班主任。',
   'error.PANEL_NOT_IN_SET_UP':
-    '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“账号管理”页新建账号并完成确认。',
+    '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“系统 → 账号管理”页新建账号并完成确认。',
 
   'account.rolesHelp': '除坐席、监控大屏和系统集成外，新增角色须经两人确认后生效',
   'account.disabledHelp': '重新启用的账号须再次确认',
@@ -156,7 +156,7 @@ export const zh = {
   'account.codeMade': '{name} 的激活码',
   'account.codeHelp':
     '激活码仅显示一次，请连同用户名 {name} 交给本人，由其在登录页的“新账号或手机丢失？”中输入。72 小时内有效，只能使用一次。',
-  'account.codeThen': '之后须由两人在“审批”页确认该账号，您可以是其中之一。',
+  'account.codeThen': '之后须由两人在“合规 → 审批”页确认该账号，您可以是其中之一。',
   'account.awaits.confirmation': '待确认',
   'account.awaits.review': '待复核',
   'confirmation.pendingRole': '{role}（待确认）',
@@ -177,14 +177,14 @@ export const zh = {
   'confirmation.votes': '已确认',
   'confirmation.next': '下一步',
   'confirmation.alone':
-    '可审批的人员不足两名。请在“账号管理”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
+    '可审批的人员不足两名。请在“系统 → 账号管理”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
   'confirmation.setUp':
     '初始化尚未完成：您可以独自配置，但不能导出录音或备份。请在控制台运行 wardline account founders，并把代码分别交给两位同事。',
   'confirmation.own.confirmation': '以下角色须经另外两人确认您的账号后生效：{roles}。',
   'confirmation.own.review': '您的账号创建于升级之前，可照常使用，同事将对其复核。',
   'confirmation.ownCode': '您的核对码：{code}',
   'confirmation.ownHelp':
-    '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
+    '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“合规 → 审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
   'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
   'confirmation.list.transcripts': '账号新建或被重置的坐席',
   'confirmation.list.transcripts.help': '这些坐席可照常工作，但须由两人确认账号后才能看到实时转写。',
@@ -199,7 +199,7 @@ export const zh = {
     'wardline account founders 会生成第二、第三位初始管理员的代码。第二位加入之前，第一位可独自配置；此后不再允许。',
   'twoPeople.lostPhone': '手机丢失：',
   'twoPeople.lostPhone.text':
-    '由安全管理员在“账号管理”页重置账号，本人凭激活码重新绑定，再由两人在“审批”页确认。该管理员可以是其中之一。',
+    '由安全管理员在“系统 → 账号管理”页重置账号，本人凭激活码重新绑定，再由两人在“合规 → 审批”页确认。该管理员可以是其中之一。',
   'twoPeople.clinic': '只有两人的诊所：',
   'twoPeople.clinic.text':
     '两人互相审批。重置账号后，由一人以 root 身份运行 wardline account confirm，另一人关闭告警。如果管理员都无法登录，请先运行 wardline account reset。',
@@ -229,11 +229,11 @@ export const zh = {
   'alarm.setUpUnfinished': '初始化尚未完成：缺少第二位初始管理员',
   'alarm.setUpUnfinished.next': '请在控制台运行 wardline account founders，并把代码分别交给两位同事。',
   'alarm.accountsUnconfirmed': '有 {detail} 个新建、变更或重置的账号待确认',
-  'alarm.accountsUnconfirmed.next': '请向本人核实后在“审批”页确认。',
+  'alarm.accountsUnconfirmed.next': '请向本人核实后在“合规 → 审批”页确认。',
   'alarm.accountsUnreviewed': '有 {detail} 个升级前的账号待复核',
-  'alarm.accountsUnreviewed.next': '这些账号可照常使用。请在“审批”页复核。',
+  'alarm.accountsUnreviewed.next': '这些账号可照常使用。请在“合规 → 审批”页复核。',
   'alarm.consoleOverride': '有 {count} 次控制台单人操作待复核',
-  'alarm.consoleOverride.next': '请由操作人以外的人员在“审批”页复核。',
+  'alarm.consoleOverride.next': '请由操作人以外的人员在“合规 → 审批”页复核。',
 
   'todo.approvals': '待我处理的申请',
   'todo.breakGlass': '待复核的紧急调阅',

@@ -66,7 +66,7 @@ export const en: Record<keyof typeof zh, string> = {
   'channelKind.webhook': 'Webhook',
   'channelKind.wecom': 'WeCom',
   'channelKind.sms': 'SMS',
-  'channels.smsHelp': 'Uses the gateway of the SMS page. The message holds only the title of the alert.',
+  'channels.smsHelp': 'Uses the gateway of Connections → SMS. The message holds only the title of the alert.',
   'channelKind.dingtalk': 'DingTalk',
 
   'alertProblem.connection': 'Cannot connect. Check the address, port, DNS and firewall.',

@@ -63,7 +63,7 @@ export const zh = {
   'channelKind.webhook': 'Webhook',
   'channelKind.wecom': '企业微信',
   'channelKind.sms': '短信',
-  'channels.smsHelp': '使用“短信”页的网关。短信只包含告警标题。',
+  'channels.smsHelp': '使用“接入管理 → 短信”页的网关。短信只包含告警标题。',
   'channelKind.dingtalk': '钉钉',
 
   'alertProblem.connection': '无法连接。请检查地址、端口、DNS 和防火墙。',
@@ -73,7 +73,7 @@ export const zh = {
   'alertProblem.rejected': '对方拒收。请检查收件人、Webhook 地址或签名密钥。',
   'alertProblem.partial': '部分收件人被邮件服务器拒收，请更正这些地址。',
   'alertProblem.secret': '无法解密渠道配置。请检查该节点的站点数据密钥，或重新填写配置。',
-  'alertProblem.node': '该节点无法执行测试。请查看“节点”页。',
+  'alertProblem.node': '该节点无法执行测试。请查看“系统 → 节点”页。',
 
   'alertEvent.critical': '严重',
   'alertEvent.warning': '一般',

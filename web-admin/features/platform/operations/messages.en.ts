@@ -35,7 +35,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.OPERATION_NOT_ABORTABLE':
     'The operation has started a step that cannot be undone. Wait until it has finished.',
   'error.OPERATION_STEP_TIMEOUT':
-    'The step did not finish within {seconds} s. Check the alarms and the Nodes page, then start again.',
+    'The step did not finish within {seconds} s. Check the alarms and System → Nodes, then start again.',
   'error.OPERATION_ABORTED': 'Aborted by {by}.',
   'report.download.zh': '中文 PDF',
   'report.download.en': 'English PDF',

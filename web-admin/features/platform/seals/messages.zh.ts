@@ -32,7 +32,7 @@ export const zh = {
   'sealedTable.drill_schedules': '演练计划',
   'sealedTable.alert_channels': '告警通道',
   'alarm.sealBroken': '授予权限的记录在数据库中被直接修改',
-  'alarm.sealBroken.next': '这些修改不会生效，通话不受影响。请安全管理员在“数据完整性”页面核查。',
+  'alarm.sealBroken.next': '这些修改不会生效，通话不受影响。请安全管理员在“系统 → 数据完整性”页面核查。',
   'alarm.sealKeyMissing': '节点 {node} 缺少加封密钥',
   'alarm.sealKeyMissing.next':
     '请在该节点运行“wardline apply”，或用“wardline ca issue”重新签发其文件，然后重启其管理面板。',

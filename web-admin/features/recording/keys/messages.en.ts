@@ -45,7 +45,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'approvalKey.title': 'Approval keys',
   'approvalKey.help':
-    'An approval key signs your requests for recordings, your approvals and break-glass access. A new key becomes active once two other people have endorsed it on the Keys page.',
+    'An approval key signs your requests for recordings, your approvals and break-glass access. A new key becomes active once two other people have endorsed it under Compliance → Keys.',
   'approvalKey.passkeyHelp': 'You can also use a passkey that you have added below.',
   'approvalKey.noPasskeys':
     'A browser key works only in this browser, at this address. Passkeys need a host name and a trusted certificate.',
@@ -71,7 +71,7 @@ export const en: Record<keyof typeof zh, string> = {
   'approvalKey.waiting': 'Your approval key {fingerprint} is not active yet.',
   'approvalKey.noVault': 'Waiting for a key vault to confirm your approval key.',
   'approvalKey.howActivated':
-    'Two duty managers, compliance officers or security administrators activate a new key by endorsing it on the Keys page. If there is only one, see Settings > My account.',
+    'Two duty managers, compliance officers or security administrators activate a new key by endorsing it under Compliance → Keys. If there is only one, see Settings > My account.',
   'approvalKeyKind.browserKey': 'Browser key',
   'approvalKeyKind.passkey': 'Passkey',
   'approvalKeyState.pinned': 'Active',
@@ -90,7 +90,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.APPROVAL_KEY_REQUIRED':
     'You need an active approval key. Enrol one under Settings > My account, and have two people endorse it.',
   'error.APPROVAL_KEY_OWN': 'You cannot endorse your own key.',
-  'error.KEYS_NO_VAULT': 'No key vault is responding. Check the Keys page and try again.',
+  'error.KEYS_NO_VAULT': 'No key vault is responding. Check Compliance → Keys and try again.',
 
   'alarm.keyPacketsMissing':
     'Key vault {node} cannot decrypt some recordings, and their keys could not be added',
@@ -112,10 +112,10 @@ export const en: Record<keyof typeof zh, string> = {
     'Tell the security administrator, and restore the token from its backup. Until then only the other vault can decrypt those recordings.',
   'alarm.vault.vaultKeyExpiring': 'The encryption keys of key vault {node} expire soon',
   'alarm.vault.vaultKeyExpiring.next':
-    'Unseal the vault so that it can rotate its keys, or rotate them on the Keys page.',
+    'Unseal the vault so that it can rotate its keys, or rotate them under Compliance → Keys.',
   'alarm.vault.vaultKeyExpired': 'The encryption keys of key vault {node} have expired',
   'alarm.vault.vaultKeyExpired.next':
-    'Recording continues with the old keys. Unseal the vault and rotate its keys on the Keys page.',
+    'Recording continues with the old keys. Unseal the vault and rotate its keys under Compliance → Keys.',
   'alarm.vault.vaultJournalFailed': 'Key vault {node} cannot use its journal: it releases no keys',
   'alarm.vault.vaultJournalFailed.next':
     'Free disk space on the vault host. If the journal is damaged, tell the security administrator and restore it.',
@@ -127,7 +127,7 @@ export const en: Record<keyof typeof zh, string> = {
     'The log may have been altered. Tell the audit administrator, and verify the audit log.',
   'alarm.recorder.recordingDiskLow': 'Node {node} is running out of space for recordings',
   'alarm.recorder.recordingDiskLow.next':
-    'Add disk space, or move older recordings to S3 on the Recording storage page.',
+    'Add disk space, or move older recordings to S3 under System → Recording storage.',
   'alarm.recorder.recordingDiskFull': 'Node {node} cannot write recordings to its disk',
   'alarm.recorder.recordingDiskFull.next':
     'Free disk space now: audio is buffered in memory for a short time only. Calls continue.',
@@ -149,7 +149,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.recorder.recordingRepaired.next': 'Check this node’s disk, which may be failing.',
   'alarm.recorder.recordingS3Failing': 'Node {node} cannot use the S3 server',
   'alarm.recorder.recordingS3Failing.next':
-    'Recordings stay on the local disk. Check the server, and test its settings on the Recording storage page.',
+    'Recordings stay on the local disk. Check the server, and test its settings under System → Recording storage.',
   'alarm.recorder.recordingIndexBehind': 'New recordings of node {node} cannot be searched yet',
   'alarm.recorder.recordingIndexBehind.next': 'The recordings are safe. Restore the database; see Nodes.',
   'alarm.recorder.recordingNoKey': 'Node {node} is not recording calls: it has no encryption key',
@@ -174,6 +174,6 @@ export const en: Record<keyof typeof zh, string> = {
     'If this node failed, its recordings would lose a few seconds. Check the partner’s recorder and the network.',
   'alarm.vault.vaultConsolePin': 'An approval key was activated at the console of key vault {node}',
   'alarm.vault.vaultConsolePin.next':
-    'Find this fingerprint on the Keys page and check it with its owner. If the owner does not know it, revoke the key. The alarm ends after 7 days.',
+    'Find this fingerprint under Compliance → Keys and check it with its owner. If the owner does not know it, revoke the key. The alarm ends after 7 days.',
   'auditDetail.problem': 'Cause: {value}',
 };

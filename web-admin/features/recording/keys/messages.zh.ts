@@ -38,7 +38,7 @@ export const zh = {
 
   'approvalKey.title': '审批密钥',
   'approvalKey.help':
-    '审批密钥用于签署调阅申请、审批和紧急调听。新密钥须由另外两人在“密钥”页背书后方可生效。',
+    '审批密钥用于签署调阅申请、审批和紧急调听。新密钥须由另外两人在“合规 → 密钥”页背书后方可生效。',
   'approvalKey.passkeyHelp': '也可以使用已在下方添加的通行密钥。',
   'approvalKey.noPasskeys': '浏览器密钥仅在当前浏览器和当前地址下有效。使用通行密钥需要域名和受信任的证书。',
   'approvalKey.consoleHelp':
@@ -62,7 +62,7 @@ export const zh = {
   'approvalKey.waiting': '您的审批密钥 {fingerprint} 尚未生效。',
   'approvalKey.noVault': '正在等待密钥库确认您的审批密钥。',
   'approvalKey.howActivated':
-    '新密钥须由两位同事（值班主任、合规专员或安全管理员）在“密钥”页背书后生效。如果只有一位，请查看“设置 > 我的账号”中的说明。',
+    '新密钥须由两位同事（值班主任、合规专员或安全管理员）在“合规 → 密钥”页背书后生效。如果只有一位，请查看“设置 > 我的账号”中的说明。',
   'approvalKeyKind.browserKey': '浏览器密钥',
   'approvalKeyKind.passkey': '通行密钥',
   'approvalKeyState.pinned': '已生效',
@@ -81,10 +81,10 @@ export const zh = {
     '无法登记该审批密钥：密钥无效、已被吊销，或账号下的密钥过多。请吊销不用的密钥后重新登记。',
   'error.APPROVAL_KEY_REQUIRED': '需要已生效的审批密钥。请在“设置 > 我的账号”中登记，并请两人背书。',
   'error.APPROVAL_KEY_OWN': '不能为自己的密钥背书。',
-  'error.KEYS_NO_VAULT': '密钥库均无响应。请查看“密钥”页后重试。',
+  'error.KEYS_NO_VAULT': '密钥库均无响应。请查看“合规 → 密钥”页后重试。',
 
   'alarm.keyPacketsMissing': '密钥库 {node} 无法解密部分录音，且未能补齐其密钥',
-  'alarm.keyPacketsMissing.next': '请排除下述原因，任务每 10 分钟执行一次。待补齐数量见“密钥”页。',
+  'alarm.keyPacketsMissing.next': '请排除下述原因，任务每 10 分钟执行一次。待补齐数量见“合规 → 密钥”页。',
   'alarm.vault.vaultUninitialised': '密钥库 {node} 尚未生成密钥',
   'alarm.vault.vaultUninitialised.next':
     '请由两名密钥保管员在密钥库主机上运行“wardline vault init”，完成密钥生成仪式。',
@@ -99,9 +99,9 @@ export const zh = {
   'alarm.vault.vaultKeyMissing.next':
     '请通知安全管理员，并从备份恢复令牌。在此之前，相关录音只能由另一密钥库解密。',
   'alarm.vault.vaultKeyExpiring': '密钥库 {node} 的加密密钥即将过期',
-  'alarm.vault.vaultKeyExpiring.next': '请解封密钥库以便自动轮换，或在“密钥”页手动轮换。',
+  'alarm.vault.vaultKeyExpiring.next': '请解封密钥库以便自动轮换，或在“合规 → 密钥”页手动轮换。',
   'alarm.vault.vaultKeyExpired': '密钥库 {node} 的加密密钥已过期',
-  'alarm.vault.vaultKeyExpired.next': '录音继续使用旧密钥。请解封密钥库，并在“密钥”页轮换密钥。',
+  'alarm.vault.vaultKeyExpired.next': '录音继续使用旧密钥。请解封密钥库，并在“合规 → 密钥”页轮换密钥。',
   'alarm.vault.vaultJournalFailed': '密钥库 {node} 的操作日志不可用，已停止提供密钥',
   'alarm.vault.vaultJournalFailed.next':
     '请释放密钥库主机的磁盘空间。如日志已损坏，请通知安全管理员并恢复日志。',
@@ -111,7 +111,7 @@ export const zh = {
   'alarm.vault.vaultAuditMismatch': '密钥库 {node} 收到的审计日志与此前的记录不一致',
   'alarm.vault.vaultAuditMismatch.next': '审计日志可能被篡改。请通知审计管理员并校验审计日志。',
   'alarm.recorder.recordingDiskLow': '节点 {node} 的录音存储空间即将耗尽',
-  'alarm.recorder.recordingDiskLow.next': '请扩容磁盘，或在“录音存储”页将较早的录音迁移到 S3。',
+  'alarm.recorder.recordingDiskLow.next': '请扩容磁盘，或在“系统 → 录音存储”页将较早的录音迁移到 S3。',
   'alarm.recorder.recordingDiskFull': '节点 {node} 无法将录音写入磁盘',
   'alarm.recorder.recordingDiskFull.next': '请立即释放磁盘空间：录音只能在内存中短暂缓存。通话不受影响。',
   'alarm.recorder.recordingAudioLost': '节点 {node} 在过去 24 小时内有录音丢失',
@@ -120,23 +120,23 @@ export const zh = {
   'alarm.recorder.recordingPeerUnreachable.next':
     '请检查对方节点、网络和双方的集群证书。恢复后将自动继续复制。',
   'alarm.recorder.recordingReplicationBehind': '节点 {node} 的录音尚未复制到所有其他节点',
-  'alarm.recorder.recordingReplicationBehind.next': '请检查广域网和其他节点的磁盘。积压情况见“录音存储”页。',
+  'alarm.recorder.recordingReplicationBehind.next': '请检查广域网和其他节点的磁盘。积压情况见“系统 → 录音存储”页。',
   'alarm.recorder.recordingCorrupt': '节点 {node} 上有录音损坏，且尚未找到完好的副本',
   'alarm.recorder.recordingCorrupt.next': '请确保其他节点在线以便自动修复，并检查该节点的磁盘。',
   'alarm.recorder.recordingRepaired': '节点 {node} 上损坏的录音已通过其他副本修复',
   'alarm.recorder.recordingRepaired.next': '该节点的磁盘可能即将故障，请检查。',
   'alarm.recorder.recordingS3Failing': '节点 {node} 无法使用 S3 存储',
   'alarm.recorder.recordingS3Failing.next':
-    '录音仍保留在本地磁盘。请检查 S3 服务器，并在“录音存储”页测试其配置。',
+    '录音仍保留在本地磁盘。请检查 S3 服务器，并在“系统 → 录音存储”页测试其配置。',
   'alarm.recorder.recordingIndexBehind': '节点 {node} 的新录音暂时无法检索',
-  'alarm.recorder.recordingIndexBehind.next': '录音已妥善保存。请恢复数据库，详见“节点”页。',
+  'alarm.recorder.recordingIndexBehind.next': '录音已妥善保存。请恢复数据库，详见“系统 → 节点”页。',
   'alarm.recorder.recordingNoKey': '节点 {node} 没有加密密钥，通话未被录音',
-  'alarm.recorder.recordingNoKey.next': '请启动密钥库；如为新建密钥库，请先完成密钥生成仪式。详见“密钥”页。',
+  'alarm.recorder.recordingNoKey.next': '请启动密钥库；如为新建密钥库，请先完成密钥生成仪式。详见“合规 → 密钥”页。',
   'alarm.recorder.recordingVaultMissing': '节点 {node} 的录音只用了一个密钥库的密钥加密',
   'alarm.recorder.recordingVaultMissing.next':
-    '请启动或初始化另一密钥库，详见“密钥”页。恢复后将自动为这些录音补齐密钥。',
+    '请启动或初始化另一密钥库，详见“合规 → 密钥”页。恢复后将自动为这些录音补齐密钥。',
   'alarm.recorder.recordingKeyExpired': '节点 {node} 正在使用已过期的密钥录音',
-  'alarm.recorder.recordingKeyExpired.next': '请确认密钥库已解封，且该节点能够连接。详见“密钥”页。',
+  'alarm.recorder.recordingKeyExpired.next': '请确认密钥库已解封，且该节点能够连接。详见“合规 → 密钥”页。',
   'alarm.recorder.recordingCertificateExpiring': '节点 {node} 录音服务的集群证书将在 30 天内过期',
   'alarm.recorder.recordingCertificateExpiring.next':
     '请用“wardline ca issue”签发新证书，复制到该节点后重启录音服务。',
@@ -148,6 +148,6 @@ export const zh = {
     '若该节点故障，其录音将丢失数秒。请检查对端节点的录音服务和网络。',
   'alarm.vault.vaultConsolePin': '有审批密钥通过密钥库 {node} 的控制台生效',
   'alarm.vault.vaultConsolePin.next':
-    '请在“密钥”页找到该指纹并向持有人核实；如非本人所有，请吊销该密钥。告警在 7 天后自动消除。',
+    '请在“合规 → 密钥”页找到该指纹并向持有人核实；如非本人所有，请吊销该密钥。告警在 7 天后自动消除。',
   'auditDetail.problem': '原因：{value}',
 };

@@ -27,7 +27,7 @@ export const zh = {
   'callAudio.needsGrant': '收听录音须先提出申请，并由您和审批人分别签名。',
   'callAudio.pending': '申请已提交，正在等待审批。审批通过后即可在此播放。',
   'callAudio.granted': '每次打开录音都会记入审计日志。',
-  'callAudio.sent': '申请已签名并提交，请合规专员、值班主任或安全管理员在“审批”页处理。',
+  'callAudio.sent': '申请已签名并提交，请合规专员、值班主任或安全管理员在“合规 → 审批”页处理。',
   'callAudio.unsigned': '申请已保存，但尚未签名。请在“录音 > 我的申请”中用您的审批密钥签名。',
   'grant.title': '申请调阅录音',
   'grant.rangeTitle': '按时间段申请',
@@ -78,7 +78,7 @@ export const zh = {
   'breakGlass.needsOther':
     '须由调阅人以外的安全管理员复核。创建或重置该坐席账号的人不能复核，可改由值班主任或合规专员复核。',
   'alarm.breakGlass': '有 {count} 次紧急调阅待复核',
-  'alarm.breakGlass.next': '请安全管理员在“审批”页复核。',
+  'alarm.breakGlass.next': '请安全管理员在“合规 → 审批”页复核。',
   'player.label': '录音播放器',
   'player.caller': '来电人',
   'player.callee': '坐席',
@@ -138,7 +138,7 @@ export const zh = {
   'auditDetail.recipient': '接收方密钥：{value}',
   'error.PANEL_RECORDING_NOT_FOUND':
     '没有找到录音。该通话可能未录音、尚未结束、录音已到期销毁，或属于其他科室。',
-  'error.PANEL_POLICY_DENIED': '访问策略不允许此操作，详见“录音”页的“访问策略”。',
+  'error.PANEL_POLICY_DENIED': '访问策略不允许此操作，详见“合规 → 录音”页的“访问策略”。',
   'error.PANEL_NO_GRANT': '没有此录音的有效授权，请先申请并等待审批。',
   'error.PANEL_SIGNER_NOT_PINNED': '密钥库不接受此审批密钥。请先登记审批密钥，并由另外两人确认。',
   'error.PANEL_PLAYBACK_ENDED': '播放已结束：授权已过期或被撤销，或已切换到其他节点。请重试，或重新申请。',

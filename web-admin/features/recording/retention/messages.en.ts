@@ -84,5 +84,5 @@ export const en: Record<keyof typeof zh, string> = {
     'The job runs at 03:40. See Retention for what is due, and place any legal holds before then.',
   'alarm.retentionPeriodsDiffer': 'Key vault {node} has not accepted the current retention periods',
   'alarm.retentionPeriodsDiffer.next':
-    'Nothing expires until it does. Check on the Keys page that both signers’ keys are active in that vault.',
+    'Nothing expires until it does. Check under Compliance → Keys that both signers’ keys are active in that vault.',
 };

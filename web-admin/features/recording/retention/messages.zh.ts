@@ -9,7 +9,7 @@ export const zh = {
   'retention.years': '年',
   'retention.class': '类别',
   'retention.quarter': '季度',
-  'retention.noVault': '密钥库均无响应，无法获取保存期限。详见“密钥”页。',
+  'retention.noVault': '密钥库均无响应，无法获取保存期限。详见“合规 → 密钥”页。',
   'retention.change': '修改期限',
   'retention.changeHelp': '期限同样适用于已有录音。延长立即生效；缩短须经两人签署。',
   'retention.pending': '{name} 提议缩短保存期限：已签署 {count}/2',
@@ -75,8 +75,8 @@ export const zh = {
   'alarm.retentionBlocked.next': '请排除下述原因，任务每小时自动重试。',
   'alarm.retentionOverdue': '有到期录音等待销毁',
   'alarm.retentionOverdue.next':
-    '销毁任务于每日 03:40 执行。请在“保存期限”页查看到期情况，如需保全请提前设置。',
+    '销毁任务于每日 03:40 执行。请在“合规 → 保存期限”页查看到期情况，如需保全请提前设置。',
   'alarm.retentionPeriodsDiffer': '密钥库 {node} 未接受当前的保存期限',
   'alarm.retentionPeriodsDiffer.next':
-    '在此之前不会销毁任何录音。请在“密钥”页确认两位签署人的密钥已在该密钥库生效。',
+    '在此之前不会销毁任何录音。请在“合规 → 密钥”页确认两位签署人的密钥已在该密钥库生效。',
 };

@@ -83,13 +83,13 @@ export const zh = {
   'auditDetail.backupSchedule': '周期、时间、保留天数和月数：{value}',
   'auditDetail.backupId': '备份：{value}',
   'alarm.backupFailed': '最近一次备份失败',
-  'alarm.backupFailed.next': '请在“备份与恢复”页查看失败原因，排除故障后重新备份。',
+  'alarm.backupFailed.next': '请在“容灾恢复 → 备份与恢复”页查看失败原因，排除故障后重新备份。',
   'alarm.backupOverdue': '定时备份已逾期',
-  'alarm.backupOverdue.next': '请在“备份与恢复”页立即备份。',
+  'alarm.backupOverdue.next': '请在“容灾恢复 → 备份与恢复”页立即备份。',
   'alarm.backupNotCopied': '节点 {node} 无法复制备份：{detail}',
   'alarm.backupNotCopied.next': '请检查该节点的磁盘空间和网络连接。',
   'alarm.recoveryKitMissing': '尚未保存包含当前密钥的恢复包',
-  'alarm.recoveryKitMissing.next': '请安全管理员在“备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
+  'alarm.recoveryKitMissing.next': '请安全管理员在“容灾恢复 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
   'error.BACKUP_NOT_FOUND': '在线节点上没有该备份的完好副本。请从列表中选择，或上传备份文件。',
   'error.BACKUP_DAMAGED':
     '文件已损坏、不完整或不是备份文件（{problem}）。请改用其他副本或更早的备份。未做任何更改。',
@@ -99,7 +99,7 @@ export const zh = {
   'error.BACKUP_NEWER_RELEASE': '该备份由更新的版本 {release} 生成。请先升级节点。未做任何更改。',
   'error.BACKUP_DISK_FULL': '节点磁盘空间不足，请清理数据盘或减少备份保留份数。详情：{message}',
   'error.BACKUP_STORE_DOWN':
-    '节点 {node} 的数据库不可用或数据滞后（{problem}）。请按“节点”页的提示修复后重试。',
+    '节点 {node} 的数据库不可用或数据滞后（{problem}）。请按“系统 → 节点”页的提示修复后重试。',
   'error.BACKUP_TRIAL_FAILED':
     '用于试恢复的临时 rqlited 未能启动（{problem}）。请检查 node.json 中的 paths.rqlited 和节点内存。',
   'error.BACKUP_NOT_COPIED': '该备份仅存于节点 {node}（{problem}）。请立即下载；其他节点恢复后会自动复制。',

@@ -60,8 +60,8 @@ export const zh = {
 
   'alarm.replicaDiffers': '节点 {node} 的数据库副本与其他节点不一致：{tables}',
   'alarm.replicaDiffers.next':
-    '通话不受影响。请通知安全管理员，按告警手册重建该节点的副本，然后在“灾备”页重新校验。若所有节点均被列出，则无法判断哪个副本正确，请勿重建。',
+    '通话不受影响。请通知安全管理员，按告警手册重建该节点的副本，然后在“容灾恢复 → 灾备”页重新校验。若所有节点均被列出，则无法判断哪个副本正确，请勿重建。',
   'alarm.replicaCheckIncomplete': '最近一次副本一致性校验未完成',
-  'alarm.replicaCheckIncomplete.next': '待所有节点在线后，在“灾备”页重新校验。',
+  'alarm.replicaCheckIncomplete.next': '待所有节点在线后，在“容灾恢复 → 灾备”页重新校验。',
   'audit.replicaCheckStarted': '发起副本一致性校验',
 };

@@ -17,8 +17,8 @@ export const en: Record<keyof typeof zh, string> = {
     'Really promotes the DR site and fails back. Calls in progress continue, and agents take new calls on the DR line for a few minutes. It needs two people, so its schedule only reminds you.',
   'alarm.drillAnnounced': 'A full-site drill is running: the service moves to the DR site and back',
   'alarm.drillAnnounced.next':
-    'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it on the Drills page.',
-  'error.DRILL_NEEDS_APPROVAL': 'This drill needs two people. Request it on the Drills page.',
+    'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Recovery → Drills.',
+  'error.DRILL_NEEDS_APPROVAL': 'This drill needs two people. Request it under Recovery → Drills.',
   'drills.run': 'Run drill',
   'drills.start': 'Start',
   'drills.chooseNode': 'Node to fail over',
@@ -119,15 +119,15 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.drillScheduled': 'Drill schedule changed',
   'auditDetail.drillSchedule': 'Period, day and time: {value}',
   'alarm.drillFailed': 'The last drill failed: {drill}',
-  'alarm.drillFailed.next': 'Open the drill on the Drills page, repair what it found, and repeat it.',
+  'alarm.drillFailed.next': 'Open the drill under Recovery → Drills, repair what it found, and repeat it.',
   'alarm.drillOverdue': 'A scheduled drill is overdue: {drill}',
-  'alarm.drillOverdue.next': 'Run the drill on the Drills page.',
+  'alarm.drillOverdue.next': 'Run the drill under Recovery → Drills.',
   'error.DRILL_BAD_NODE': 'Choose one of the nodes that the drill offers.',
   'error.DRILL_BAD_DAY': 'Choose a day of the week from Monday to Sunday.',
   'error.DRILL_NODE_UNHEALTHY':
     'Node {node} is not healthy: {parts}. Repair it as its alarms say, then repeat the drill.',
   'error.DRILL_ADDRESS_MISPLACED':
-    'The service address {address} is not on node {node}. Find out on the Nodes page why it has moved and fail it back, then repeat the drill.',
+    'The service address {address} is not on node {node}. Find out under System → Nodes why it has moved and fail it back, then repeat the drill.',
   'error.DRILL_CALLS_LOST':
     "Calls lost while the service address moved: {lost}. Look up the calls that ended at that time, call the callers back, and keep both nodes' logs.",
   'error.DRILL_CERTIFICATE_EXPIRING':
@@ -135,12 +135,12 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DRILL_REPLICA_BEHIND':
     'A write did not reach the store on node {node} within {seconds} s. Check its store service and its network link.',
   'error.DRILL_RECORDINGS_BEHIND':
-    'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check the Recording storage page.',
+    'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check System → Recording storage.',
   'error.DRILL_DR_SERVING': 'The DR site is serving the hospital. Run the drill after the failback.',
   'error.DRILL_DR_DISK_FULL':
     'The DR node {node} has {freeMib} MiB of usable disk space, and the drill needs {neededMib} MiB. Free space on its data disk, then repeat the drill.',
   'error.DRILL_DR_MEDIA_BROKEN':
-    'The media relay of the DR node {node} does not work ({problem}), so calls there would have no audio. Restart rtpengine on the Nodes page and check its log.',
+    'The media relay of the DR node {node} does not work ({problem}), so calls there would have no audio. Restart rtpengine under System → Nodes and check its log.',
   'error.DRILL_COPY_DIFFERS':
     'The restored copy differs from production ({differences}). Run the replica check on the DR page.',
   'error.SHADOW_NOT_ISOLATED':
@@ -158,7 +158,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DRILL_VAULT_NOT_READY':
     'The key vault {vault} cannot release keys ({state}). Run "wardline vault status" on its host.',
   'error.DRILL_TEST_CALL_FAILED':
-    'The test call through node {node} failed ({problem}). Check the Nodes page and the Trunks page.',
+    'The test call through node {node} failed ({problem}). Check System → Nodes and Connections → Trunks.',
 
   'todo.drill': 'Run the overdue drill: {drill}',
 };

@@ -15,8 +15,8 @@ export const zh = {
     '真实切换到灾备站点后再回切。进行中的通话不受影响，坐席在几分钟内通过灾备线路接听新来电。需双人确认，因此定时计划仅用于提醒。',
   'alarm.drillAnnounced': '正在进行整站演练：业务将切换到灾备站点后回切',
   'alarm.drillAnnounced.next':
-    '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“演练”页面中止。',
-  'error.DRILL_NEEDS_APPROVAL': '此演练需双人确认，请在“演练”页面申请。',
+    '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“容灾恢复 → 演练”页面中止。',
+  'error.DRILL_NEEDS_APPROVAL': '此演练需双人确认，请在“容灾恢复 → 演练”页面申请。',
   'drills.run': '发起演练',
   'drills.start': '开始演练',
   'drills.chooseNode': '要切换的节点',
@@ -116,41 +116,41 @@ export const zh = {
   'audit.drillScheduled': '修改演练计划',
   'auditDetail.drillSchedule': '周期、日期和时间：{value}',
   'alarm.drillFailed': '最近一次演练失败：{drill}',
-  'alarm.drillFailed.next': '请在“演练”页查看失败原因，排除故障后重新演练。',
+  'alarm.drillFailed.next': '请在“容灾恢复 → 演练”页查看失败原因，排除故障后重新演练。',
   'alarm.drillOverdue': '定时演练已逾期：{drill}',
-  'alarm.drillOverdue.next': '请在“演练”页执行该演练。',
+  'alarm.drillOverdue.next': '请在“容灾恢复 → 演练”页执行该演练。',
   'error.DRILL_BAD_NODE': '请从该演练提供的节点中选择。',
   'error.DRILL_BAD_DAY': '请选择周一至周日中的一天。',
   'error.DRILL_NODE_UNHEALTHY': '节点 {node} 状态异常：{parts}。请按告警提示修复后重新演练。',
   'error.DRILL_ADDRESS_MISPLACED':
-    '虚拟IP {address} 不在节点 {node} 上。请在“节点”页查明原因并回切，然后重新演练。',
+    '虚拟IP {address} 不在节点 {node} 上。请在“系统 → 节点”页查明原因并回切，然后重新演练。',
   'error.DRILL_CALLS_LOST':
     '切换过程中有 {lost} 路通话中断。请查询当时结束的通话并回拨，同时保留两个节点的日志。',
   'error.DRILL_CERTIFICATE_EXPIRING': '{node} 的证书缺失、无效或将在 30 天内到期。请更新告警中指出的证书。',
   'error.DRILL_REPLICA_BEHIND':
     '写入的数据未在 {seconds} 秒内复制到节点 {node}。请检查其数据库服务和网络链路。',
   'error.DRILL_RECORDINGS_BEHIND':
-    '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“录音存储”页。',
+    '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“系统 → 录音存储”页。',
   'error.DRILL_DR_SERVING': '灾备站点正在承载业务。请在回切后再演练。',
   'error.DRILL_DR_DISK_FULL':
     '灾备节点 {node} 的可用磁盘空间为 {freeMib} MiB，演练需要 {neededMib} MiB。请清理其数据盘后重新演练。',
   'error.DRILL_DR_MEDIA_BROKEN':
-    '灾备节点 {node} 的媒体转发故障（{problem}），该站点的通话将没有声音。请在“节点”页重启 rtpengine 并查看其日志。',
-  'error.DRILL_COPY_DIFFERS': '恢复的副本与生产数据不一致（{differences}）。请在“灾备”页执行副本一致性校验。',
+    '灾备节点 {node} 的媒体转发故障（{problem}），该站点的通话将没有声音。请在“系统 → 节点”页重启 rtpengine 并查看其日志。',
+  'error.DRILL_COPY_DIFFERS': '恢复的副本与生产数据不一致（{differences}）。请在“容灾恢复 → 灾备”页执行副本一致性校验。',
   'error.SHADOW_NOT_ISOLATED':
     '影子演练服务可以访问网卡 {name}，因此未启动演练。请确认 wardline-shadow 服务启用了 PrivateNetwork=yes。',
   'error.SHADOW_INSTANCE_LOST': '隔离实例已不存在：其服务已重启，或与演练失去联系。请重新演练。',
   'error.SHADOW_SERVICE_FAILED':
     '{service} 无法在隔离实例中运行（{problem}），它在灾备节点上重启后也可能无法运行。请查看该节点 wardline-shadow 的日志。',
   'error.SHADOW_RESTORE_FAILED':
-    '无法恢复灾备节点的数据库副本（{problem}）。请检查其数据库和磁盘，并在“灾备”页执行副本一致性校验。',
+    '无法恢复灾备节点的数据库副本（{problem}）。请检查其数据库和磁盘，并在“容灾恢复 → 灾备”页执行副本一致性校验。',
   'error.SHADOW_CALL_FAILED':
     '拨打 {number} 的演练通话失败（{problem}）。请检查该号码的路由，以及灾备节点上 wardline-shadow 的日志。',
   'error.SHADOW_RECORDING_FAILED':
     '演练通话的录音不可用（{problem}）。请查看灾备节点上 wardline-shadow 的日志。',
   'error.DRILL_VAULT_NOT_READY':
     '密钥库 {vault} 无法提供密钥（{state}）。请在其主机上运行“wardline vault status”。',
-  'error.DRILL_TEST_CALL_FAILED': '通过节点 {node} 的拨测失败（{problem}）。请查看“节点”页和“中继”页。',
+  'error.DRILL_TEST_CALL_FAILED': '通过节点 {node} 的拨测失败（{problem}）。请查看“系统 → 节点”页和“接入管理 → 中继”页。',
 
   'todo.drill': '补做逾期演练：{drill}',
 };

@@ -126,7 +126,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.HOST_BAD_COMMAND': '{message}. {action}',
   'error.HOST_CAPACITY_FAILED': '{message}. {action}',
   'error.NODE_NOT_IDLE':
-    'The node has calls or accepts new ones. Drain it on the Nodes page, wait until its calls have ended, and try again.',
+    'The node has calls or accepts new ones. Drain it under System → Nodes, wait until its calls have ended, and try again.',
   'error.NODE_RESTART_UNSAFE':
     'Restarting the node now would interrupt the service. Repair the other nodes first, or accept the risks that the dialog lists.',
   'error.NODE_NOT_RECOVERED':

@@ -104,7 +104,7 @@ export const zh = {
     '本节点无法确认灾备站点处于待命状态。急救和普通来电照常接听；通话记录暂存本地磁盘，配置无法保存，注册型中继无法呼入。',
   'isolated.ask': '确认灾备站点未接管',
   'isolated.why': '确认依据',
-  'isolated.requested': '申请已提交，需由另一名用户在“审批”页批准。',
+  'isolated.requested': '申请已提交，需由另一名用户在“合规 → 审批”页批准。',
 
   'fenced.title': '已隔离：灾备站点已接管',
   'fenced.text':

@@ -109,7 +109,7 @@ export const en: Record<keyof typeof zh, string> = {
   'approvalAction.declareLost':
     'Declare the unmerged records of node {subject} lost, including its legal holds',
   'alarm.workHeld': 'Messages, calls or HIS writes are held since the DR promotion',
-  'alarm.workHeld.next': 'Open the DR promotion page, and release them or decide not to send them.',
+  'alarm.workHeld.next': 'Open Recovery → DR promotion, and release them or decide not to send them.',
   'audit.heldWorkReleased': 'Released work held since a DR promotion',
   'audit.heldWorkDismissed': 'Dismissed work held since a DR promotion',
   'promotion.open': 'Open DR promotion',
@@ -156,10 +156,10 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DR_DISK_FULL':
     'Free space on the data disk and confirm again: {message}. Nothing was changed; emergency calls continue.',
   'error.DR_EPOCH_FILE': 'Check that the data disk is writable and not full: {message}.',
-  'error.DR_NOT_READY': 'Check the Nodes page and the log of the service: {message}.',
+  'error.DR_NOT_READY': 'Check System → Nodes and the log of the service: {message}.',
   'error.DR_NODE_NOT_REJOINED':
     'Not ready: {message}. Start or replace the node, restore the WAN, and wait until it has caught up.',
-  'error.DR_TRUNK_NOT_READY': 'Not ready: {message}. Check the Trunks page and contact the carrier.',
+  'error.DR_TRUNK_NOT_READY': 'Not ready: {message}. Check Connections → Trunks and contact the carrier.',
   'error.DR_TEST_CALL_FAILED':
     'Not confirmed: {message}. Call the hospital from a mobile phone, and contact the carrier if that fails.',
 };

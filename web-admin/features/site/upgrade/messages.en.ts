@@ -67,7 +67,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.UPGRADE_MIXED_RELEASES': '{message}. {action}',
   'error.UPGRADE_SITE_UNHEALTHY': '{message}. {action}',
   'error.UPGRADE_NO_DRILL':
-    'No failover drill has passed in the last 30 days. Run a node failover drill (without a partner, a health check) on the Drills page, or have a second person approve an override.',
+    'No failover drill has passed in the last 30 days. Run a node failover drill (without a partner, a health check) under Recovery → Drills, or have a second person approve an override.',
   'error.UPGRADE_INTERRUPTS_CALLS':
     'The site has no partner node, so it cannot take calls during the upgrade. Accept the interruption to continue.',
   'error.UPGRADE_NOT_READY': '{message}. {action}',

@@ -1,9 +1,9 @@
-/** English UI text for extensions, agents and the My seat page. */
+/** English UI text for extensions, agents and Workspace → My seat. */
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'seat.noAgent': 'No agent',
-  'seat.none': 'No extensions. Add them on the Phones page.',
+  'seat.none': 'No extensions. Add them under Connections → Phones.',
 
   'seatState.loggedOut': 'Logged out',
   'seatState.ready': 'Ready',
@@ -27,7 +27,7 @@ export const en: Record<keyof typeof zh, string> = {
   'staff.skillsHelp': 'Type a skill and press Enter, e.g. english',
   'staff.language': 'Language',
   'staff.account': 'Panel username',
-  'staff.accountHelp': 'Gives this user the My seat page',
+  'staff.accountHelp': 'Gives this user Workspace → My seat',
   'staff.takesEmergencies': 'Receives emergency calls',
   'staff.removeSure': 'Delete {name}? A call in progress is not affected.',
   'staff.phone': 'Extension',

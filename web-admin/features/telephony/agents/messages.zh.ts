@@ -1,7 +1,7 @@
 /** Chinese UI text for extensions, agents and the My seat page. */
 export const zh = {
   'seat.noAgent': '无坐席',
-  'seat.none': '暂无分机，请在“话机”页新增',
+  'seat.none': '暂无分机，请在“接入管理 → 话机”页新增',
 
   'seatState.loggedOut': '未签入',
   'seatState.ready': '空闲',
@@ -25,7 +25,7 @@ export const zh = {
   'staff.skillsHelp': '输入后按回车，如 english',
   'staff.language': '语言',
   'staff.account': '后台账号',
-  'staff.accountHelp': '关联后，该账号可使用“我的坐席”页',
+  'staff.accountHelp': '关联后，该账号可使用“工作台 → 我的坐席”页',
   'staff.takesEmergencies': '接听急救来电',
   'staff.removeSure': '确定删除 {name}？进行中的通话不受影响。',
   'staff.phone': '分机',
@@ -36,7 +36,7 @@ export const zh = {
 
   'shortcuts.title': '快捷键',
 
-  'seatPage.noAgent': '此账号未关联坐席工号。请联系运维或值班主任在“分机与坐席”页关联。',
+  'seatPage.noAgent': '此账号未关联坐席工号。请联系运维或值班主任在“团队 → 分机与坐席”页关联。',
   'seatPage.where': '选择分机并签入',
   'seatPage.stillIn': '{name} 未签出，签入后将替换该坐席',
   'seatPage.worksThere': '{name} 使用中',

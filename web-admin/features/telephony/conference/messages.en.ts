@@ -50,7 +50,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.calls.mixerUnreachable':
     'The mixer of node {node} does not respond; conferences and monitoring are unavailable',
   'alarm.calls.mixerUnreachable.next':
-    'Callers and agents stay connected. Restart the mixer service on the Nodes page and check its log.',
+    'Callers and agents stay connected. Restart the mixer service under System → Nodes and check its log.',
   'daemonRole.mixer': 'Audio mixer for conferences and monitoring',
   'restart.effect.mixer':
     'Callers and agents stay connected. Other parties of a conference, and supervisors, lose audio for a few seconds.',

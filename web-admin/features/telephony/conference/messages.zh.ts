@@ -44,7 +44,7 @@ export const zh = {
   'auditDetail.monitorPhone': '监听话机：{value}',
   'alarm.calls.mixerUnreachable': '节点 {node} 的混音服务无响应，会议和监听不可用',
   'alarm.calls.mixerUnreachable.next':
-    '来电者与坐席的通话不受影响。请在“节点”页面重启 mixer 服务并查看其日志。',
+    '来电者与坐席的通话不受影响。请在“系统 → 节点”页面重启 mixer 服务并查看其日志。',
   'daemonRole.mixer': '会议与监听混音',
   'restart.effect.mixer': '来电者与坐席的通话不受影响。会议的其他参与方和主管将有数秒听不到声音。',
   'error.CONFERENCE_BAD_NUMBER': '请输入同事的分机号或外线号码。科室队列不能加入会议。',

@@ -120,9 +120,9 @@ export const en: Record<keyof typeof zh, string> = {
   'flowHelp.menu':
     'Reads out options and waits for one key. The emergency and agent keys are announced automatically.',
   'flowHelp.intent':
-    'Asks what the caller needs and routes by the rules on the Phrases page. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
+    'Asks what the caller needs and routes by the rules under Call handling → Phrases. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
   'flowHelp.collect': 'Collects digits, ended by #. Here, * is the emergency key.',
-  'flowHelp.hours': 'Branches on whether a department is open. Its hours are set on the Routing page.',
+  'flowHelp.hours': 'Branches on whether a department is open. Its hours are set under Call handling → Routing.',
   'flowHelp.condition': 'Branches by comparing a variable with a value.',
   'flowHelp.identify':
     'Verifies the patient’s phone number and date of birth or ID digits. Required before anything personal is spoken. An SMS code is asked for automatically from another phone, and before cancelling, booking or reports.',
@@ -162,7 +162,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flowField.hisDepartment': 'HIS department code',
   'flowField.requestId': 'Request',
   'flowFieldHelp.requestId':
-    'Requests are defined in an HTTP interface on the HIS interfaces page. After changing one, choose it here again.',
+    'Requests are defined in an HTTP interface under Connections → HIS interfaces. After changing one, choose it here again.',
   'flows.results': 'On success, these variables are set: {names}',
   'flowField.send': 'Variables to send',
   'flowField.priority': 'Priority',
@@ -243,7 +243,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flowProblem.noAgent':
     'The call can end without the offer of an agent. Lead the “{exit}” exit to a queue or a menu.',
   'flowProblem.unknownDepartment':
-    'The department “{value}” does not exist. Choose another, or add it on the Routing page.',
+    'The department “{value}” does not exist. Choose another, or add it under Call handling → Routing.',
   'flowProblem.digitRange': 'The minimum number of digits exceeds the maximum.',
 
   'flowSim.help':

@@ -29,7 +29,7 @@ export const en: Record<keyof typeof zh, string> = {
   'phone.dispatchNode': 'Preferred node',
   'phone.automatic': 'Automatic',
   'phone.allowExternalCalls': 'May call external numbers',
-  'phone.dutiesHelp': 'Departments, skills and emergency calls are set on the Agents page.',
+  'phone.dutiesHelp': 'Departments, skills and emergency calls are set under Team → Agents.',
   'phone.registeredAt': 'Registered at',
   'phone.notRegistered': 'Not registered',
   'phone.device': 'Device',
@@ -114,7 +114,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'alarm.calls.devicesNotApplied': 'Node {node} does not use the latest phones and trunks',
   'alarm.calls.devicesNotApplied.next':
-    'Correct the cause shown below, or restore an earlier version on the Phones page.',
+    'Correct the cause shown below, or restore an earlier version under Connections → Phones.',
   'alarm.mediaNetworksNotApplied':
     'The firewall of node {node} cannot be updated, so new trunks and phone networks may have no audio',
   'alarm.mediaNetworksNotApplied.next':

@@ -25,7 +25,7 @@ export const zh = {
   'phone.dispatchNode': '首选节点',
   'phone.automatic': '自动',
   'phone.allowExternalCalls': '允许拨打外线',
-  'phone.dutiesHelp': '科室、技能和急救来电请在“分机与坐席”页设置。',
+  'phone.dutiesHelp': '科室、技能和急救来电请在“团队 → 分机与坐席”页设置。',
   'phone.registeredAt': '注册节点',
   'phone.notRegistered': '未注册',
   'phone.device': '设备',
@@ -99,7 +99,7 @@ export const zh = {
   'deviceDifference.changed': '修改',
 
   'alarm.calls.devicesNotApplied': '节点 {node} 未应用最新的话机和中继配置',
-  'alarm.calls.devicesNotApplied.next': '请排除下方所示的原因，或在“话机”页恢复较早的版本。',
+  'alarm.calls.devicesNotApplied.next': '请排除下方所示的原因，或在“接入管理 → 话机”页恢复较早的版本。',
   'alarm.mediaNetworksNotApplied': '节点 {node} 的防火墙无法更新，新增的中继和话机网段可能没有声音',
   'alarm.mediaNetworksNotApplied.next': '请检查该节点的 wardline-host 和 wardline-packet-filter 服务。',
 

@@ -12,7 +12,7 @@ export const en: Record<keyof typeof zh, string> = {
   'routing.triggerMove': '{calls} × {cause}: {from} → {to}',
   'routing.triggersLost': '{count} calls would no longer be escalated to emergency',
   'routing.triggersHelp':
-    'Call history keeps only the phrase that matched, and transcripts stay sealed, so a dry run cannot test new phrases. Try those on the Phrases page.',
+    'Call history keeps only the phrase that matched, and transcripts stay sealed, so a dry run cannot test new phrases. Try those under Call handling → Phrases.',
   'routing.untried': 'This version has had no dry run. Its effect on emergency calls is unknown.',
   'routing.trying': 'The dry run of this version is still in progress.',
   'routing.tried': 'Dry run on {calls} past calls: no emergency calls would lose priority.',

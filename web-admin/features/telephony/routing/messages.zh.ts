@@ -9,7 +9,7 @@ export const zh = {
   'routing.triggerMove': '{calls} 次{cause}：{from} → {to}',
   'routing.triggersLost': '{count} 通来电将不再转为急救',
   'routing.triggersHelp':
-    '通话历史只保存命中的关键词，转写文本保持加密，因此试运行无法检验新增的关键词。请在“关键词与意图”页面试句。',
+    '通话历史只保存命中的关键词，转写文本保持加密，因此试运行无法检验新增的关键词。请在“呼叫处理 → 关键词与意图”页面试句。',
   'routing.untried': '此版本尚未试运行，对急救来电的影响未知。',
   'routing.trying': '此版本正在试运行。',
   'routing.tried': '已用 {calls} 通历史通话试运行：急救来电不受影响。',

@@ -17,7 +17,7 @@ export const en: Record<keyof typeof zh, string> = {
   'trunk.linesInUse': 'Channels in use',
   'trunk.add': 'Add trunk',
   'trunk.none':
-    'No trunks yet. Add the carrier’s trunk, then name it in an outbound rule on the Routing page.',
+    'No trunks yet. Add the carrier’s trunk, then name it in an outbound rule under Call handling → Routing.',
   'trunk.id': 'ID',
   'trunk.kind': 'Type',
   'trunk.transport': 'Transport',

@@ -14,7 +14,7 @@ export const zh = {
   'trunk.callerId': '外显号码',
   'trunk.linesInUse': '占用通道',
   'trunk.add': '新增中继',
-  'trunk.none': '暂无中继。请先新增运营商中继，再到“路由”页的外呼规则中选用。',
+  'trunk.none': '暂无中继。请先新增运营商中继，再到“呼叫处理 → 路由”页的外呼规则中选用。',
   'trunk.id': '编号',
   'trunk.kind': '类型',
   'trunk.transport': '传输协议',

@@ -52,7 +52,7 @@ export const en: Record<keyof typeof zh, string> = {
   'roster.draft': 'Draft',
   'roster.dayOff': 'Off',
   'roster.leave': 'Leave',
-  'roster.noAgents': 'Your departments have no agents. Add them on the Agents page.',
+  'roster.noAgents': 'Your departments have no agents. Add them under Team → Agents.',
   'roster.gridHelp':
     "Select a day to change its shifts, or a name to set the agent's availability and leave.",
   'roster.empty': 'This week has no roster yet. Propose one, copy the previous week, or enter the shifts.',
@@ -127,7 +127,7 @@ export const en: Record<keyof typeof zh, string> = {
   'suggestions.try': 'Dry run and apply…',
   'suggestions.trial': 'Dry run of routing version {version}',
   'suggestions.apply': 'Activate version {version}',
-  'suggestions.applied': 'Routing version {version} is active. You can roll it back on the Routing page.',
+  'suggestions.applied': 'Routing version {version} is active. You can roll it back under Call handling → Routing.',
   'suggestionTitle.keyword': '{share} of {from} calls about "{subject}" are transferred to {to}',
   'suggestionTitle.number': '{share} of {from} calls are transferred to {to}',
   'suggestionTitle.closed': '{share} of the callers of {from} find it closed',

@@ -10,7 +10,7 @@ export const zh = {
   'console.forcedAfterCall': '{name} 将在本次通话结束后设为“{state}”',
   'console.missedCalls': '多次未接',
   'console.noAgents': '您的科室还没有坐席。请点击“新增坐席”。',
-  'console.noDepartments': '您的账号尚未分配科室。请联系安全管理员在“账号管理”页面分配。',
+  'console.noDepartments': '您的账号尚未分配科室。请联系安全管理员在“系统 → 账号管理”页面分配。',
 
   'help.ask': '求助主管',
   'help.cancel': '取消求助',
