@@ -9,6 +9,7 @@ import type { DrStatus } from '#cluster/contracts/node-service.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { ROLES } from '#firmware-config/schema/roles.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -61,10 +62,11 @@ const PHONES = [
   extension,
   label,
   departments: ['reception'],
-  media: 'plain',
+  media: 'rtp', user: extension, skills: [], takesEmergencies: false, allowExternalCalls: true, hasPassword: true, revision: '1',
 }));
 
 let pages: PagesBrowser;
+const flaws: string[] = [];
 
 const button = (name: string): Locator => pages.page.getByRole('button', { name, exact: true });
 const link = (name: string | RegExp): Locator => pages.page.getByRole('link', { name, exact: true });
@@ -80,8 +82,9 @@ async function show(changes: Partial<SiteSnapshot> = {}): Promise<void> {
 async function logIn(
   roles: readonly string[],
   route = '',
-  changes: Partial<SiteSnapshot> = {},
+  changes: Partial<SiteSnapshot> = {}, language = 'zh'
 ): Promise<void> {
+  await pages.page.evaluate(`localStorage.setItem('wardline.language', '${language}')`);
   await pages.changeUser(roles, ['reception'], '孙静');
   await pages.goTo(route, changes);
   await pages.page.locator('.head').waitFor();
@@ -136,7 +139,7 @@ async function inspect(name: string): Promise<void> {
   const { width, height } = page.viewportSize()!;
   const problems = [await findClipped(page, width, height), await findViolations(page)];
   await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/${name}.png` });
-  assert.equal(problems, [[], []], `${name}: ${JSON.stringify(problems)}`);
+  flaws.push(...problems.flat().map((one) => `${name}: ${JSON.stringify(one)}`));
 }
 
 async function search(text: string): Promise<string[]> {
@@ -182,10 +185,12 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     t.defer(() => pages.close());
     const { panel } = pages;
     await ensureDemoAccount(panel.identity, 'agent');
-    panel.answers.set('directory', demoDirectory({}));
-    panel.answers.set('devices', { version: 1, phones: PHONES, trunks: [], options: {} });
+    const directory = demoDirectory({});
+const departments = [...directory.departments, ...EXAMPLE_DIRECTORY.departments.filter(({ id }) => id === 'fever')];
+panel.answers.set('directory', { ...directory, departments });
+    panel.answers.set('devices', { version: 1, phones: PHONES, trunks: [], options: { emergencyExternal: { trunkIds: [], number: '120' }, requireEncryption: { phones: false, trunks: false }, revision: '1' } });
     for (const method of ['deviceStatus', 'b deviceStatus', 'd deviceStatus'])
-      panel.answers.set(method, { contacts: {} });
+      panel.answers.set(method, { version: 1, contacts: {}, channels: {} });
     panel.answers.set('d drStatus', ALONE);
     await panel.live.refreshDirectory();
     await seedPanel(panel, 'qualifications');
@@ -203,7 +208,8 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await database.execute(
       [
         ['UPDATE tickets SET response_due_wall_ms = ?', Date.now() - DAY_MS],
-        ["UPDATE tickets SET status = 'closed' WHERE number = 3"],
+        ['UPDATE tickets SET number = rowid'],
+["UPDATE tickets SET status = 'closed' WHERE number = 3"],
       ],
       10_000,
     );
@@ -214,6 +220,8 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       hours: 24,
     });
     raise(OVERDUE);
+ // Local storage needs a page of the panel's origin.
+ await pages.page.goto('https://panel.example/status');
   });
 
   it('gives every role at most 15 visible entries, and only its own to-dos and search results', async () => {
@@ -251,7 +259,8 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       assert.ok((await entries.count()) <= 15, role);
       await onScreen(entries.last());
       const seen = [await readTodos()];
-      for (const text of ['', '投诉', '2', '吴昊']) seen.push(...(await search(text)));
+// These list the pages and actions, the agents and phones, the latest tickets, and another department's ticket.
+      for (const text of ['', '0', '#', '#2']) seen.push(...(await search(text)));
       for (const text of Object.keys(expected).filter((one) => seen.join().includes(one)))
         (seenBy[text] ??= []).push(role);
     }
@@ -259,12 +268,10 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(refused, []);
   });
 
-  it('has a visible tab for every URL of release 1.0, and offers an agent none for running the site', async (t) => {
-    t.defer(() => pages.setLanguage('zh'));
+  it('has a visible tab for every URL of release 1.0, and offers an agent none for running the site', async () => {
     await logIn(['agent']);
     assert.not.match((await walkMenu()).join(), /nodes|alerts|trunks|prompts|dr-status|roster|approvals/);
-    await pages.setLanguage('en');
-    await logIn(STAFF);
+await logIn(STAFF, '', {}, 'en');
     const found = await walkMenu();
     assert.equal(
       ROUTES_OF_1_0.filter((route) => !found.includes(`#/${route}`)),
@@ -393,8 +400,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await button('撤回').waitFor();
     await page.locator('.site-light').click();
     await heading('总览').waitFor();
-    await pages.setLanguage('en');
-    await logIn(['dutyManager'], '', outage);
+await logIn(['dutyManager'], '', outage, 'en');
     await button('Approve').waitFor();
     await inspect('phone-promotion');
     await button('Approve').click();
@@ -404,4 +410,8 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       ),
     );
   });
+
+  it('has no clipped control or accessibility violation in these views', () => {
+ assert.equal(flaws, []);
+});
 });

@@ -121,14 +121,13 @@ export function SearchButton(): ReactNode {
     <>
       <button
         type="button"
-        className="finder-button"
-        aria-label={t('finder.title')}
+        className="finder-button" title={t('finder.title')}
         aria-keyshortcuts="Control+K Meta+K"
         onClick={toggle}
       >
         <SearchOutlined aria-hidden />
         <span className="finder-keys">{t('finder.title')}</span>
-        <kbd className="finder-keys">Ctrl K</kbd>
+        <kbd aria-hidden className="finder-keys">Ctrl K</kbd>
       </button>
       {isOpen && <SearchDialog close={() => setOpen(false)} />}
     </>

@@ -119,11 +119,11 @@ function Promotion({ view }: Props): ReactNode {
         <Col xs={24} lg={12}>
           {view.epoch > 0 && <HeldWork />}
           <Evidence view={view} />
-          <Trunks view={view} />
+          {phase === 'promoting' ? null : <Decision view={view} />}
         </Col>
         <Col xs={24} lg={12}>
-          {phase === 'promoting' ? null : <Decision view={view} />}
-          <Card size="small" title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}>
+          <Trunks view={view} />
+          <Card size="small" className="gap-below" title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}>
             {operationId === null ? (
               <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
             ) : (
@@ -142,8 +142,8 @@ export default function PromotionPage(): ReactNode {
   return (
     <>
       <PageHead title={t('nav.promotion')} />
-      <TwoPeopleHelp />
       <QueryResult query={query}>{(view) => <Promotion view={view} />}</QueryResult>
+      <TwoPeopleHelp />
     </>
   );
 }
