@@ -100,7 +100,8 @@ export const zh = {
   'unsaved.nodes': '暂时无法保存更改：节点 {nodes} 离线。通话、登录、审批和节点操作不受影响。',
   'unsaved.primarySite': '暂时无法保存更改：节点 {nodes} 离线。登录和审批不受影响。',
   'unsaved.store': '暂时无法保存更改：多数节点的数据库无响应。通话、登录、审批和节点操作不受影响。',
-  'unsaved.isolated': '暂时无法保存更改：节点 {nodes} 处于孤岛运行状态，或灾备站点已接管。详见“系统 → 节点”页。',
+  'unsaved.isolated':
+    '暂时无法保存更改：节点 {nodes} 处于孤岛运行状态，或灾备站点已接管。详见“系统 → 节点”页。',
 
   'light.unknown': '状态未知',
   'light.good': '运行正常',

@@ -62,7 +62,13 @@ const PHONES = [
   extension,
   label,
   departments: ['reception'],
-  media: 'rtp', user: extension, skills: [], takesEmergencies: false, allowExternalCalls: true, hasPassword: true, revision: '1',
+  media: 'rtp',
+  user: extension,
+  skills: [],
+  takesEmergencies: false,
+  allowExternalCalls: true,
+  hasPassword: true,
+  revision: '1',
 }));
 
 let pages: PagesBrowser;
@@ -82,7 +88,8 @@ async function show(changes: Partial<SiteSnapshot> = {}): Promise<void> {
 async function logIn(
   roles: readonly string[],
   route = '',
-  changes: Partial<SiteSnapshot> = {}, language = 'zh'
+  changes: Partial<SiteSnapshot> = {},
+  language = 'zh',
 ): Promise<void> {
   await pages.page.evaluate(`localStorage.setItem('wardline.language', '${language}')`);
   await pages.changeUser(roles, ['reception'], '孙静');
@@ -186,9 +193,21 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     const { panel } = pages;
     await ensureDemoAccount(panel.identity, 'agent');
     const directory = demoDirectory({});
-const departments = [...directory.departments, ...EXAMPLE_DIRECTORY.departments.filter(({ id }) => id === 'fever')];
-panel.answers.set('directory', { ...directory, departments });
-    panel.answers.set('devices', { version: 1, phones: PHONES, trunks: [], options: { emergencyExternal: { trunkIds: [], number: '120' }, requireEncryption: { phones: false, trunks: false }, revision: '1' } });
+    const departments = [
+      ...directory.departments,
+      ...EXAMPLE_DIRECTORY.departments.filter(({ id }) => id === 'fever'),
+    ];
+    panel.answers.set('directory', { ...directory, departments });
+    panel.answers.set('devices', {
+      version: 1,
+      phones: PHONES,
+      trunks: [],
+      options: {
+        emergencyExternal: { trunkIds: [], number: '120' },
+        requireEncryption: { phones: false, trunks: false },
+        revision: '1',
+      },
+    });
     for (const method of ['deviceStatus', 'b deviceStatus', 'd deviceStatus'])
       panel.answers.set(method, { version: 1, contacts: {}, channels: {} });
     panel.answers.set('d drStatus', ALONE);
@@ -209,7 +228,7 @@ panel.answers.set('directory', { ...directory, departments });
       [
         ['UPDATE tickets SET response_due_wall_ms = ?', Date.now() - DAY_MS],
         ['UPDATE tickets SET number = rowid'],
-["UPDATE tickets SET status = 'closed' WHERE number = 3"],
+        ["UPDATE tickets SET status = 'closed' WHERE number = 3"],
       ],
       10_000,
     );
@@ -220,8 +239,8 @@ panel.answers.set('directory', { ...directory, departments });
       hours: 24,
     });
     raise(OVERDUE);
- // Local storage needs a page of the panel's origin.
- await pages.page.goto('https://panel.example/status');
+    // Local storage needs a page of the panel's origin.
+    await pages.page.goto('https://panel.example/status');
   });
 
   it('gives every role at most 15 visible entries, and only its own to-dos and search results', async () => {
@@ -259,7 +278,7 @@ panel.answers.set('directory', { ...directory, departments });
       assert.ok((await entries.count()) <= 15, role);
       await onScreen(entries.last());
       const seen = [await readTodos()];
-// These list the pages and actions, the agents and phones, the latest tickets, and another department's ticket.
+      // These list the pages and actions, the agents and phones, the latest tickets, and another department's ticket.
       for (const text of ['', '0', '#', '#2']) seen.push(...(await search(text)));
       for (const text of Object.keys(expected).filter((one) => seen.join().includes(one)))
         (seenBy[text] ??= []).push(role);
@@ -271,7 +290,7 @@ panel.answers.set('directory', { ...directory, departments });
   it('has a visible tab for every URL of release 1.0, and offers an agent none for running the site', async () => {
     await logIn(['agent']);
     assert.not.match((await walkMenu()).join(), /nodes|alerts|trunks|prompts|dr-status|roster|approvals/);
-await logIn(STAFF, '', {}, 'en');
+    await logIn(STAFF, '', {}, 'en');
     const found = await walkMenu();
     assert.equal(
       ROUTES_OF_1_0.filter((route) => !found.includes(`#/${route}`)),
@@ -400,7 +419,7 @@ await logIn(STAFF, '', {}, 'en');
     await button('撤回').waitFor();
     await page.locator('.site-light').click();
     await heading('总览').waitFor();
-await logIn(['dutyManager'], '', outage, 'en');
+    await logIn(['dutyManager'], '', outage, 'en');
     await button('Approve').waitFor();
     await inspect('phone-promotion');
     await button('Approve').click();
@@ -412,6 +431,6 @@ await logIn(['dutyManager'], '', outage, 'en');
   });
 
   it('has no clipped control or accessibility violation in these views', () => {
- assert.equal(flaws, []);
-});
+    assert.equal(flaws, []);
+  });
 });

@@ -121,13 +121,16 @@ export function SearchButton(): ReactNode {
     <>
       <button
         type="button"
-        className="finder-button" title={t('finder.title')}
+        className="finder-button"
+        title={t('finder.title')}
         aria-keyshortcuts="Control+K Meta+K"
         onClick={toggle}
       >
         <SearchOutlined aria-hidden />
         <span className="finder-keys">{t('finder.title')}</span>
-        <kbd aria-hidden className="finder-keys">Ctrl K</kbd>
+        <kbd aria-hidden className="finder-keys">
+          Ctrl K
+        </kbd>
       </button>
       {isOpen && <SearchDialog close={() => setOpen(false)} />}
     </>

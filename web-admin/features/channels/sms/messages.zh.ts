@@ -106,7 +106,8 @@ export const zh = {
   'smsPurpose.broadcast': '群发',
   'smsPurpose.inbound': '患者回复',
   'alarm.business.smsGatewayDown': '节点 {node} 无法使用短信网关',
-  'alarm.business.smsGatewayDown.next': '短信会排队等待直至过期。请打开“接入管理 → 短信”页查看原因，并发送测试短信。',
+  'alarm.business.smsGatewayDown.next':
+    '短信会排队等待直至过期。请打开“接入管理 → 短信”页查看原因，并发送测试短信。',
   'error.SMS_INVALID': '短信的号码、模板或内容有误。请更正后重试。',
   'error.SMS_DISABLED': '短信尚未启用。请运维人员在“接入管理 → 短信”页启用。',
   'error.SMS_SETTINGS_CHANGED': '其他用户已修改短信设置。请刷新页面后重新修改。',

@@ -80,7 +80,8 @@ export const zh = {
   'alarm.fenced': '节点 {node} 已隔离：灾备站点已接管',
   'alarm.fenced.next': '该节点为只读，外线仅受理急救来电。请改用灾备站点的管理面板。',
   'alarm.isolated': '节点 {node} 孤岛运行：未获得仲裁确认',
-  'alarm.isolated.next': '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“系统 → 节点”页发起双人审批。',
+  'alarm.isolated.next':
+    '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“系统 → 节点”页发起双人审批。',
   'alarm.noQuorum': '多数节点离线，无法保存更改',
   'alarm.storeUnavailable': '多数节点的数据库无响应，无法保存更改',
   'alarm.storeUnavailable.next':

@@ -41,5 +41,6 @@ export const zh = {
   'alarm.rotationStopped.next': '通话不受影响，但旧密钥可能仍在使用。请在“系统 → 站点密钥”页继续轮换。',
   'error.ROTATION_HOST_NOT_READY':
     '有主机无响应、版本较旧或尚未应用最新变更。请启动或升级该主机；如已丢失或失窃，请先更换，再重新申请轮换。（{message}）',
-  'error.ROTATION_OUT_OF_ORDER': '该申请与当前的轮换进度不符。请在“系统 → 站点密钥”页重新申请。未做任何更改。',
+  'error.ROTATION_OUT_OF_ORDER':
+    '该申请与当前的轮换进度不符。请在“系统 → 站点密钥”页重新申请。未做任何更改。',
 };

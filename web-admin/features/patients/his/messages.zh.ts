@@ -302,9 +302,11 @@ export const zh = {
   'messageOutcome.unknown': '无有效响应',
 
   'alarm.business.hisInterfaceDown': '节点 {node} 的 HIS 接口故障',
-  'alarm.business.hisInterfaceDown.next': 'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
+  'alarm.business.hisInterfaceDown.next':
+    'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
   'alarm.business.hisReview': '有 HIS 消息因患者身份存疑而待核对',
-  'alarm.business.hisReview.next': '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
+  'alarm.business.hisReview.next':
+    '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
   'alarm.business.hisBacklog': 'HIS 回写已积压超过 15 分钟',
   'alarm.business.hisBacklog.next': '系统会自动重试。请在“接入管理 → HIS 接口”页面查看失败原因。',
   'alarm.business.hisDeadLetters': '有 HIS 回写失败或结果未知',

@@ -86,7 +86,8 @@ export const zh = {
   'speech.historyHelp':
     '过载时先跳过坐席的话，再跳过通话中来电人的话，IVR 和排队中的来电人最优先。跳过的语句不做关键词检测。管理面板重启后图表重新开始记录。',
   'alarm.speechUnavailable': '节点 {node} 的语音识别不可用',
-  'alarm.speechUnavailable.next': '通话和按键不受影响，但无法识别急症关键词。请在“报表 → 语音识别”页面查看原因。',
+  'alarm.speechUnavailable.next':
+    '通话和按键不受影响，但无法识别急症关键词。请在“报表 → 语音识别”页面查看原因。',
   'alarm.speechMissing': '节点 {node} 未启用语音识别，而其伙伴节点已启用',
   'alarm.speechMissing.next': '该节点上的通话无法识别急症关键词。请在该节点上运行 wardline speech install。',
   'alarm.speechOverloaded': '节点 {node} 的语音识别过载，最近 10 分钟内跳过了部分语句',

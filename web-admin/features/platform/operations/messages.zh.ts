@@ -29,7 +29,8 @@ export const zh = {
   'error.OPERATION_UNKNOWN': '该操作不存在或已结束，请刷新页面。',
   'error.OPERATION_IN_PROGRESS': '另一项演练或操作正在执行。请等待其结束或将其中止。未做任何更改。',
   'error.OPERATION_NOT_ABORTABLE': '操作已进入不可撤销的步骤，请等待其结束。',
-  'error.OPERATION_STEP_TIMEOUT': '该步骤未在 {seconds} 秒内完成。请查看告警和“系统 → 节点”页面，然后重新开始。',
+  'error.OPERATION_STEP_TIMEOUT':
+    '该步骤未在 {seconds} 秒内完成。请查看告警和“系统 → 节点”页面，然后重新开始。',
   'error.OPERATION_ABORTED': '由 {by} 中止。',
   'report.download.zh': '中文 PDF',
   'report.download.en': 'English PDF',

@@ -120,7 +120,8 @@ export const zh = {
   'alarm.recorder.recordingPeerUnreachable.next':
     '请检查对方节点、网络和双方的集群证书。恢复后将自动继续复制。',
   'alarm.recorder.recordingReplicationBehind': '节点 {node} 的录音尚未复制到所有其他节点',
-  'alarm.recorder.recordingReplicationBehind.next': '请检查广域网和其他节点的磁盘。积压情况见“系统 → 录音存储”页。',
+  'alarm.recorder.recordingReplicationBehind.next':
+    '请检查广域网和其他节点的磁盘。积压情况见“系统 → 录音存储”页。',
   'alarm.recorder.recordingCorrupt': '节点 {node} 上有录音损坏，且尚未找到完好的副本',
   'alarm.recorder.recordingCorrupt.next': '请确保其他节点在线以便自动修复，并检查该节点的磁盘。',
   'alarm.recorder.recordingRepaired': '节点 {node} 上损坏的录音已通过其他副本修复',
@@ -131,7 +132,8 @@ export const zh = {
   'alarm.recorder.recordingIndexBehind': '节点 {node} 的新录音暂时无法检索',
   'alarm.recorder.recordingIndexBehind.next': '录音已妥善保存。请恢复数据库，详见“系统 → 节点”页。',
   'alarm.recorder.recordingNoKey': '节点 {node} 没有加密密钥，通话未被录音',
-  'alarm.recorder.recordingNoKey.next': '请启动密钥库；如为新建密钥库，请先完成密钥生成仪式。详见“合规 → 密钥”页。',
+  'alarm.recorder.recordingNoKey.next':
+    '请启动密钥库；如为新建密钥库，请先完成密钥生成仪式。详见“合规 → 密钥”页。',
   'alarm.recorder.recordingVaultMissing': '节点 {node} 的录音只用了一个密钥库的密钥加密',
   'alarm.recorder.recordingVaultMissing.next':
     '请启动或初始化另一密钥库，详见“合规 → 密钥”页。恢复后将自动为这些录音补齐密钥。',

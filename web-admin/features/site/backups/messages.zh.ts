@@ -89,7 +89,8 @@ export const zh = {
   'alarm.backupNotCopied': '节点 {node} 无法复制备份：{detail}',
   'alarm.backupNotCopied.next': '请检查该节点的磁盘空间和网络连接。',
   'alarm.recoveryKitMissing': '尚未保存包含当前密钥的恢复包',
-  'alarm.recoveryKitMissing.next': '请安全管理员在“容灾恢复 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
+  'alarm.recoveryKitMissing.next':
+    '请安全管理员在“容灾恢复 → 备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
   'error.BACKUP_NOT_FOUND': '在线节点上没有该备份的完好副本。请从列表中选择，或上传备份文件。',
   'error.BACKUP_DAMAGED':
     '文件已损坏、不完整或不是备份文件（{problem}）。请改用其他副本或更早的备份。未做任何更改。',

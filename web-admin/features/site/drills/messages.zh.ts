@@ -136,7 +136,8 @@ export const zh = {
     '灾备节点 {node} 的可用磁盘空间为 {freeMib} MiB，演练需要 {neededMib} MiB。请清理其数据盘后重新演练。',
   'error.DRILL_DR_MEDIA_BROKEN':
     '灾备节点 {node} 的媒体转发故障（{problem}），该站点的通话将没有声音。请在“系统 → 节点”页重启 rtpengine 并查看其日志。',
-  'error.DRILL_COPY_DIFFERS': '恢复的副本与生产数据不一致（{differences}）。请在“容灾恢复 → 灾备”页执行副本一致性校验。',
+  'error.DRILL_COPY_DIFFERS':
+    '恢复的副本与生产数据不一致（{differences}）。请在“容灾恢复 → 灾备”页执行副本一致性校验。',
   'error.SHADOW_NOT_ISOLATED':
     '影子演练服务可以访问网卡 {name}，因此未启动演练。请确认 wardline-shadow 服务启用了 PrivateNetwork=yes。',
   'error.SHADOW_INSTANCE_LOST': '隔离实例已不存在：其服务已重启，或与演练失去联系。请重新演练。',
@@ -150,7 +151,8 @@ export const zh = {
     '演练通话的录音不可用（{problem}）。请查看灾备节点上 wardline-shadow 的日志。',
   'error.DRILL_VAULT_NOT_READY':
     '密钥库 {vault} 无法提供密钥（{state}）。请在其主机上运行“wardline vault status”。',
-  'error.DRILL_TEST_CALL_FAILED': '通过节点 {node} 的拨测失败（{problem}）。请查看“系统 → 节点”页和“接入管理 → 中继”页。',
+  'error.DRILL_TEST_CALL_FAILED':
+    '通过节点 {node} 的拨测失败（{problem}）。请查看“系统 → 节点”页和“接入管理 → 中继”页。',
 
   'todo.drill': '补做逾期演练：{drill}',
 };

@@ -122,7 +122,8 @@ export const en: Record<keyof typeof zh, string> = {
   'flowHelp.intent':
     'Asks what the caller needs and routes by the rules under Call handling → Phrases. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
   'flowHelp.collect': 'Collects digits, ended by #. Here, * is the emergency key.',
-  'flowHelp.hours': 'Branches on whether a department is open. Its hours are set under Call handling → Routing.',
+  'flowHelp.hours':
+    'Branches on whether a department is open. Its hours are set under Call handling → Routing.',
   'flowHelp.condition': 'Branches by comparing a variable with a value.',
   'flowHelp.identify':
     'Verifies the patient’s phone number and date of birth or ID digits. Required before anything personal is spoken. An SMS code is asked for automatically from another phone, and before cancelling, booking or reports.',

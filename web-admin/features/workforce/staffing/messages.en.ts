@@ -127,7 +127,8 @@ export const en: Record<keyof typeof zh, string> = {
   'suggestions.try': 'Dry run and apply…',
   'suggestions.trial': 'Dry run of routing version {version}',
   'suggestions.apply': 'Activate version {version}',
-  'suggestions.applied': 'Routing version {version} is active. You can roll it back under Call handling → Routing.',
+  'suggestions.applied':
+    'Routing version {version} is active. You can roll it back under Call handling → Routing.',
   'suggestionTitle.keyword': '{share} of {from} calls about "{subject}" are transferred to {to}',
   'suggestionTitle.number': '{share} of {from} calls are transferred to {to}',
   'suggestionTitle.closed': '{share} of the callers of {from} find it closed',

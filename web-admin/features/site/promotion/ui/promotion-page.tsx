@@ -123,7 +123,11 @@ function Promotion({ view }: Props): ReactNode {
         </Col>
         <Col xs={24} lg={12}>
           <Trunks view={view} />
-          <Card size="small" className="gap-below" title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}>
+          <Card
+            size="small"
+            className="gap-below"
+            title={t(operationId === null ? 'promotion.plan' : 'promotion.latest')}
+          >
             {operationId === null ? (
               <OperationPreview kind={action === 'failback' ? 'failback' : 'promotion'} params={{}} />
             ) : (
