@@ -5,8 +5,9 @@
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { Agent, createServer, request, type Server } from 'node:https';
-import { TLSSocket, type PeerCertificate } from 'node:tls';
+import { createSecureContext, TLSSocket, type PeerCertificate } from 'node:tls';
 import { baseErrors } from '../base/base-errors.js';
+import { RealClock } from '../base/clock.js';
 import { isOperatingError, OperatingError, type OperatingErrorFields } from '../base/errors.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
@@ -26,6 +27,8 @@ const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** Longer than the clients' idle timeout, so that the server never closes a connection that is about to be reused. */
 const SERVER_IDLE_MS = 60_000;
 const CLIENT_IDLE_MS = 30_000;
+/** A network deadline passes in real time, even for a client on virtual time. */
+const DEADLINE_CLOCK = new RealClock();
 
 type Reply = { readonly result: unknown } | { readonly error: OperatingErrorFields };
 
@@ -162,7 +165,7 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
       current.credentials.members !== credentials.members
     ) {
       const agent = new Agent({
-        ...credentials,
+        secureContext: createSecureContext(credentials),
         servername: peer,
         checkServerIdentity: checkPinnedServer(credentials),
         keepAlive: true,
@@ -176,13 +179,20 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
   const post = (method: string, params: RpcParams): Promise<unknown> =>
     new Promise((resolve, reject) => {
       const deadlineMs = options.methodDeadlinesMs?.[method] ?? options.deadlineMs;
-      const signal = AbortSignal.timeout(deadlineMs);
-      const agent = getAgent();
-      request({ agent, host: address, port, method: 'POST', path: `/${method}`, signal }, (response) => {
-        readJson(response).then(resolve, reject);
-      })
-        .on('error', (error) => {
-          reject(signal.aborted ? new Error(`no answer within ${String(deadlineMs)} ms`) : error);
+      const outgoing = request(
+        { agent: getAgent(), host: address, port, method: 'POST', path: `/${method}` },
+        (response) => {
+          readJson(response).then(resolve, reject);
+        },
+      );
+      // Unlike AbortSignal.timeout, this timer does not wake the process after the answer.
+      const timer = DEADLINE_CLOCK.schedule(deadlineMs, () => {
+        outgoing.destroy(new Error(`no answer within ${String(deadlineMs)} ms`));
+      });
+      outgoing
+        .on('error', reject)
+        .on('close', () => {
+          timer.cancel();
         })
         .end(JSON.stringify(params));
     });
