@@ -22,6 +22,7 @@ import { JobRunner } from '#cluster/jobs/job.js';
 import { sealSegment } from '#cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { coveredMsOf } from '#cluster/recording/timeline.js';
 import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { profileJob } from '#cluster/store/crypto-profile.js';
@@ -37,15 +38,16 @@ import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
 import { KeySupply } from './capture/key-supply.js';
 import { PartSealer } from './capture/part-sealer.js';
-import type { RtpEndpoints } from './capture/rtp-batch.js';
-import { receiveRtp } from './capture/rtp-receiver.js';
+import { receiveRtp, type RtpEndpoints } from './capture/rtp-receiver.js';
+import { startTicks } from './capture/start-ticks.js';
 import { TranscriptWriter } from './capture/transcript-writer.js';
 import { decideCertificateAlarms } from './certificate-alarms.js';
 import { MIRROR_CONTRACT, type MirrorContract } from './mirror/mirror-contract.js';
 import { MirrorReplica } from './mirror/mirror-replica.js';
 import { MirrorSender } from './mirror/mirror-sender.js';
 
-const TICK_MS = 100;
+/** The usual duration of a packet, for an estimate of the audio in dropped ones. */
+const PACKET_MS = 20;
 /** The recorder follows only the cryptography profile, which hardly ever changes. */
 const CHANGE_INTERVAL_MS = 5000;
 const MIRROR_DEADLINE_MS = 2000;
@@ -118,7 +120,7 @@ function rtpEndpointsOf({ site, own }: RecorderContext): RtpEndpoints {
 }
 
 /** Recording does not depend on this server, so a failure to listen is only retried. */
-function servePeers(context: RecorderContext, archive: Archive, replica: MirrorReplica): void {
+function servePeers(context: RecorderContext, archive: Archive, onMirror: MirrorReplica['receive']): void {
   const { site, own, credentials, clock, log } = context;
   if (credentials === undefined) return;
   const partnerId = findPartner(site, own.id)?.id;
@@ -126,7 +128,7 @@ function servePeers(context: RecorderContext, archive: Archive, replica: MirrorR
     MIRROR_CONTRACT,
     {
       mirror: (params) => {
-        replica.receive(params);
+        onMirror(params);
         return { done: true as const };
       },
     },
@@ -184,7 +186,6 @@ async function main(): Promise<void> {
     archive: archive.port,
     takeKey: (retentionClass) => keys.take(retentionClass),
     seal: sealSegment,
-    nextTurn: () => clock.sleep(0),
     nextId,
     log,
   });
@@ -193,13 +194,37 @@ async function main(): Promise<void> {
   const transcripts = new TranscriptWriter({ sealer, isCapturing: (callId) => capture.has(callId), clock });
   const sender = createMirrorSender(context, capture, nextId());
 
-  const closeRtp = await receiveRtp(rtpEndpointsOf(context), (datagram, source, ageMs) => {
-    capture.receive(datagram, source, ageMs);
+  const rtp = await receiveRtp(rtpEndpointsOf(context), {
+    onAudio: (audio, source, ageMs) => {
+      capture.receive(audio, source, ageMs);
+    },
+    onDropped: (packets) => {
+      log.error({ packets }, 'the recorder fell behind its sockets; audio was lost');
+      archive.port.reportLoss(packets * PACKET_MS);
+    },
+  });
+  const wake = startTicks(clock, async () => {
+    await rtp.read();
+    capture.tick();
+    transcripts.tick();
+    replica.tick();
+    sender.tick();
+    return { hasCalls: capture.activeCalls > 0 || replica.hasCalls };
   });
   const methods = implement(
     RECORDER_CONTRACT,
     {
-      sync: (params) => capture.sync(params),
+      sync: async (params) => {
+        // Audio that arrived before a pause, a resumption or the end of a call must be handled in the earlier state.
+        await rtp.read();
+        wake();
+        return capture.sync(params);
+      },
+      stored: async ({ callIds, silenceMsMax }) => {
+        const measure = async (callId: string) =>
+          [callId, coveredMsOf(await archive.readManifests(callId).catch(() => []), silenceMsMax)] as const;
+        return { storedMs: Object.fromEntries(await Promise.all(callIds.map(measure))) };
+      },
       addLine: (params) => {
         transcripts.add(params);
         return { done: true as const };
@@ -208,15 +233,10 @@ async function main(): Promise<void> {
     invalidParam,
   );
   const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
-  servePeers(context, archive, replica);
-  const tick = (): void => {
-    capture.tick();
-    transcripts.tick();
-    replica.tick();
-    sender.tick();
-    clock.schedule(TICK_MS, tick);
-  };
-  tick();
+  servePeers(context, archive, (params) => {
+    replica.receive(params);
+    wake();
+  });
   await keys.start();
   const changes = new ChangeFeed(store).start(clock, CHANGE_INTERVAL_MS);
   const followProfile = profileJob(store, (profile) => keys.useProfile(profile));
@@ -234,7 +254,7 @@ async function main(): Promise<void> {
   const stop = async (): Promise<void> => {
     notify.stop();
     await admin.close();
-    await closeRtp();
+    await rtp.close();
     capture.closeAll();
     transcripts.closeAll();
     await replica.sealTails();

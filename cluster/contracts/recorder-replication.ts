@@ -3,7 +3,7 @@
  * no method changes a recording.
  */
 import type { Signature } from '../pki/signature.js';
-import { method } from '../base/contract.js';
+import { method, type Done } from '../base/contract.js';
 import { array, integer, object, string, text } from '../base/params.js';
 import {
   ARCHIVE_CONTRACT,
@@ -72,7 +72,11 @@ export const REPLICATION_CONTRACT = {
     readonly hasMore: boolean;
     /** Changes whenever `changes` has something new to report. Older releases omit it. */
     readonly revision?: string;
+    /** True if this node has no open part, and will call `wake` when it has news. Release 1.0 must be polled. */
+    readonly willWake?: boolean;
   }>(),
+  /** Tells this node that the caller has something to copy. */
+  wake: method({}).returns<Done>(),
 };
 
 export type ReplicationContract = typeof REPLICATION_CONTRACT;

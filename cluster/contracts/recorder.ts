@@ -27,7 +27,7 @@ export interface ServiceAlarm<Code extends string = string> {
  * The alarms of the archive. A recorder reports each code at most once.
  * - `recordingDiskLow`: less than a tenth of the disk is left for recordings, or it will be full within 30 days.
  * - `recordingDiskFull`: segments cannot be written, and are buffered in memory.
- * - `recordingAudioLost`: that buffer overflowed within the last 24 hours.
+ * - `recordingAudioLost`: that buffer, the queue for session keys or an RTP socket overflowed within the last 24 hours.
  * - `recordingPeerUnreachable`: the recorder of the partner or the DR site has not answered for a minute.
  * - `recordingReplicationBehind`: another node has not copied a part that is 15 minutes old.
  * - `recordingCorrupt`: a recording is damaged, and no other node has supplied an intact copy yet.
@@ -96,6 +96,10 @@ export const RECORDER_CONTRACT = {
     /** `released`: the call continues on the partner. */
     ended: array(object({ callId: text(64), reason: oneOf('ended', 'released') })),
   }).returns<{ readonly segmentAgesMs: Readonly<Record<string, number>> }>(),
+  /** Returns how much of each call is on this node's disk. A shorter silence than `silenceMsMax` counts as stored. */
+  stored: method({ callIds: array(text(64)), silenceMsMax: integer(0) }).returns<{
+    readonly storedMs: Readonly<Record<string, number>>;
+  }>(),
   /** Adds a line to the call's stored transcript. Call control sends only what was said while the call was recorded. */
   addLine: method({
     callId: text(64),

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { armor, enums, readKey } from 'openpgp';
 import { CURVE_OID, ECDH, KDF_PARAMETERS } from './key-packet.js';
-import type { Recipient } from './segment.js';
+import { ANY_DATE, type Recipient } from './segment.js';
 import {
   ECDSA,
   mpi,
@@ -146,7 +146,10 @@ export async function readFingerprint(armoredKey: string): Promise<string> {
   return (await readKey({ armoredKey })).getFingerprint();
 }
 
-/** Selects a subkey by fingerprint, even an expired one. `wrapSessionKey` verifies its binding signature. */
+/**
+ * Selects a subkey by fingerprint, even an expired one.
+ * @throws Error if it is not correctly bound to the certificate as an encryption key.
+ */
 export async function findRecipient(
   vaultId: string,
   armoredKey: string,
@@ -154,7 +157,7 @@ export async function findRecipient(
 ): Promise<Recipient | undefined> {
   const certificate = await readKey({ armoredKey });
   const subkey = certificate.subkeys.find((candidate) => candidate.getFingerprint() === fingerprint);
-  return subkey === undefined
-    ? undefined
-    : { vaultId, certificate: certificate.toPublic(), subkey, expiresWallMs: Infinity };
+  if (subkey === undefined) return undefined;
+  const verified = await certificate.getEncryptionKey(subkey.getKeyID(), ANY_DATE);
+  return verified === subkey ? { vaultId, subkey, expiresWallMs: Infinity } : undefined;
 }

@@ -1,8 +1,8 @@
 /**
- * Recovers a session key from a version 6 PKESK packet for an ECDH P-384 key in a token (RFC 9580 sections 5.1.2, 5.1.5
- * and 11.5). The token computes only the shared secret.
+ * Writes and reads the version 6 PKESK packet of a session key for an ECDH P-384 key in a token (RFC 9580 sections 5.1.2,
+ * 5.1.5 and 11.5). The token computes only the shared secret.
  */
-import { createDecipheriv, createHash, ECDH as NodeEcdh } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createECDH, createHash, ECDH as NodeEcdh } from 'node:crypto';
 import { PACKET_TAG, SHA384, uint } from './token-signature.js';
 
 export const ECDH = 18;
@@ -16,6 +16,8 @@ const POINT_BITS = 771;
 const WRAPPED_BYTES = 48;
 const WRAPPING_KEY_BYTES = 24;
 const SESSION_KEY_BYTES = 32;
+/** Fills the session key and its checksum up to a multiple of 8 bytes (PKCS #5). */
+const PADDING = Buffer.alloc(6, 6);
 /** RFC 3394 section 2.2.3.1. */
 const KEY_WRAP_IV = Buffer.alloc(8, 0xa6);
 
@@ -38,6 +40,44 @@ function isOnCurve(point: Buffer): boolean {
   } catch {
     return false;
   }
+}
+
+/** Erases the shared secret and the key afterwards. */
+function withWrappingKey<T>(secret: Buffer, fingerprint: Buffer, use: (wrappingKey: Buffer) => T): T {
+  const digest = createHash('sha384')
+    .update(uint(1, 4))
+    .update(secret)
+    .update(Buffer.concat([CURVE_OID, Buffer.of(ECDH), KDF_PARAMETERS]))
+    .update('Anonymous Sender    ')
+    .update(fingerprint)
+    .digest();
+  const result = use(digest.subarray(0, WRAPPING_KEY_BYTES));
+  secret.fill(0);
+  digest.fill(0);
+  return result;
+}
+
+/**
+ * openpgp needs many turns of the event loop for this, which limited a busy recorder to ten calls a second (measured).
+ * @param fingerprint Of the encryption subkey, in hexadecimal.
+ * @throws Error if `publicPoint` is not on P-384.
+ */
+export function createKeyPacket(
+  sessionKey: Uint8Array,
+  fingerprint: string,
+  publicPoint: Uint8Array,
+): Buffer {
+  const fingerprintBytes = Buffer.from(fingerprint, 'hex');
+  const ephemeral = createECDH('secp384r1');
+  const point = ephemeral.generateKeys();
+  const wrapped = withWrappingKey(ephemeral.computeSecret(publicPoint), fingerprintBytes, (key) => {
+    const checksum = sessionKey.reduce((sum, byte) => sum + byte, 0);
+    const padded = Buffer.concat([sessionKey, uint(checksum, 2), PADDING]);
+    const encrypted = createCipheriv('id-aes192-wrap', key, KEY_WRAP_IV).update(padded);
+    padded.fill(0);
+    return encrypted;
+  });
+  return Buffer.concat([expectedStart(fingerprintBytes), point, Buffer.of(WRAPPED_BYTES), wrapped]);
 }
 
 function findUnwrapped(wrappingKey: Buffer, wrapped: Buffer): Buffer | undefined {
@@ -72,16 +112,7 @@ export function findSessionKey(
     packet[pointEnd] === WRAPPED_BYTES &&
     isOnCurve(point);
   if (!isWellFormed) return undefined;
-  const secret = derive(point);
-  const digest = createHash('sha384')
-    .update(uint(1, 4))
-    .update(secret)
-    .update(Buffer.concat([CURVE_OID, Buffer.of(ECDH), KDF_PARAMETERS]))
-    .update('Anonymous Sender    ')
-    .update(fingerprintBytes)
-    .digest();
-  const sessionKey = findUnwrapped(digest.subarray(0, WRAPPING_KEY_BYTES), packet.subarray(pointEnd + 1));
-  secret.fill(0);
-  digest.fill(0);
-  return sessionKey;
+  return withWrappingKey(derive(point), fingerprintBytes, (key) =>
+    findUnwrapped(key, packet.subarray(pointEnd + 1)),
+  );
 }

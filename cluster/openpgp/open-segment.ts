@@ -39,16 +39,16 @@ const segmentErrors = defineErrors({
   },
 });
 
-const SEIPD_TAG = 0xd2;
+export const SEIPD_TAG = 0xd2;
 const LITERAL_TAG = 0xcb;
 /** Version 2, AES-256, GCM. */
-const CIPHER_OCTETS = Buffer.from([2, 9, 3]);
+export const CIPHER_OCTETS = Buffer.from([2, 9, 3]);
 const SALT_START = 4;
 const SALT_END = 36;
-const KEY_BYTES = 32;
-const SEGMENT_KEY_BYTES = 36;
+export const KEY_BYTES = 32;
+export const SEGMENT_KEY_BYTES = 36;
 const AUTH_TAG_BYTES = 16;
-const LITERAL_DATE_BYTES = 4;
+export const LITERAL_DATE_BYTES = 4;
 /** The mailbox is a suffix of the part ID, so that earlier releases can still read such a segment. */
 const HEADER_PATTERN =
   /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=(PCMA|TEXT)$/;
@@ -116,7 +116,7 @@ function readSeipd(segment: Uint8Array): { info: Buffer; salt: Buffer; chunks: B
   };
 }
 
-function uint64(value: number): Buffer {
+export function uint64(value: number): Buffer {
   const bytes = Buffer.alloc(8);
   bytes.writeBigUInt64BE(BigInt(value));
   return bytes;

@@ -2,27 +2,40 @@
  * Encrypts recordings to the vaults' public keys. A key packet followed by a segment is a standard OpenPGP message
  * (RFC 9580). open-segment.ts reads segments.
  */
-import { randomBytes } from 'node:crypto';
-import { createMessage, encrypt, encryptSessionKey, readKey, type PublicKey, type Subkey } from 'openpgp';
+import { createCipheriv, hkdfSync, randomBytes } from 'node:crypto';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { readKey, type Subkey } from 'openpgp';
 import type { KeyPacket } from '../contracts/recorder.js';
 import { wrapKeyPacket } from '../sm/recording-envelope.js';
+import { createKeyPacket } from './key-packet.js';
 import {
   checkSegmentData,
+  CIPHER_OCTETS,
   formatSegmentHeader,
+  KEY_BYTES,
+  LITERAL_DATE_BYTES,
   parseSegmentHeader,
+  SEGMENT_KEY_BYTES,
+  SEIPD_TAG,
+  uint64,
   type SegmentHeader,
 } from './open-segment.js';
+import { packet as encodePacket, PACKET_TAG, uint } from './token-signature.js';
 
-/** Without `aeadAlgorithm`, openpgp writes version 3 key packets and version 1 SEIPD. */
-const CIPHER = { algorithm: 'aes256', aeadAlgorithm: 'gcm' } as const;
 const SESSION_KEY_BYTES = 32;
+const SALT_BYTES = 32;
+const CHUNK_SIZE_OCTET = 12;
+const CHUNK_BYTES = 2 ** (CHUNK_SIZE_OCTET + 6);
+/** Both the HKDF info and the associated data of each chunk. */
+const SEIPD_INFO = Buffer.of(SEIPD_TAG, ...CIPHER_OCTETS, CHUNK_SIZE_OCTET);
+const BINARY_FORMAT = Buffer.from('b');
 /** openpgp skips its checks of creation and expiry times for a null date, which its types omit. */
-const ANY_DATE = null as unknown as Date;
+export const ANY_DATE = null as unknown as Date;
 
 /** The subkey of one vault to which session keys are encrypted. */
 export interface Recipient {
   readonly vaultId: string;
-  readonly certificate: PublicKey;
+  /** Its binding signature has been verified. */
   readonly subkey: Subkey;
   /** Infinity if the subkey never expires. */
   readonly expiresWallMs: number;
@@ -53,24 +66,19 @@ export async function readRecipient(
     .getEncryptionKey(undefined, new Date(nowWallMs))
     .catch(() => certificate.getEncryptionKey(undefined, ANY_DATE))) as Subkey;
   const expires = await subkey.getExpirationTime(ANY_DATE);
-  return { vaultId, certificate, subkey, expiresWallMs: Number(expires ?? Infinity) };
+  return { vaultId, subkey, expiresWallMs: Number(expires ?? Infinity) };
 }
 
-/** Encrypts an existing session key to a recipient. Costs about 7 ms of CPU for P-384. */
+/** Encrypts an existing session key to a recipient. It costs about 3 ms of CPU, so it first lets waiting I/O run. */
 export async function wrapSessionKey(sessionKey: Uint8Array, recipient: Recipient): Promise<KeyPacket> {
-  const packet = await encryptSessionKey({
-    ...CIPHER,
-    data: sessionKey,
-    encryptionKeys: recipient.certificate,
-    encryptionKeyIDs: recipient.subkey.getKeyID(),
-    date: ANY_DATE,
-    format: 'binary',
-  });
-  const { sm2Key } = recipient;
-  const stored = sm2Key === undefined ? Buffer.from(packet) : wrapKeyPacket(sm2Key, sessionKey, packet);
+  await nextTurn();
+  const { subkey, sm2Key } = recipient;
+  const { Q: publicPoint } = subkey.keyPacket.publicParams as { readonly Q: Uint8Array };
+  const packet = createKeyPacket(sessionKey, subkey.getFingerprint(), publicPoint);
+  const stored = sm2Key === undefined ? packet : wrapKeyPacket(sm2Key, sessionKey, packet);
   return {
     vaultId: recipient.vaultId,
-    fingerprint: recipient.subkey.getFingerprint(),
+    fingerprint: subkey.getFingerprint(),
     packet: stored.toString('base64'),
   };
 }
@@ -81,23 +89,45 @@ export async function createSessionKey(recipients: readonly Recipient[]): Promis
   return { sessionKey, keyPackets };
 }
 
+/** Returns the ciphertext and its authentication tag. */
+function encryptChunk(
+  segmentKey: Buffer,
+  index: number,
+  associated: Buffer,
+  chunk: Buffer,
+): readonly Buffer[] {
+  const nonce = Buffer.concat([segmentKey.subarray(KEY_BYTES), uint64(index)]);
+  const cipher = createCipheriv('aes-256-gcm', segmentKey.subarray(0, KEY_BYTES), nonce).setAAD(associated);
+  return [cipher.update(chunk), cipher.final(), cipher.getAuthTag()];
+}
+
 /**
- * Returns one SEIPD packet.
+ * Returns one SEIPD packet (RFC 9580 section 5.13.2) with one literal data packet (section 5.9). openpgp's streams take
+ * several times the CPU for this, and several turns of the event loop.
  * @param data A line of a transcript, or 8 kHz A-law: `header.samples` bytes of the caller, then as many of the callee.
  * @throws RangeError if the header could not be read back, or does not match the audio.
  */
-export async function sealSegment(
-  sessionKey: Uint8Array,
-  header: SegmentHeader,
-  data: Uint8Array,
-): Promise<Buffer> {
+export function sealSegment(sessionKey: Uint8Array, header: SegmentHeader, data: Uint8Array): Buffer {
   const filename = formatSegmentHeader(header);
   checkSegmentData(parseSegmentHeader(filename), data);
-  const message = await createMessage({ binary: data, filename, date: new Date(header.startWallMs) });
-  const sealed = (await encrypt({
-    message,
-    sessionKey: { ...CIPHER, data: sessionKey },
-    format: 'binary',
-  })) as Uint8Array;
-  return Buffer.from(sealed.buffer, sealed.byteOffset, sealed.length);
+  const name = Buffer.from(filename);
+  const date = uint(Math.floor(header.startWallMs / 1000) >>> 0, LITERAL_DATE_BYTES);
+  const literal = encodePacket(
+    PACKET_TAG.literal,
+    Buffer.concat([BINARY_FORMAT, uint(name.length, 1), name, date, data]),
+  );
+  const salt = randomBytes(SALT_BYTES);
+  const segmentKey = Buffer.from(hkdfSync('sha256', sessionKey, salt, SEIPD_INFO, SEGMENT_KEY_BYTES));
+  const chunks = Array.from({ length: Math.ceil(literal.length / CHUNK_BYTES) }, (_, index) =>
+    encryptChunk(
+      segmentKey,
+      index,
+      SEIPD_INFO,
+      literal.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES),
+    ),
+  );
+  const summary = Buffer.concat([SEIPD_INFO, uint64(literal.length)]);
+  chunks.push(encryptChunk(segmentKey, chunks.length, summary, Buffer.of()));
+  segmentKey.fill(0);
+  return encodePacket(PACKET_TAG.seipd, Buffer.concat([SEIPD_INFO.subarray(1), salt, ...chunks.flat()]));
 }

@@ -29,7 +29,15 @@ export const SUBPACKET = {
   preferredAeadSuites: 39,
 } as const;
 
-export const PACKET_TAG = { keyPacket: 1, signature: 2, publicKey: 6, userId: 13, publicSubkey: 14 } as const;
+export const PACKET_TAG = {
+  keyPacket: 1,
+  signature: 2,
+  publicKey: 6,
+  literal: 11,
+  userId: 13,
+  publicSubkey: 14,
+  seipd: 18,
+} as const;
 
 /** Encodes an unsigned big-endian integer. */
 export function uint(value: number, bytes: number): Buffer {
@@ -45,8 +53,9 @@ export function mpi(value: Uint8Array): Buffer {
   return Buffer.concat([uint(bits, 2), digits]);
 }
 
-/** Encodes a length below 8,384 (RFC 9580 section 4.2.1). */
+/** Encodes a length (RFC 9580 section 4.2.1). */
 function encodeLength(length: number): Buffer {
+  if (length >= 8384) return Buffer.concat([uint(255, 1), uint(length, 4)]);
   return length < 192 ? uint(length, 1) : uint(length - 192 + 0xc000, 2);
 }
 

@@ -94,3 +94,10 @@ export function stitchParts(parts: readonly PartManifest[]): Timeline {
   }));
   return { startWallMs: pieces[0]?.fromMs ?? 0, endWallMs: pieces.at(-1)?.toMs ?? 0, spans, gaps };
 }
+
+/** Returns the length of a recording's audio, including the shorter stretches in which neither party sent any. */
+export function coveredMsOf(parts: readonly PartManifest[], silenceMsMax: number): number {
+  const { spans, gaps } = stitchParts(parts);
+  const silences = gaps.filter(({ reason, durationMs }) => reason === 'noAudio' && durationMs < silenceMsMax);
+  return [...spans, ...silences].reduce((sum, { durationMs }) => sum + durationMs, 0);
+}

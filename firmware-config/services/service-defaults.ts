@@ -35,7 +35,8 @@ export const NICENESS = {
   node: -15,
   mixer: -15,
   calls: -10,
-  recorder: -5,
+  /** Above the store, whose work can wait. Audio cannot. */
+  recorder: -9,
   store: -5,
   business: 2,
   shadow: 5,

@@ -30,7 +30,7 @@ spec('a stored segment', { deadlineMs: 60_000 }, (it) => {
     const audio = [randomBytes(32_000), randomBytes(32_000)];
     for (const [seq, samples] of audio.entries()) {
       const header = { ...part.ids, seq, startWallMs: 2000 * seq, samples: 16_000, codec: 'PCMA' } as const;
-      const sealed = await sealSegment(sessionKey, header, samples);
+      const sealed = sealSegment(sessionKey, header, samples);
       part.append(1, () => sealed);
     }
     const stored = await node.waitForPart(part.end());

@@ -26,6 +26,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultAuditMismatch',
   'calls.emergencyRejected',
   'calls.notRecorded',
+  'calls.recordingMissing',
   'calls.recorderUnreachable',
 ]);
 

@@ -22,6 +22,7 @@ import {
   decideStatus,
   describeForRecorder,
   findAudience,
+  isAudible,
   planCommand,
   planConsent,
   planRecording,
@@ -29,6 +30,7 @@ import {
   type RecordingChange,
 } from './model/recording-state.js';
 import { RecorderLink } from './recorder-link.js';
+import { RecordingCheck } from './recording-check.js';
 
 /** The connection to this node's recorder. */
 export interface RecorderAccess {
@@ -59,6 +61,7 @@ const ALARM_CALLS_MAX = 5;
 export class CallRecording {
   readonly #options: CallRecordingOptions;
   readonly #link: RecorderLink;
+  readonly #check: RecordingCheck;
   readonly #notices: ConsentNotices;
   /** Queued calls that the ACD gets after their notice. */
   readonly #heldBack = new Set<string>();
@@ -78,6 +81,7 @@ export class CallRecording {
       clock,
       log,
     });
+    this.#check = new RecordingCheck({ client: recorder.client, clock, log });
     this.#notices = new ConsentNotices({
       prompts,
       hashFiles: recorder.hashFiles,
@@ -115,6 +119,7 @@ export class CallRecording {
     const failed = calls.states.filter(({ callId }) => this.#notices.hasFailed(callId));
     const affected = {
       notRecorded: [...this.#link.missing],
+      recordingMissing: this.#check.missing,
       noticeFailed: failed.map(({ callId }) => callId),
     };
     const alarms = Object.entries(affected).flatMap(([code, callIds]) =>
@@ -142,6 +147,7 @@ export class CallRecording {
 
   stop(): void {
     this.#link.stop();
+    this.#check.stop();
   }
 
   /** Passes a call to the ACD, after the notice if one is due, so that no agent waits while it plays. */
@@ -189,6 +195,8 @@ export class CallRecording {
     // The notice and the tap stop before the effects of this transition run.
     this.#notices.update(session, status === 'notice' ? findAudience(call) : undefined);
     if (call.name === 'ended') return;
+    const isWanted = status === 'recording' || this.#notices.hasFailed(call.callId);
+    this.#check.update(call.callId, isWanted && isAudible(call));
     if (status === 'recording' || status === 'paused') {
       const destination = recorder.destinationOf(call.homeNodeId);
       session.taps.add(RECORDER_TAP, { destination, announce: () => this.#link.sync() });
@@ -251,6 +259,7 @@ export class CallRecording {
     this.#notices.cancel(callId);
     this.#heldBack.delete(callId);
     this.#described.delete(callId);
+    this.#check.onLeft(callId);
     if (recording?.retentionClass !== undefined) this.#link.onLeft(callId, reason);
   }
 }

@@ -4,9 +4,8 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { RecorderContract } from '#cluster/contracts/recorder.js';
-import { tappedLegs } from '../calls/model/call-media.js';
 import type { CallState } from '../calls/model/call-types.js';
-import { describeForRecorder } from './model/recording-state.js';
+import { describeForRecorder, isAudible } from './model/recording-state.js';
 
 export interface RecorderLinkOptions {
   readonly client: Client<RecorderContract>;
@@ -21,14 +20,9 @@ const SYNC_INTERVAL_MS = 1000;
 /** Longer than a restart of the recorder. */
 const UNREACHABLE_AFTER_MS = 10_000;
 /** Several times the length of a segment. */
-const MISSING_AFTER_MS = 12_000;
+export const MISSING_AFTER_MS = 12_000;
 /** While the recorder is down, only the most recent ends are kept for it. */
 const ENDED_MAX = 1000;
-
-function isAudible(call: CallState): boolean {
-  const legs = tappedLegs(call);
-  return call.recording?.state === 'recording' && legs.length > 0 && !legs.some(({ isHolding }) => isHolding);
-}
 
 export class RecorderLink {
   readonly #options: RecorderLinkOptions;
@@ -112,7 +106,7 @@ export class RecorderLink {
     const nowMs = clock.monotonicMs();
     this.#healthyMs = new Map(
       calls()
-        .filter(isAudible)
+        .filter((call) => call.recording?.state === 'recording' && isAudible(call))
         .map(({ callId }) => {
           const storedMs = nowMs - (segmentAgesMs[callId] ?? Infinity);
           return [callId, Math.max(this.#healthyMs.get(callId) ?? nowMs, storedMs)];

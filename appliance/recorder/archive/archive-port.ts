@@ -32,4 +32,6 @@ export interface PartWriter {
 export interface ArchivePort {
   /** @throws RECORDING_BAD_PARAM if an ID is malformed. */
   openPart(part: NewPart): PartWriter;
+  /** Raises the alarm for audio that could not be stored. */
+  reportLoss(audioMs: number): void;
 }

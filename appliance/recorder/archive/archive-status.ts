@@ -8,7 +8,7 @@ import { predictFullWallMs, type DailyUsage, type DiskSpace } from './disk-space
 import type { PartWriters } from './part-writers.js';
 import type { Progress } from './progress.js';
 import type { Repair } from './repair.js';
-import { confirmedBy } from './replication.js';
+import { confirmedBy, type Puller } from './replication.js';
 import type { S3Config } from './s3-config.js';
 import { S3_READER } from './s3-tier.js';
 
@@ -32,7 +32,7 @@ export interface StatusSources {
     readonly index: JobRunner;
     readonly s3: readonly JobRunner[];
     /** Keyed by node ID. */
-    readonly peers: ReadonlyMap<string, JobRunner>;
+    readonly peers: ReadonlyMap<string, { readonly job: JobRunner; readonly puller: Puller }>;
   };
   readonly clock: Clock;
 }
@@ -74,7 +74,9 @@ function findPeerProblems(
   const unreachable: string[] = [];
   const behind: string[] = [];
   for (const { target, parts, oldestAgeMs } of backlog) {
-    const problem = jobs.peers.get(target)?.findFailure(FAILING_ALARM_MS);
+    const peer = jobs.peers.get(target);
+    // An idle peer is seldom asked, so its outage counts from its last answer.
+    const problem = peer?.job.findFailure(peer.puller.silenceMs >= FAILING_ALARM_MS ? 0 : FAILING_ALARM_MS);
     if (problem !== undefined) unreachable.push(`node ${target}: ${problem}`);
     if (target === 's3' || oldestAgeMs < BEHIND_ALARM_MS) continue;
     const minutes = Math.floor(oldestAgeMs / 60_000);

@@ -27,10 +27,45 @@ async function writeFully(file: FileHandle, data: Uint8Array, offset: number): P
   }
 }
 
-/** Writes at a fixed offset, so that a retry overwrites whatever a failed attempt left behind. */
-export function writeAt(path: string, offset: number, data: Uint8Array, isDurable: boolean): Promise<void> {
-  const flags = constants.O_WRONLY | constants.O_CREAT | (isDurable ? constants.O_DSYNC : 0);
-  return withFile(path, flags, (file) => writeFully(file, data, offset));
+/** A file that stays open between writes, because opening and closing it costs more CPU than a write. */
+export class GrowingFile {
+  readonly #path: string;
+  readonly #flags: number;
+  #file: FileHandle | undefined;
+
+  constructor(path: string, isDurable: boolean) {
+    this.#path = path;
+    this.#flags = constants.O_WRONLY | constants.O_CREAT | (isDurable ? constants.O_DSYNC : 0);
+  }
+
+  /** Writes at a fixed offset, so that a retry overwrites whatever a failed attempt left behind. Calls must not overlap. */
+  async writeAt(offset: number, data: Uint8Array): Promise<void> {
+    this.#file ??= await open(this.#path, this.#flags, FILE_MODE);
+    try {
+      await writeFully(this.#file, data, offset);
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+  }
+
+  /** A later write opens the file again. */
+  async close(): Promise<void> {
+    const file = this.#file;
+    this.#file = undefined;
+    await file?.close();
+  }
+}
+
+export async function writeAt(
+  path: string,
+  offset: number,
+  data: Uint8Array,
+  isDurable: boolean,
+): Promise<void> {
+  const file = new GrowingFile(path, isDurable);
+  await file.writeAt(offset, data);
+  await file.close();
 }
 
 /** Returns fewer bytes if the file is shorter or missing. */

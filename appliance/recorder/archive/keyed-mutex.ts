@@ -12,3 +12,19 @@ export class KeyedMutex {
     return result;
   }
 }
+
+/** Runs at most `count` actions at once. */
+export class Lanes {
+  readonly #mutex = new KeyedMutex();
+  readonly #count: number;
+  #lane = 0;
+
+  constructor(count: number) {
+    this.#count = count;
+  }
+
+  run<T>(action: () => Promise<T>): Promise<T> {
+    this.#lane = (this.#lane + 1) % this.#count;
+    return this.#mutex.run(String(this.#lane), action);
+  }
+}

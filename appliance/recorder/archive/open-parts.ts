@@ -13,8 +13,12 @@ import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js'
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { signManifest } from '#cluster/recording/manifest.js';
 import { findPart, rangeOf, type CallStore } from './call-store.js';
-import { ensureFolder, writeAt } from './files.js';
+import { ensureFolder, GrowingFile, writeAt } from './files.js';
+import { Lanes } from './keyed-mutex.js';
 import { bytesOf, mergeKeyPackets, mergePart } from './merge-parts.js';
+
+/** Half of Node's file threads, so that the segments of live calls never queue behind a backlog of ended ones. */
+const CLOSING_MAX = 2;
 
 export interface OpenPart {
   readonly header: PartHeader;
@@ -23,6 +27,9 @@ export interface OpenPart {
   /** True for a part that this node was recording before it restarted. */
   readonly isAbandoned: boolean;
   journalBytes: number;
+  files?: { readonly segments: GrowingFile; readonly journal: GrowingFile };
+  /** The last of `segments` while this node records the part. It is all that a peer normally asks for. */
+  newest?: Uint8Array | undefined;
 }
 
 export type Ending = Pick<PartManifest, 'endReason' | 'lostTail'>;
@@ -46,6 +53,11 @@ function linesOf(values: readonly object[]): Buffer {
   return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''));
 }
 
+async function release(part: OpenPart): Promise<void> {
+  part.newest = undefined;
+  await Promise.all([part.files?.segments.close(), part.files?.journal.close()]);
+}
+
 export interface OpenPartsOptions {
   readonly folder: string;
   readonly nodeId: string;
@@ -57,6 +69,7 @@ export interface OpenPartsOptions {
 export class OpenParts {
   readonly #options: OpenPartsOptions;
   readonly #parts = new Map<string, OpenPart>();
+  readonly #closing = new Lanes(CLOSING_MAX);
 
   private constructor(options: OpenPartsOptions) {
     this.#options = options;
@@ -104,26 +117,44 @@ export class OpenParts {
     part: OpenPart,
     segments: readonly { entry: SegmentEntry; data: Uint8Array }[],
   ): Promise<void> {
-    const path = this.#options.calls.segmentsPath(part.header);
+    const { calls } = this.#options;
     const isOwn = this.#isOwn(part.header);
     const entries = segments.map(({ entry }) => entry);
     const lines = linesOf(entries);
-    await writeAt(path, bytesOf(part.segments), Buffer.concat(segments.map(({ data }) => data)), isOwn);
-    if (isOwn && part.segments.length === 0) await syncPath(dirname(path));
-    await writeAt(this.#journalPath(part.header), part.journalBytes, lines, isOwn);
+    part.files ??= {
+      segments: new GrowingFile(calls.segmentsPath(part.header), isOwn),
+      journal: new GrowingFile(this.#journalPath(part.header), isOwn),
+    };
+    await part.files.segments.writeAt(
+      bytesOf(part.segments),
+      Buffer.concat(segments.map(({ data }) => data)),
+    );
+    if (isOwn && part.segments.length === 0) await syncPath(dirname(calls.segmentsPath(part.header)));
+    await part.files.journal.writeAt(part.journalBytes, lines);
+    if (isOwn) part.newest = segments.at(-1)?.data;
     part.journalBytes += lines.length;
     part.segments.push(...entries);
   }
 
   /** Signs the part and adds it to its call record, unless that has a better version. Safe to retry. */
   async close(part: OpenPart, ending: Ending): Promise<void> {
+    await release(part);
+    await this.#closing.run(() => this.#sign(part, ending));
+  }
+
+  /** Closes the files of the parts that stay open on disk. */
+  async stop(): Promise<void> {
+    await Promise.all(this.all().map(release));
+  }
+
+  async #sign(part: OpenPart, ending: Ending): Promise<void> {
     const { calls, credentials, nodeId } = this.#options;
     // Without a certificate the part stays open on disk, and is signed after the next start.
     if (credentials === undefined) return;
     const { header } = part;
     const manifest = { ...manifestOf(part), ...ending };
     const isEmpty = manifest.segments.length === 0 && manifest.lostTail === undefined;
-    await syncPath(calls.segmentsPath(header)).catch(ifMissing);
+    if (!this.#isOwn(header)) await syncPath(calls.segmentsPath(header)).catch(ifMissing);
     const record = await calls.update(header.callId, (known) => {
       if (isEmpty || known.erased !== undefined) return known;
       const parts = mergePart(known.parts, {

@@ -12,12 +12,14 @@ import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js'
 import type { ArchivePort, NewPart, PartWriter, SealedSegment } from './archive-port.js';
 import { segmentsName } from './call-store.js';
 import type { DiskSpace } from './disk-space.js';
+import { Lanes } from './keyed-mutex.js';
 import type { OpenPart, OpenParts } from './open-parts.js';
 
 /** About 20 s of 100 calls, or half an hour of one. */
 const BUFFER_BYTES_MAX = 32 * 2 ** 20;
 /** Bounds the memory for ended calls when the disk refuses even their manifests. */
 const WRITERS_MAX = 5000;
+const BACKLOG_LANES = 2;
 
 interface Writer {
   readonly header: PartHeader;
@@ -43,6 +45,7 @@ export interface PartWritersOptions {
 export class PartWriters implements ArchivePort {
   readonly #options: PartWritersOptions;
   readonly #writers = new Set<Writer>();
+  readonly #backlog = new Lanes(BACKLOG_LANES);
   #bufferedBytes = 0;
   #loss: { readonly audioMs: number; readonly lastAtMs: number } | undefined;
   #isStopping = false;
@@ -60,6 +63,10 @@ export class PartWriters implements ArchivePort {
   get lostAudioMs(): number {
     const isRecent = this.#options.clock.monotonicMs() - (this.#loss?.lastAtMs ?? 0) < DAY_MS;
     return isRecent ? (this.#loss?.audioMs ?? 0) : 0;
+  }
+
+  reportLoss(audioMs: number): void {
+    this.#loss = { audioMs: this.lostAudioMs + audioMs, lastAtMs: this.#options.clock.monotonicMs() };
   }
 
   openPart(part: NewPart): PartWriter {
@@ -103,14 +110,14 @@ export class PartWriters implements ArchivePort {
   }
 
   #enqueue(writer: Writer, { seq, startWallMs, durationMs, data, gapBefore }: SealedSegment): void {
-    const { clock, log } = this.#options;
+    const { log } = this.#options;
     if (this.#bufferedBytes + data.length > BUFFER_BYTES_MAX) {
       if (writer.lost === undefined) {
         log.error({ callId: writer.header.callId }, 'the write buffer is full; dropping audio');
       }
       const fromWallMs = writer.lost?.startWallMs ?? startWallMs;
       writer.lost = { startWallMs: fromWallMs, durationMs: startWallMs + durationMs - fromWallMs };
-      this.#loss = { audioMs: this.lostAudioMs + durationMs, lastAtMs: clock.monotonicMs() };
+      this.reportLoss(durationMs);
       return;
     }
     const gap = writer.lost === undefined ? gapBefore : 'diskFull';
@@ -137,8 +144,16 @@ export class PartWriters implements ArchivePort {
       }
       writer.flush = undefined;
     };
-    if (this.#writers.has(writer)) writer.flush ??= run();
+    // Decided after the present turn, in which the part may also be closed.
+    const start = (): Promise<void> => (this.#mayWait(writer) ? this.#backlog.run(run) : run());
+    if (this.#writers.has(writer)) writer.flush ??= Promise.resolve().then(start);
     return writer.flush ?? Promise.resolve();
+  }
+
+  /** A call that ended before its first write gives way to the live calls, unless it would use up their buffer. */
+  #mayWait({ endReason, part, header }: Writer): boolean {
+    const isBacklog = endReason !== undefined && part === undefined && header.isMirrored !== true;
+    return isBacklog && !this.#isStopping && this.#bufferedBytes < BUFFER_BYTES_MAX / 2;
   }
 
   async #writeNext(writer: Writer): Promise<void> {

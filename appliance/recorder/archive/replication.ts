@@ -1,10 +1,11 @@
 /**
  * Replication between recorders. Each node pulls from every other: closed parts by following its change log, and open
  * parts once a second. A copy enters the puller's own change log, so it travels on even if its recorder is gone.
+ * A node that has nothing to copy is left alone until it wakes its peers.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { Handlers, ResultOf } from '#cluster/base/contract.js';
+import { DONE, type Handlers, type ResultOf } from '#cluster/base/contract.js';
 import type { ReplicationContract } from '#cluster/contracts/recorder-replication.js';
 import { matchesEntry } from '#cluster/recording/manifest.js';
 import { findPart, rangeOf, type CallStore } from './call-store.js';
@@ -26,7 +27,11 @@ const OPEN_SEGMENTS_MAX = 8;
 /** Closing early does no harm: the copy is opened again if the recorder turns out to be alive. */
 const ORPHAN_AFTER_MS = 3000;
 /** An unchanged log is still read at this interval, because the request also confirms what has been copied. */
-const CONFIRM_INTERVAL_MS = 10_000;
+const CONFIRM_INTERVAL_MS = 60_000;
+/** An idle peer is still asked at this interval, which keeps the connection open and serves the alarm. */
+const HEARTBEAT_MS = 20_000;
+/** Copies that are completed at once, which hides the round trips of a WAN. */
+const FINISHING_MAX = 4;
 
 /** The name under which a peer's position in this node's change log is kept. */
 export function confirmedBy(nodeId: string): string {
@@ -48,14 +53,22 @@ export interface ReplicationOptions {
   readonly clock: Clock;
 }
 
+function revisionOf({ changes, s3Config }: ReplicationOptions): string {
+  return [changes.id, changes.length, s3Config.current.updatedWallMs].join();
+}
+
+function ownPartsOf({ openParts, nodeId }: ReplicationOptions): readonly OpenPart[] {
+  return openParts.all().filter(({ header }) => header.nodeId === nodeId);
+}
+
 async function listOpenParts(
-  { nodeId, openParts, calls, changes, s3Config }: ReplicationOptions,
+  options: ReplicationOptions,
   counts: ReadonlyMap<string, number>,
 ): Promise<OpenPartsReply> {
   const parts: ListedPart[] = [];
   let bytes = 0;
   let hasMore = false;
-  for (const part of openParts.all().filter(({ header }) => header.nodeId === nodeId)) {
+  for (const part of ownPartsOf(options)) {
     const { header } = part;
     const { partId } = header;
     const count = counts.get(partId);
@@ -64,40 +77,74 @@ async function listOpenParts(
       continue;
     }
     const range = rangeOf(manifestOf(part), count, bytes < OPEN_BYTES_MAX ? OPEN_SEGMENTS_MAX : 0);
-    const data = range.bytes === 0 ? [] : await calls.findLocalSegments(range);
+    const cached =
+      count === part.segments.length - 1 && part.newest !== undefined ? [part.newest] : undefined;
+    const data = range.bytes === 0 ? [] : (cached ?? (await options.calls.findLocalSegments(range)));
     const segments = range.entries.flatMap((entry, index) => {
-      const base64 = data?.[index]?.toString('base64');
-      return base64 === undefined ? [] : [{ entry, base64 }];
+      const segment = data?.[index];
+      return segment === undefined
+        ? []
+        : [
+            {
+              entry,
+              base64: Buffer.from(segment.buffer, segment.byteOffset, segment.length).toString('base64'),
+            },
+          ];
     });
     bytes += range.bytes;
     hasMore ||= data !== undefined && count + segments.length < part.segments.length;
     parts.push({ partId, segments });
   }
-  return { parts, hasMore, revision: [changes.id, changes.length, s3Config.current.updatedWallMs].join() };
+  return { parts, hasMore, revision: revisionOf(options), willWake: parts.length === 0 };
 }
 
-/** Returns the handlers that serve one peer. */
-export function replicationHandlers(
-  options: ReplicationOptions,
-  peerId: string,
-): Handlers<ReplicationContract> {
-  const { changes, progress, calls, reader, s3Config } = options;
-  return {
-    changes: async ({ logId, position }) => {
-      progress.setCursor(confirmedBy(peerId), { logId, position });
-      const { callIds, nextPosition } = await changes.readCalls(
-        progress.position(confirmedBy(peerId)),
-        CHANGES_MAX,
-      );
-      return { logId: changes.id, callIds, nextPosition, s3: s3Config.current };
-    },
-    record: ({ callId }) => calls.read(callId),
-    segments: async (request) => ({
-      segments: (await reader.segments(request)).map((segment) => segment.toString('base64')),
-    }),
-    openParts: ({ have }) =>
-      listOpenParts(options, new Map(have.map(({ partId, count }) => [partId, count]))),
-  };
+/** Serves one peer. */
+export class Supplier {
+  readonly #options: ReplicationOptions;
+  readonly #peer: Peer;
+  /** The revision at which the peer stopped polling; undefined while it polls. After a start, it has to be woken. */
+  #restsAt: string | undefined = '';
+
+  constructor(options: ReplicationOptions, peer: Peer) {
+    this.#options = options;
+    this.#peer = peer;
+  }
+
+  handlers(onWake: () => void): Handlers<ReplicationContract> {
+    const { changes, progress, calls, reader, s3Config } = this.#options;
+    const cursor = confirmedBy(this.#peer.nodeId);
+    return {
+      changes: async ({ logId, position }) => {
+        progress.setCursor(cursor, { logId, position });
+        const { callIds, nextPosition } = await changes.readCalls(progress.position(cursor), CHANGES_MAX);
+        return { logId: changes.id, callIds, nextPosition, s3: s3Config.current };
+      },
+      record: ({ callId }) => calls.read(callId),
+      segments: async (request) => ({
+        segments: (await reader.segments(request)).map((segment) => segment.toString('base64')),
+      }),
+      openParts: async ({ have }) => {
+        const reply = await listOpenParts(
+          this.#options,
+          new Map(have.map(({ partId, count }) => [partId, count])),
+        );
+        this.#restsAt = reply.willWake === true ? reply.revision : undefined;
+        return reply;
+      },
+      wake: () => {
+        onWake();
+        return DONE;
+      },
+    };
+  }
+
+  /** Wakes the peer if it has yet to ask for some news. Call it every second. */
+  async announce(): Promise<void> {
+    if (this.#restsAt === undefined) return;
+    if (this.#restsAt === revisionOf(this.#options) && ownPartsOf(this.#options).length === 0) return;
+    // The puller reports an unreachable peer. Release 1.0 refuses the request, but polls anyway.
+    await this.#peer.request('wake').catch(() => undefined);
+  }
 }
 
 /** Pulls from one peer. Each method is one step of a loop, and returns whether there is more to do at once. */
@@ -111,6 +158,9 @@ export class Puller {
   #revision: string | undefined;
   /** The revision at which the peer's log last had nothing to copy. */
   #caughtUp: { readonly revision: string; readonly atMs: number } | undefined;
+  #isResting = false;
+  /** The copies that the peer no longer lists as open. */
+  readonly #ended = new Set<OpenPart>();
 
   constructor(options: ReplicationOptions, peer: Peer) {
     const { clock, sleep } = options;
@@ -126,6 +176,16 @@ export class Puller {
         return result;
       },
     };
+  }
+
+  /** The time since the peer last answered. */
+  get silenceMs(): number {
+    return this.#options.clock.monotonicMs() - this.#answeredAtMs;
+  }
+
+  wake(): void {
+    this.#isResting = false;
+    this.#caughtUp = undefined;
   }
 
   async pullChanges(): Promise<boolean> {
@@ -151,26 +211,42 @@ export class Puller {
 
   async pullOpenParts(): Promise<boolean> {
     const { openParts, clock } = this.#options;
-    const copies = openParts.all().filter(({ header }) => header.nodeId === this.#peer.nodeId);
+    if (this.#isResting && this.silenceMs < HEARTBEAT_MS) return false;
+    this.#isResting = false;
+    const copies = openParts
+      .all()
+      .filter((part) => part.header.nodeId === this.#peer.nodeId && !this.#ended.has(part));
     const have = copies.map(({ header, segments }) => ({ partId: header.partId, count: segments.length }));
-    const { parts, hasMore, revision } = await this.#peer
-      .request('openParts', { have })
-      .catch(async (error: unknown) => {
-        this.#revision = undefined;
-        if (clock.monotonicMs() - this.#answeredAtMs >= ORPHAN_AFTER_MS) {
-          await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
-        }
-        throw error;
-      });
+    const {
+      parts,
+      hasMore,
+      revision,
+      willWake = false,
+    } = await this.#peer.request('openParts', { have }).catch(async (error: unknown) => {
+      this.#revision = undefined;
+      if (this.silenceMs >= ORPHAN_AFTER_MS) {
+        await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
+      }
+      throw error;
+    });
     this.#answeredAtMs = clock.monotonicMs();
     this.#revision = revision;
+    this.#isResting = willWake;
     const listed = new Set(parts.map(({ partId }) => partId));
-    const results = await Promise.allSettled([
-      ...parts.map((part) => this.#extendCopy(part)),
-      ...copies.filter(({ header }) => !listed.has(header.partId)).map((copy) => this.#finishCopy(copy)),
-    ]);
+    for (const copy of copies) if (!listed.has(copy.header.partId)) this.#ended.add(copy);
+    const results = await Promise.allSettled(parts.map((part) => this.#extendCopy(part)));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
     return hasMore || parts.some(({ header }) => header !== undefined);
+  }
+
+  /** Has its own loop, so that many ended calls do not hold up the copies of the live ones. */
+  async finishCopies(): Promise<boolean> {
+    const copies = [...this.#ended].slice(0, FINISHING_MAX);
+    const results = await Promise.allSettled(copies.map((copy) => this.#finishCopy(copy)));
+    // A copy that could not be closed returns to the end of the queue with the next list.
+    for (const copy of copies) this.#ended.delete(copy);
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    return this.#ended.size > 0;
   }
 
   async #extendCopy({ partId, header, segments }: ListedPart): Promise<void> {
@@ -205,7 +281,8 @@ export class Puller {
    */
   async #finishCopy(copy: OpenPart): Promise<void> {
     const { copier, openParts } = this.#options;
-    await copier.copy(this.#peer, copy.header.callId).catch(() => undefined);
+    const isAnswering = this.#revision !== undefined;
+    if (isAnswering) await copier.copy(this.#peer, copy.header.callId).catch(() => undefined);
     await openParts.close(copy, { endReason: 'interrupted' });
   }
 }

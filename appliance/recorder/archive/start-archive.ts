@@ -27,7 +27,7 @@ import { PartWriters } from './part-writers.js';
 import { Progress } from './progress.js';
 import { indexCalls } from './recording-index.js';
 import { Repair } from './repair.js';
-import { Puller, replicationHandlers } from './replication.js';
+import { Puller, Supplier } from './replication.js';
 import { S3Config } from './s3-config.js';
 import { S3Tier } from './s3-tier.js';
 
@@ -77,15 +77,15 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   // Each loop and each sleeping step listens to it.
   setMaxListeners(0, signal);
   const sleep = (delayMs: number): Promise<void> => clock.sleep(delayMs, signal);
-  const runners: JobRunner[] = [];
+  /** Keyed by interval. The loops of one interval share a timer, so that an idle recorder seldom wakes up. */
+  const runners = new Map<number, readonly JobRunner[]>();
   /** @param step Resolves to true if there is more to do at once. */
   const repeat = (name: string, intervalMs: number, step: () => Promise<unknown>): JobRunner => {
     const run = async (): Promise<void> => {
       if ((await step()) === true) void runner.run();
     };
     const runner = new JobRunner({ clock, log }, { name, run, pauseMs: Infinity });
-    every(intervalMs, { clock, signal, startsNow: true }, () => runner.run().then(() => runner.settle()));
-    runners.push(runner);
+    runners.set(intervalMs, [...(runners.get(intervalMs) ?? []), runner]);
     return runner;
   };
   const disk = new DiskSpace(options.measureDisk);
@@ -121,10 +121,22 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     const parts = openParts.all().filter((part) => part.isAbandoned || !nodeIds.includes(part.header.nodeId));
     await Promise.all(parts.map((part) => openParts.close(part, { endReason: 'interrupted' })));
   };
-  const startPuller = (peer: Peer) => {
+  const peerMethods = new Map<string, RpcMethods>();
+  const replicateWith = (peer: Peer) => {
     const puller = new Puller(replication, peer);
-    repeat(`copy open parts from ${peer.nodeId}`, POLL_MS, () => puller.pullOpenParts());
-    return [peer.nodeId, repeat(`copy from ${peer.nodeId}`, POLL_MS, () => puller.pullChanges())] as const;
+    const supplier = new Supplier(replication, peer);
+    const ended = repeat(`finish copies from ${peer.nodeId}`, RETRY_MS, () => puller.finishCopies());
+    const open = repeat(`copy open parts from ${peer.nodeId}`, POLL_MS, () =>
+      puller.pullOpenParts().finally(() => void ended.run()),
+    );
+    const job = repeat(`copy from ${peer.nodeId}`, POLL_MS, () => puller.pullChanges());
+    repeat(`wake ${peer.nodeId}`, POLL_MS, () => supplier.announce());
+    const served = supplier.handlers(() => {
+      puller.wake();
+      void open.run();
+    });
+    peerMethods.set(peer.nodeId, implement(REPLICATION_CONTRACT, served, invalidParam));
+    return [peer.nodeId, { job, puller }] as const;
   };
   repeat('close interrupted parts', RETRY_MS, closeAbandoned);
   repeat('measure the disk', POLL_MS, () => disk.refresh());
@@ -149,10 +161,15 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
         ),
         repeat('probe S3', S3_PROBE_MS, () => s3.probe()),
       ],
-      peers: new Map(peers.map(startPuller)),
+      peers: new Map(peers.map(replicateWith)),
     },
     clock,
   };
+  for (const [intervalMs, group] of runners) {
+    every(intervalMs, { clock, signal, startsNow: true }, () => {
+      for (const runner of group) if (!runner.isBusy) void runner.run();
+    });
+  }
   const status = async (): Promise<RecorderStatus> => {
     const capture = options.captureStatus();
     const archive = await readArchiveStatus(sources);
@@ -161,12 +178,6 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
 
   const handlers = panelHandlers({ calls, reader, repair, s3, s3Config, index, status, clock, log });
   const panelMethods = implement(ARCHIVE_CONTRACT, handlers, invalidParam);
-  const peerMethods = new Map(
-    peers.map((peer) => [
-      peer.nodeId,
-      implement(REPLICATION_CONTRACT, replicationHandlers(replication, peer.nodeId), invalidParam),
-    ]),
-  );
   return {
     port: writers,
     readManifests: async (callId) => (await reader.parts(callId)).map(({ manifest }) => manifest),
@@ -177,7 +188,8 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     stop: async () => {
       await writers.stop();
       stopping.abort();
-      await Promise.all(runners.map((runner) => runner.stop()));
+      await Promise.all([...runners.values()].flat().map((runner) => runner.stop()));
+      await openParts.stop();
       await progress.save().catch((error: unknown) => {
         log.warn({ err: error }, 'cannot save the progress of the archive; some work will be repeated');
       });

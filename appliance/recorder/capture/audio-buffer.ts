@@ -16,7 +16,7 @@ export interface Chunk {
   /** How often the call had been paused when the audio arrived. */
   readonly pauses: number;
   readonly position: number;
-  readonly samples: Buffer;
+  readonly samples: Uint8Array;
 }
 
 export interface PlainSegment {

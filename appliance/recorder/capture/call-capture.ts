@@ -50,12 +50,6 @@ export class CallCapture {
   readonly #streams = new Map<string, { readonly stream: Stream; readonly placer: StreamPlacer }>();
   readonly #buffer: AudioBuffer;
   readonly #latestMs: Record<Channel, number> = { caller: 0, callee: 0, guests: 0 };
-  /** Consecutive packets are joined, because fewer objects cost much less garbage collection. */
-  readonly #runs: Record<Channel, { readonly packets: Uint8Array[]; end: number }> = {
-    caller: { packets: [], end: 0 },
-    callee: { packets: [], end: 0 },
-    guests: { packets: [], end: 0 },
-  };
   #call: RecordedCall;
   #pauses: number;
   #part: OpenPart;
@@ -101,7 +95,6 @@ export class CallCapture {
     const previous = this.#call;
     if (call.state === 'paused' && previous.state !== 'paused') {
       for (const { placer } of this.#streams.values()) this.#release(placer, true);
-      this.#flushAll();
       this.#pauses += 1;
     }
     this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
@@ -133,7 +126,6 @@ export class CallCapture {
       this.#release(placer, false);
       heldSinceMs = Math.min(heldSinceMs, placer.heldSinceMs);
     }
-    this.#flushAll();
     const { caller, callee } = this.#latestMs;
     const untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
     this.#part.add(this.#buffer.cut(Math.min(untilMs, heldSinceMs - SILENT_PARTY_MS)));
@@ -145,13 +137,22 @@ export class CallCapture {
   }
 
   takeUpdate(): CallUpdate {
-    this.#flushAll();
     const streams = [...this.#streams.values()].map(({ stream, placer: { anchor } }) =>
-      anchor === undefined ? stream : { ...stream, anchor },
+      anchor === undefined ? stream : { anchor, ...stream },
     );
     const chunks = this.#unmirrored;
     this.#unmirrored = [];
-    return { call: { ...this.#call, streams, pauses: this.#pauses, nowMs: this.#nowMs() }, chunks };
+    const { callId, generation, retentionClass, mailbox, state } = this.#call;
+    const call = {
+      callId,
+      generation,
+      retentionClass,
+      state,
+      streams,
+      pauses: this.#pauses,
+      nowMs: this.#nowMs(),
+    };
+    return { call: mailbox === undefined ? call : { ...call, mailbox }, chunks };
   }
 
   #nowMs(): number {
@@ -161,35 +162,19 @@ export class CallCapture {
   #addStream(stream: Stream, anchor?: Anchor): StreamPlacer {
     const { channel } = stream;
     const placer = new StreamPlacer((position, samples) => {
-      if (position !== this.#runs[channel].end) this.#flush(channel);
-      const run = this.#runs[channel];
-      run.packets.push(samples);
-      run.end = position + samples.length;
+      const chunk = { channel, pauses: this.#pauses, position, samples };
+      this.#latestMs[channel] = Math.max(this.#latestMs[channel], endMsOf(chunk));
+      this.#buffer.add(chunk);
+      this.#unmirrored.push(chunk);
     }, anchor);
     this.#streams.set(sourceOf(stream), { stream, placer });
     return placer;
   }
 
-  #flush(channel: Channel): void {
-    const { packets, end } = this.#runs[channel];
-    if (packets.length === 0) return;
-    const samples = Buffer.concat(packets.splice(0));
-    const chunk = { channel, pauses: this.#pauses, position: end - samples.length, samples };
-    this.#latestMs[channel] = Math.max(this.#latestMs[channel], endMsOf(chunk));
-    this.#buffer.add(chunk);
-    this.#unmirrored.push(chunk);
-  }
-
-  #flushAll(): void {
-    this.#flush('caller');
-    this.#flush('callee');
-    this.#flush('guests');
-  }
-
   #release(placer: StreamPlacer, isFinal: boolean): void {
-    const packets = placer.release(this.#nowMs(), isFinal);
-    if (packets === 0) return;
-    const fields = { callId: this.callId, packets };
+    const runs = placer.release(this.#nowMs(), isFinal);
+    if (runs === 0) return;
+    const fields = { callId: this.callId, runs };
     this.#context.log.warn(fields, 'discarded packets whose source call control did not confirm');
   }
 
@@ -199,7 +184,6 @@ export class CallCapture {
   }
 
   #closePart(reason: EndReason): void {
-    this.#flushAll();
     this.#part.add(this.#buffer.cut(Infinity));
     this.#part.close(reason);
   }

@@ -10,7 +10,7 @@ import {
 } from './call-capture.js';
 import type { EndReason } from './part-sealer.js';
 import type { Sender } from './rtp-batch.js';
-import { findRtpAudio } from '#cluster/base/rtp-packet.js';
+import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 
 /** A call that is neither listed nor sending for this long has ended without notice. */
 const ABANDONED_MS = 15_000;
@@ -64,12 +64,10 @@ export class Capture {
     return { segmentAgesMs: Object.fromEntries(ages) };
   }
 
-  /** @param ageMs How long ago the datagram arrived. */
-  receive(datagram: Buffer, sender: Sender, ageMs = 0): void {
-    const packet = findRtpAudio(datagram);
-    if (packet === undefined) return;
+  /** @param ageMs How long ago the end of the audio arrived. */
+  receive(audio: RtpAudio, sender: Sender, ageMs = 0): void {
     const source = sourceOf(sender);
-    (this.#sources.get(source) ?? this.#takeOver(source))?.receive(source, packet, ageMs);
+    (this.#sources.get(source) ?? this.#takeOver(source))?.receive(source, audio, ageMs);
   }
 
   /** Seals complete segments and closes the calls that are over. Call it about every 100 ms. */

@@ -23,8 +23,6 @@ const RETRY_MS = 1000;
 /** A vault may start later than the recorder. */
 const MISSING_ALARM_MS = 20_000;
 const READY_KEYS_PER_CLASS = 4;
-/** A key costs about 15 ms of CPU. The RTP sockets are read in the pause after each. */
-const KEY_PAUSE_MS = 10;
 /** The name of a cache file. It is too long for a vault ID. */
 const SM_STATE = 'sm-profile';
 
@@ -228,8 +226,7 @@ export class KeySupply {
         .map((one) => (isSm ? { ...one, sm2Key: keys[one.subkey.getFingerprint()] } : one));
       return { ...(await createSessionKey(recipients)), isSm };
     });
-    const pause = (): Promise<void> => this.#options.clock.sleep(KEY_PAUSE_MS);
-    this.#queue = key.then(pause, pause);
+    this.#queue = key.catch(() => undefined);
     return key;
   }
 }

@@ -1,4 +1,5 @@
 /** Encrypts segments and hands them to the archive. This is the only path from audio or text to the disk. */
+import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { PartManifest, RetentionClass } from '#cluster/contracts/recorder.js';
 import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
@@ -7,8 +8,8 @@ import { wrapSegment } from '#cluster/sm/recording-envelope.js';
 import type { ArchivePort, NewPart, PartWriter } from '../archive/archive-port.js';
 import type { PlainSegment } from './audio-buffer.js';
 
-/** About 48 MB. Segments wait this long only while no vault's certificate is known. */
-const WAITING_SEGMENTS_MAX = 1500;
+/** This much waits for session keys only while no vault's certificate is known, or after a long overload. */
+const WAITING_BYTES_MAX = 48_000_000;
 
 export type PartIdentity = Omit<NewPart, 'partId' | 'keyPackets'>;
 export type EndReason = NonNullable<PartManifest['endReason']>;
@@ -25,8 +26,6 @@ export interface PartSealerOptions {
   readonly archive: ArchivePort;
   readonly takeKey: (retentionClass: RetentionClass) => Promise<SessionKey>;
   readonly seal: typeof sealSegment;
-  /** Resolves in a later turn of the event loop. */
-  readonly nextTurn: () => Promise<void>;
   readonly nextId: () => string;
   readonly log: Log;
 }
@@ -34,18 +33,20 @@ export interface PartSealerOptions {
 interface PartState {
   readonly identity: PartIdentity;
   readonly partId: string;
-  /** The part's steps run in order. */
-  queue: Promise<void>;
+  /** The segments that wait for the session key. */
+  readonly waiting: PlainSegment[];
   seq: number;
   key?: SessionKey;
   writer?: PartWriter;
+  endReason?: EndReason;
 }
 
 export class PartSealer {
   readonly #options: PartSealerOptions;
-  readonly #steps = new Set<Promise<void>>();
-  #turn: Promise<void> = Promise.resolve();
-  #waiting = 0;
+  /** The parts that wait for a session key, oldest first. */
+  readonly #keyless = new Set<PartState>();
+  #supplying: Promise<void> | undefined;
+  #waitingBytes = 0;
 
   constructor(options: PartSealerOptions) {
     this.#options = options;
@@ -53,16 +54,17 @@ export class PartSealer {
 
   /** A part takes a session key and appears in the archive only once it has a segment. */
   open(identity: PartIdentity): OpenPart {
-    const part: PartState = { identity, partId: this.#options.nextId(), queue: Promise.resolve(), seq: 0 };
+    const part: PartState = { identity, partId: this.#options.nextId(), waiting: [], seq: 0 };
     return {
       add: (segments) => {
-        for (const segment of segments) this.#add(part, segment);
+        for (const segment of segments) {
+          if (part.key === undefined) this.#hold(part, segment);
+          else this.#seal(part, part.key, segment);
+        }
       },
       close: (reason) => {
-        this.#enqueue(part, () => {
-          part.key?.sessionKey.fill(0);
-          part.writer?.close(reason);
-        });
+        part.endReason = reason;
+        this.#closeIfEnded(part);
       },
       storedAtMs: () => part.writer?.storedAtMs,
     };
@@ -70,54 +72,83 @@ export class PartSealer {
 
   /** Resolves when everything added so far has been handed to the archive. */
   async settle(): Promise<void> {
-    await Promise.all(this.#steps);
+    await this.#supplying;
   }
 
-  #add(part: PartState, segment: PlainSegment): void {
-    if (this.#waiting >= WAITING_SEGMENTS_MAX) {
-      const { callId } = part.identity;
-      this.#options.log.error(
-        { callId },
-        'too much audio is waiting for a session key; discarding a segment',
-      );
+  /** When the memory is used up, the calls that have ended give way to the live ones. */
+  #hold(part: PartState, segment: PlainSegment): void {
+    const hasRoom = (): boolean => this.#waitingBytes + segment.data.length <= WAITING_BYTES_MAX;
+    const problem = 'too much audio is waiting for a session key';
+    for (const other of this.#keyless) {
+      if (hasRoom()) break;
+      if (other.endReason !== undefined) this.#discard(other, this.#takeWaiting(other), problem);
+    }
+    if (!hasRoom()) {
+      this.#discard(part, [segment], problem);
       return;
     }
-    this.#waiting += 1;
-    this.#enqueue(part, () => this.#seal(part, segment).finally(() => (this.#waiting -= 1)));
+    part.waiting.push(segment);
+    this.#waitingBytes += segment.data.length;
+    this.#keyless.add(part);
+    this.#supplying ??= this.#supplyKeys();
   }
 
-  async #seal(part: PartState, { data: plaintext, ...entry }: PlainSegment): Promise<void> {
-    const { archive, takeKey, seal, nextTurn } = this.#options;
+  /** A key costs about 7 ms of CPU, so a burst of calls builds a queue. Live calls go first. */
+  async #supplyKeys(): Promise<void> {
+    for (;;) {
+      const parts = [...this.#keyless];
+      const part = parts.find(({ endReason }) => endReason === undefined) ?? parts[0];
+      if (part === undefined) break;
+      try {
+        part.key = await this.#options.takeKey(part.identity.retentionClass);
+        for (const segment of this.#takeWaiting(part)) this.#seal(part, part.key, segment);
+        this.#closeIfEnded(part);
+      } catch (error) {
+        this.#discard(part, this.#takeWaiting(part), describeErrorChain(error));
+      }
+    }
+    this.#supplying = undefined;
+  }
+
+  #takeWaiting(part: PartState): readonly PlainSegment[] {
+    this.#keyless.delete(part);
+    for (const { data } of part.waiting) this.#waitingBytes -= data.length;
+    return part.waiting.splice(0);
+  }
+
+  #seal(part: PartState, { sessionKey, keyPackets, isSm = false }: SessionKey, segment: PlainSegment): void {
+    const { archive, seal } = this.#options;
     const { identity, partId, seq } = part;
-    part.key ??= await takeKey(identity.retentionClass);
-    // One segment per turn of the event loop, so that the RTP sockets are read in between.
-    await (this.#turn = this.#turn.then(nextTurn));
     const header = {
       callId: identity.callId,
       partId,
       mailbox: identity.mailbox,
       seq,
-      startWallMs: entry.startWallMs,
-      samples: entry.durationMs * SAMPLES_PER_MS,
+      startWallMs: segment.startWallMs,
+      samples: segment.durationMs * SAMPLES_PER_MS,
       codec: identity.isTranscript === true ? 'TEXT' : 'PCMA',
     } as const;
-    const { sessionKey, isSm = false } = part.key;
-    const packet = await seal(sessionKey, header, plaintext);
-    const data = isSm ? wrapSegment(sessionKey, packet) : packet;
-    part.writer ??= archive.openPart({ ...identity, partId, keyPackets: part.key.keyPackets });
-    part.writer.append({ ...entry, seq, data });
-    part.seq += 1;
+    try {
+      const { data: plaintext, ...entry } = segment;
+      const packet = seal(sessionKey, header, plaintext);
+      const data = isSm ? wrapSegment(sessionKey, packet) : packet;
+      part.writer ??= archive.openPart({ ...identity, partId, keyPackets });
+      part.writer.append({ seq, data, ...entry });
+      part.seq += 1;
+    } catch (error) {
+      this.#discard(part, [segment], describeErrorChain(error));
+    }
   }
 
-  #enqueue(part: PartState, run: () => void | Promise<void>): void {
-    const step: Promise<void> = part.queue
-      .then(run)
-      .catch((error: unknown) => {
-        // Call control raises the alarm when the call has no recent segment.
-        this.#options.log.error({ err: error, callId: part.identity.callId }, 'cannot store a segment');
-      })
-      .finally(() => this.#steps.delete(step));
-    this.#steps.add(step);
-    part.queue = step;
+  #closeIfEnded({ key, writer, endReason }: PartState): void {
+    if (endReason === undefined) return;
+    key?.sessionKey.fill(0);
+    writer?.close(endReason);
+  }
+
+  #discard({ identity: { callId } }: PartState, segments: readonly PlainSegment[], problem: string): void {
+    const audioMs = segments.reduce((sum, { durationMs }) => sum + durationMs, 0);
+    this.#options.log.error({ callId, audioMs, problem }, 'cannot store segments; discarding them');
+    this.#options.archive.reportLoss(audioMs);
   }
 }

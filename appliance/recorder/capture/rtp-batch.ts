@@ -1,69 +1,71 @@
-/**
- * Datagrams packed into one buffer, which passes between threads without a copy. Each has a header with its time of
- * arrival (8 bytes), source port (2), source address as text (1 + 15) and length (2).
- */
-
-export interface RtpEndpoints {
-  readonly addresses: readonly string[];
-  readonly port: number;
-}
+/** Audio on its way from the socket thread to the main thread. Consecutive packets of a source travel as one run. Pure. */
+import { findRtpAudio, type RtpAudio } from '#cluster/base/rtp-packet.js';
 
 export interface Sender {
   readonly address: string;
   readonly port: number;
 }
 
-/** @param ageMs How long ago the datagram was read from its socket. */
-export type DatagramHandler = (datagram: Buffer, sender: Sender, ageMs: number) => void;
+export interface RtpBatch {
+  readonly runs: readonly (readonly [
+    address: string,
+    port: number,
+    ssrc: number,
+    timestamp: number,
+    length: number,
+  ])[];
+  /** The A-law samples of all runs, back to back. */
+  readonly samples: Uint8Array<ArrayBuffer>;
+}
 
-const PORT_AT = 8;
-const ADDRESS_AT = 11;
-const LENGTH_AT = 26;
-const HEADER_BYTES = 28;
-/** Holds the largest UDP datagram. */
-const BATCH_BYTES = 128 * 1024;
-
-/** Unlike `performance.now`, this clock has the same origin in every thread. */
-function nowMs(): number {
-  // oxlint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
-  return Number(process.hrtime.bigint()) / 1e6;
+interface Run extends Sender {
+  readonly ssrc: number;
+  readonly timestamp: number;
+  readonly pieces: Uint8Array[];
+  length: number;
 }
 
 export class BatchWriter {
-  readonly #send: (bytes: Uint8Array<ArrayBuffer>) => void;
-  readonly #buffer = Buffer.alloc(BATCH_BYTES);
-  #length = 0;
-
-  constructor(send: (bytes: Uint8Array<ArrayBuffer>) => void) {
-    this.#send = send;
-  }
+  readonly #runs: Run[] = [];
+  /** Keyed by source port. */
+  readonly #latest = new Map<number, Run>();
 
   add(datagram: Buffer, { address, port }: Sender): void {
-    if (this.#length + HEADER_BYTES + datagram.length > BATCH_BYTES) this.flush();
-    const [buffer, at] = [this.#buffer, this.#length];
-    buffer.writeDoubleLE(nowMs(), at);
-    buffer.writeUInt16LE(port, at + PORT_AT);
-    buffer.writeUInt8(buffer.write(address, at + ADDRESS_AT, 'latin1'), at + ADDRESS_AT - 1);
-    buffer.writeUInt16LE(datagram.length, at + LENGTH_AT);
-    buffer.set(datagram, at + HEADER_BYTES);
-    this.#length += HEADER_BYTES + datagram.length;
+    const packet = findRtpAudio(datagram);
+    if (packet === undefined) return;
+    const { ssrc, timestamp, samples } = packet;
+    let run = this.#latest.get(port);
+    if (run?.ssrc !== ssrc || run.address !== address || (run.timestamp + run.length) >>> 0 !== timestamp) {
+      run = { address, port, ssrc, timestamp, pieces: [], length: 0 };
+      this.#runs.push(run);
+      this.#latest.set(port, run);
+    }
+    run.pieces.push(samples);
+    run.length += samples.length;
   }
 
-  flush(): void {
-    if (this.#length > 0) this.#send(new Uint8Array(this.#buffer.subarray(0, this.#length)));
-    this.#length = 0;
+  take(): RtpBatch {
+    const runs = this.#runs.splice(0);
+    this.#latest.clear();
+    const samples = new Uint8Array(runs.reduce((sum, { length }) => sum + length, 0));
+    let offset = 0;
+    for (const { pieces } of runs) {
+      for (const piece of pieces) {
+        samples.set(piece, offset);
+        offset += piece.length;
+      }
+    }
+    return { runs: runs.map((run) => [run.address, run.port, run.ssrc, run.timestamp, run.length]), samples };
   }
 }
 
-export function readBatch(bytes: Uint8Array, handle: DatagramHandler): void {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  const readAtMs = nowMs();
-  for (let at = 0; at < buffer.length;) {
-    const addressEnd = at + ADDRESS_AT + buffer.readUInt8(at + ADDRESS_AT - 1);
-    const address = buffer.toString('latin1', at + ADDRESS_AT, addressEnd);
-    const end = at + HEADER_BYTES + buffer.readUInt16LE(at + LENGTH_AT);
-    const sender = { address, port: buffer.readUInt16LE(at + PORT_AT) };
-    handle(buffer.subarray(at + HEADER_BYTES, end), sender, readAtMs - buffer.readDoubleLE(at));
-    at = end;
+export function readBatch(
+  { runs, samples }: RtpBatch,
+  handle: (audio: RtpAudio, sender: Sender) => void,
+): void {
+  let offset = 0;
+  for (const [address, port, ssrc, timestamp, length] of runs) {
+    handle({ ssrc, timestamp, samples: samples.subarray(offset, offset + length) }, { address, port });
+    offset += length;
   }
 }

@@ -1,5 +1,6 @@
 /**
  * Places the packets of one RTP source on the call's timeline. Pure. A position counts samples since the Unix epoch.
+ * A run of consecutive packets (rtp-batch.ts) counts as one long packet.
  *
  * A packet that continues the stream is placed by its timestamp. Any other packet (a new SSRC, or a timestamp that does
  * not match the time of arrival) may belong to a later call that was given the same source port. It is held until call

@@ -46,6 +46,10 @@ export class MirrorReplica implements PartnerCalls {
     this.#options = options;
   }
 
+  get hasCalls(): boolean {
+    return this.#calls.size > 0;
+  }
+
   receive({ processId, updates }: ParamsOf<MirrorContract['mirror']>): void {
     if (processId !== this.#processId) {
       void this.sealTails();
@@ -60,7 +64,8 @@ export class MirrorReplica implements PartnerCalls {
       // The message with the least delay gives the greatest, and best, offset.
       const offsetMs = Math.max(call.nowMs - nowMs, (known?.offsetMs ?? -Infinity) - OFFSET_DECAY_MS);
       const tail = known?.tail ?? new AudioBuffer(chunks[0]?.pauses ?? call.pauses);
-      for (const chunk of chunks) tail.add({ ...chunk, samples: Buffer.from(chunk.samples, 'base64') });
+      for (const { channel, pauses, position, samples } of chunks)
+        tail.add({ channel, pauses, position, samples: Buffer.from(samples, 'base64') });
       const mailbox = known === undefined || known.mailbox === call.mailbox ? call.mailbox : undefined;
       this.#calls.set(call.callId, { call, offsetMs, updatedAtMs: nowMs, tail, mailbox });
     }

@@ -11,7 +11,9 @@ import type { MirrorContract } from './mirror-contract.js';
 const HEARTBEAT_MS = 500;
 /** The partner has discarded the last call's audio by then. From then on the heartbeat only serves the alarm. */
 const IDLE_AFTER_MS = 15_000;
-const IDLE_HEARTBEAT_MS = 5000;
+const IDLE_HEARTBEAT_MS = 20_000;
+const IDLE_RETRY_MS = 5000;
+/** Counted from the partner's last answer. */
 const ALARM_MS = 30_000;
 
 export interface MirrorSenderOptions {
@@ -22,8 +24,14 @@ export interface MirrorSenderOptions {
   readonly clock: Clock;
 }
 
-function encodeChunk(chunk: Chunk): Omit<Chunk, 'samples'> & { readonly samples: string } {
-  return { ...chunk, samples: chunk.samples.toString('base64') };
+function encodeChunk({
+  channel,
+  pauses,
+  position,
+  samples,
+}: Chunk): Omit<Chunk, 'samples'> & { readonly samples: string } {
+  const base64 = Buffer.from(samples.buffer, samples.byteOffset, samples.length).toString('base64');
+  return { channel, pauses, position, samples: base64 };
 }
 
 export class MirrorSender {
@@ -31,16 +39,18 @@ export class MirrorSender {
   #isSending = false;
   #sentAtMs = -Infinity;
   #updatedAtMs = -Infinity;
-  #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
+  #answeredAtMs: number;
+  #failure: string | undefined;
 
   constructor(options: MirrorSenderOptions) {
     this.#options = options;
+    this.#answeredAtMs = options.clock.monotonicMs();
   }
 
   get alarms(): readonly ServiceAlarm<CaptureAlarmCode>[] {
     const failure = this.#failure;
-    if (failure === undefined || this.#options.clock.monotonicMs() - failure.sinceMs < ALARM_MS) return [];
-    return [{ code: 'recordingMirrorDown', detail: failure.detail }];
+    if (failure === undefined || this.#options.clock.monotonicMs() - this.#answeredAtMs < ALARM_MS) return [];
+    return [{ code: 'recordingMirrorDown', detail: failure }];
   }
 
   /** Call it every 100 ms. While a message is in flight, the audio waits for the next one. */
@@ -56,7 +66,8 @@ export class MirrorSender {
     const updates = takeUpdates();
     const isUrgent = updates.length > 0 && this.#failure === undefined;
     if (updates.length > 0) this.#updatedAtMs = nowMs;
-    const intervalMs = nowMs - this.#updatedAtMs < IDLE_AFTER_MS ? HEARTBEAT_MS : IDLE_HEARTBEAT_MS;
+    const idleIntervalMs = this.#failure === undefined ? IDLE_HEARTBEAT_MS : IDLE_RETRY_MS;
+    const intervalMs = nowMs - this.#updatedAtMs < IDLE_AFTER_MS ? HEARTBEAT_MS : idleIntervalMs;
     if (partner === undefined || (!isUrgent && nowMs - this.#sentAtMs < intervalMs)) return;
     this.#sentAtMs = nowMs;
     try {
@@ -65,8 +76,9 @@ export class MirrorSender {
         updates: updates.map(({ call, chunks }) => ({ call, chunks: chunks.map(encodeChunk) })),
       });
       this.#failure = undefined;
+      this.#answeredAtMs = nowMs;
     } catch (error) {
-      this.#failure = { sinceMs: this.#failure?.sinceMs ?? nowMs, detail: describeErrorChain(error) };
+      this.#failure = describeErrorChain(error);
     }
   }
 }

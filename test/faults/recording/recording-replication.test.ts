@@ -38,6 +38,28 @@ spec('replication of recordings', { deadlineMs: 30_000 }, (it) => {
     }
   });
 
+  it('is silent while there is nothing to copy, and resumes with the next part, also after a restart', async (t) => {
+    const site = await ArchiveSite.open(t, ['a', 'b']);
+    const [a, b] = [site.node('a'), site.node('b')];
+    const isSilent = async (): Promise<boolean> => {
+      a.peerRequests = b.peerRequests = 0;
+      // The test clock makes each of these pauses as long as one round of polling.
+      for (let round = 0; round < 20; round += 1) await site.clock.sleep(1000);
+      return a.peerRequests + b.peerRequests === 0;
+    };
+    for (const isRestarted of [false, true]) {
+      await waitFor('the recorders have stopped talking', isSilent);
+      if (isRestarted) await a.stop().then(() => a.start());
+      const part = a.record().append(1);
+      await b.waitForPart(part, hasSegments(1));
+      await b.waitForPart(part.end());
+    }
+    await waitFor('the recorders have stopped talking', isSilent);
+    await a.stop();
+    site.clock.jump(60_000);
+    await b.waitForAlarms(['recordingPeerUnreachable']);
+  });
+
   it('reports a WAN outage, and resumes open and closed parts after it', async (t) => {
     const site = await ArchiveSite.open(t, ['a', 'd']);
     const [a, d] = [site.node('a'), site.node('d')];

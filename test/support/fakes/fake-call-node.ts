@@ -73,6 +73,7 @@ export class FakeCallNode {
   /** The response time that the fake rtpengine reports. */
   relayMs = 0;
   recorderClient = noopRecorder.client;
+  hashFiles = noopRecorder.hashFiles;
   mixerClient = noIvr.mixer.client;
   flows = noIvr.flows;
   selfService = noIvr.selfService;
@@ -150,7 +151,11 @@ export class FakeCallNode {
         (values) =>
           Buffer.from(values.flatMap((value) => Object.values(value).slice(1).map(String)).join(' ')),
       ),
-      recorder: { ...noopRecorder, client: (name, ...params) => this.recorderClient(name, ...params) },
+      recorder: {
+        ...noopRecorder,
+        client: (name, ...params) => this.recorderClient(name, ...params),
+        hashFiles: (files) => this.hashFiles(files),
+      },
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: ({ callId }, { kind, detail }) =>

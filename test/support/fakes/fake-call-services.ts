@@ -94,7 +94,11 @@ export const noIvr: Pick<
 
 /** A recorder that reports a fresh segment for every call. */
 export const noopRecorder: RecorderAccess = {
-  client: createClient<RecorderContract>((_name, params) => {
+  client: createClient<RecorderContract>((name, params) => {
+    if (name === 'stored')
+      return Promise.resolve({
+        storedMs: Object.fromEntries((params['callIds'] as string[]).map((id) => [id, Infinity])),
+      });
     const calls = params['calls'] as readonly RecordedCall[];
     return Promise.resolve({ segmentAgesMs: Object.fromEntries(calls.map(({ callId }) => [callId, 0])) });
   }),

@@ -148,7 +148,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
         samples: durationMs * 8,
         codec,
       };
-      const sealed = await sealSegment(sessionKey, header, data);
+      const sealed = sealSegment(sessionKey, header, data);
       segments.push(sealed);
       entries.push({ seq, startWallMs, durationMs, bytes: sealed.length, sha256: sha256Of(sealed) });
     }

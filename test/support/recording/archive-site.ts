@@ -97,6 +97,8 @@ export class ArchiveNode {
   availableBytes = DISK_BYTES / 2;
   /** Makes the node unreachable for the other recorders, and them for it. */
   isCutOff = false;
+  /** The number of requests that it has received from the other recorders. */
+  peerRequests = 0;
   readonly #site: ArchiveSite;
   #running: { readonly archive: Archive; readonly server: Server } | undefined;
 
@@ -128,6 +130,7 @@ export class ArchiveNode {
     const server = createMtlsServer({
       credentials: this.credentials,
       methodsFor: (peer) => {
+        if (peer.service === 'recorder') this.peerRequests += 1;
         const isCut = this.isCutOff || site.nodes.some(({ id, isCutOff }) => id === peer.hostId && isCutOff);
         return isCut && peer.service === 'recorder' ? {} : archive.methodsFor(peer);
       },

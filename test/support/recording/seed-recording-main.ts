@@ -30,7 +30,7 @@ const segments: Buffer[] = [];
 for (let seq = 0; seq < durationMs / SEGMENT_MS; seq += 1) {
   const startWallMs = firstWallMs + seq * SEGMENT_MS;
   const header = { callId, partId, seq, startWallMs, samples: SAMPLES, codec: 'PCMA' } as const;
-  const data = await sealSegment(sessionKey, header, audio);
+  const data = sealSegment(sessionKey, header, audio);
   segments.push(data);
   entries.push({ seq, startWallMs, durationMs: SEGMENT_MS, bytes: data.length, sha256: sha256Of(data) });
 }

@@ -24,6 +24,7 @@ export interface SimulatedRecorder {
 /** @param parts The archive. Recorders that share it behave as if replication took no time. */
 export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart[]): SimulatedRecorder {
   const archive: ArchivePort = {
+    reportLoss: () => undefined,
     openPart: (opened) => {
       const part: MemoryPart = { ...opened, nodeId, segments: [] };
       parts.push(part);
@@ -45,8 +46,7 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
   const sealer = new PartSealer({
     archive,
     takeKey: () => Promise.resolve({ sessionKey: Buffer.alloc(32), keyPackets: [] }),
-    seal: (_key, _header, audio) => Promise.resolve(Buffer.from(audio)),
-    nextTurn: () => Promise.resolve(),
+    seal: (_key, _header, audio) => Buffer.from(audio),
     nextId: () => `${nodeId}${String((count += 1))}`,
     log,
   });

@@ -11,13 +11,6 @@ import { waitFor } from '../wait.js';
 
 const log = openLog({ name: 'recorder', level: 'silent' });
 
-/** Skips the short pauses. The vaults are polled only when a test advances it. */
-class RecorderClock extends FakeClock {
-  override sleep(delayMs: number): Promise<void> {
-    return delayMs < 100 ? Promise.resolve() : super.sleep(delayMs);
-  }
-}
-
 export interface SmRecorder {
   readonly keys: KeySupply;
   /** Lets the recorder poll every vault once. */
@@ -27,7 +20,7 @@ export interface SmRecorder {
 }
 
 export async function startSmRecorder(folder: string, vaults: readonly TestVault[]): Promise<SmRecorder> {
-  const clock = new RecorderClock({ wallMs: START_WALL_MS });
+  const clock = new FakeClock({ wallMs: START_WALL_MS });
   const clients = new Map(vaults.map((vault) => [vault.vaultId, vault.clientAs('recorder.a')]));
   const keys = new KeySupply({
     vaultIds: [...clients.keys()],
@@ -50,6 +43,7 @@ export async function startSmRecorder(folder: string, vaults: readonly TestVault
     let sessionKey = Buffer.of();
     const sealer = new PartSealer({
       archive: {
+        reportLoss: () => undefined,
         openPart: (part) => {
           keyPackets = part.keyPackets.toSorted((a, b) => a.vaultId.localeCompare(b.vaultId));
           return {
@@ -65,7 +59,6 @@ export async function startSmRecorder(folder: string, vaults: readonly TestVault
         return key;
       },
       seal: sealSegment,
-      nextTurn: () => Promise.resolve(),
       nextId: () => 'part-1',
       log,
     });

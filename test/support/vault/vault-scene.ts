@@ -102,20 +102,18 @@ export class VaultScene {
       ),
     );
     const { sessionKey, keyPackets } = await createSessionKey(recipients);
-    const segments = await Promise.all(
-      [0, 1, 2].map(async (seq) => {
-        const startWallMs = START_WALL_MS + seq * 2000;
-        const header = {
-          callId,
-          partId: 'part-1',
-          seq,
-          startWallMs,
-          samples: 16_000,
-          codec: 'PCMA',
-        } as const;
-        return (await sealSegment(sessionKey, header, Buffer.alloc(32_000, MARKER))).toString('base64');
-      }),
-    );
+    const segments = [0, 1, 2].map((seq) => {
+      const startWallMs = START_WALL_MS + seq * 2000;
+      const header = {
+        callId,
+        partId: 'part-1',
+        seq,
+        startWallMs,
+        samples: 16_000,
+        codec: 'PCMA',
+      } as const;
+      return sealSegment(sessionKey, header, Buffer.alloc(32_000, MARKER)).toString('base64');
+    });
     return { sessionKey, keyPackets, segments };
   }
 

@@ -55,6 +55,12 @@ export function findAudience(call: CallState): string | undefined {
   return isQueued || isTwoWayAudio(call) ? [mediaCallId, caller.legId, other?.legId].join(' ') : undefined;
 }
 
+/** Whether the call has audio that could be recorded now. */
+export function isAudible(call: CallState): boolean {
+  const legs = tappedLegs(call);
+  return legs.length > 0 && !legs.some(({ isHolding }) => isHolding);
+}
+
 function higherClass(one: RetentionClass, other: RetentionClass = one): RetentionClass {
   return RETENTION_CLASSES.indexOf(one) >= RETENTION_CLASSES.indexOf(other) ? one : other;
 }

@@ -38,11 +38,16 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
     lines: [] as string[],
     isUp: true,
     isStoring: true,
+    storedMs: Infinity,
   };
   node.recorderClient = createClient<RecorderContract>((name, params) => {
     if (!recorder.isUp) return Promise.reject(new Error('connection refused'));
     if (name === 'addLine')
       return Promise.resolve(recorder.lines.push((params['line'] as TranscriptLine).text));
+    if (name === 'stored')
+      return Promise.resolve({
+        storedMs: Object.fromEntries((params['callIds'] as string[]).map((id) => [id, recorder.storedMs])),
+      });
     recorder.calls = params['calls'] as readonly RecordedCall[];
     recorder.ended.push(...(params['ended'] as readonly unknown[]));
     const stored = recorder.isStoring ? recorder.calls : [];
@@ -85,6 +90,10 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
     wait,
     call,
     answer,
+    hangUp: () => (
+      control.sip.onLeg({ kind: 'ended', legId: call().caller.legId, cause: 'hung up' }),
+      wait()
+    ),
     isRinging: () => Object.keys(call().ringing).length > 0,
     status: () => control.recording.statusOf(call()),
     alarms: () => control.recording.alarms.map(({ code }) => code),
@@ -226,6 +235,64 @@ spec('call recording', (it) => {
     recorder.isUp = true;
     await wait(2000);
     assert.equal(alarms(), []);
+  });
+});
+
+spec('the check of a recording after its call', (it) => {
+  const CHECKED_MS = 40_000;
+
+  it('raises an alarm for a short call without audio, and clears it if the recording was only late', async () => {
+    const { node, call, wait, hangUp, alarms, recorder } = await openRecordedCall();
+    const { callId } = call();
+    recorder.storedMs = 0;
+    await wait(1000);
+    await hangUp();
+    await wait(CHECKED_MS);
+    assert.equal(node.control.recording.alarms, [{ code: 'recordingMissing', detail: callId }]);
+    recorder.storedMs = 1000;
+    await wait(CHECKED_MS);
+    assert.equal(alarms(), []);
+  });
+
+  it('raises an alarm for a recording that is too short, but does not count a pause', async () => {
+    for (const isPaused of [false, true]) {
+      const { wait, command, hangUp, alarms, recorder } = await openRecordedCall();
+      recorder.storedMs = 5000;
+      await wait(5000);
+      if (isPaused) await command('pauseRecording');
+      await wait(ALARM_MS);
+      await hangUp();
+      await wait(CHECKED_MS);
+      assert.equal(alarms(), isPaused ? [] : ['recordingMissing']);
+    }
+  });
+
+  it('raises an alarm for a call that began and ended while the recorder was restarting', async () => {
+    const { dial, answer, wait, hangUp, alarms, recorder } = await openNode();
+    Object.assign(recorder, { isUp: false, storedMs: 0 });
+    await dial(NUMBERS.emergency);
+    await answer();
+    await wait(2000);
+    await hangUp();
+    await wait(6000);
+    recorder.isUp = true;
+    await wait(CHECKED_MS);
+    assert.equal(alarms(), ['recordingMissing']);
+  });
+
+  it('raises an alarm if the notice failed, but not if the caller declined', async () => {
+    for (const hasDeclined of [false, true]) {
+      const { node, dial, press, answer, wait, hangUp, alarms, recorder } = await openNode();
+      recorder.storedMs = 0;
+      if (!hasDeclined) node.hashFiles = () => Promise.reject(new Error('no such file'));
+      await dial();
+      if (hasDeclined) await press('9');
+      await answer();
+      await wait(2000);
+      await hangUp();
+      await wait(CHECKED_MS);
+      assert.equal(alarms(), hasDeclined ? [] : ['recordingMissing']);
+    }
   });
 });
 

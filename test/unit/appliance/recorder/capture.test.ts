@@ -1,4 +1,5 @@
 import { AudioBuffer } from '#appliance/recorder/capture/audio-buffer.js';
+import { BatchWriter, readBatch } from '#appliance/recorder/capture/rtp-batch.js';
 import { findRtpAudio } from '#cluster/base/rtp-packet.js';
 import { MIRROR_CONTRACT, type MirrorContract } from '#appliance/recorder/mirror/mirror-contract.js';
 import { MirrorSender } from '#appliance/recorder/mirror/mirror-sender.js';
@@ -58,6 +59,7 @@ class Pair {
   a: SimulatedRecorder = this.start('a', () => this.b);
   /** The recorder that receives the RTP copies. */
   media: SimulatedRecorder | undefined = this.a;
+  readonly #batch = new BatchWriter();
   /** What call control repeats every second. */
   #listing: { recorder: SimulatedRecorder; call: RecordedCall } | undefined;
 
@@ -85,6 +87,7 @@ class Pair {
   }
 
   list(fields: Partial<RecordedCall> = {}, recorder = this.a): void {
+    this.#read();
     this.#listing = { recorder, call: callOf(fields) };
     recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
   }
@@ -105,9 +108,10 @@ class Pair {
       this.#send(this.caller, 1);
       this.#send(this.callee, 2);
       const nowMs = this.clock.monotonicMs();
+      if (nowMs % 100 !== 0) continue;
+      this.#read();
       if (nowMs % 1000 === 0)
         this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
-      if (nowMs % 100 !== 0) continue;
       for (const [{ capture, replica }, sender] of this.running) {
         capture.tick();
         replica.tick();
@@ -117,10 +121,16 @@ class Pair {
   }
 
   async end(recorder = this.a, callId = 'call'): Promise<ReturnType<typeof listen>> {
+    this.#read();
     this.stopListing();
     recorder.capture.sync({ calls: [], ended: [{ callId, reason: 'ended' }] });
     for (const { sealer } of this.running.keys()) await sealer.settle();
     return listen(this.parts, callId);
+  }
+
+  /** As in the process, packets are read in a batch before each tick and each message from call control. */
+  #read(): void {
+    readBatch(this.#batch.take(), (audio, sender) => this.media?.capture.receive(audio, sender));
   }
 
   #send(party: Party, port: number): void {
@@ -129,8 +139,7 @@ class Pair {
       party.queue.push(rtpDatagram(party, Buffer.alloc(party.samplesPerStep, party.value)));
     party.timestamp += party.samplesPerStep;
     if (party.mode !== 'sending') return;
-    for (const datagram of party.queue.splice(0))
-      this.media?.capture.receive(datagram, { address: ADDRESS, port });
+    for (const datagram of party.queue.splice(0)) this.#batch.add(datagram, { address: ADDRESS, port });
   }
 }
 

@@ -9,12 +9,11 @@ import { assert, spec } from '#test/support/spec.js';
 const DAY_MS = 86_400_000;
 const VALIDITY = { createdWallMs: new FakeClock().wallMs(), lifetimeMs: DAY_MS };
 
-/** A clock that tells a test when both vault loops of a supply are asleep, and skips the short pauses. */
+/** A clock that tells a test when both vault loops of a supply are asleep. */
 class SupplyClock extends FakeClock {
   #onSleep: (() => void) | undefined;
 
   override sleep(delayMs: number): Promise<void> {
-    if (delayMs < 100) return Promise.resolve();
     const sleeping = super.sleep(delayMs);
     this.#onSleep?.();
     return sleeping;

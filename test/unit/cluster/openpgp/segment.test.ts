@@ -1,6 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { decrypt, readMessage } from 'openpgp';
-import { deriveSegmentKey, openSegment, type SegmentHeader } from '#cluster/openpgp/open-segment.js';
+import { createMessage, decrypt, encrypt, readKey, readMessage } from 'openpgp';
+import { findRecipient } from '#cluster/openpgp/certificate.js';
+import {
+  deriveSegmentKey,
+  formatSegmentHeader,
+  openSegment,
+  type SegmentHeader,
+} from '#cluster/openpgp/open-segment.js';
 import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
 import { createSoftwareVault } from '#test/support/pki/software-vault.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -17,13 +23,27 @@ function assertUnreadable(read: () => unknown): Promise<unknown> {
 }
 
 spec('recording segments', (it) => {
-  it('returns the header and audio for every encoding of the packet length', async () => {
+  it('agrees with openpgp in both directions for every encoding of the packet length', async () => {
     for (const samples of [8, 160, 4000, 16_000, 200_000]) {
       const audio = randomBytes(2 * samples);
-      const segment = await sealSegment(KEY, headerOf(samples), audio);
-      const opened = openSegment(deriveSegmentKey(KEY, segment), segment);
-      assert.equal(opened.header, headerOf(samples));
-      assert.ok(opened.data.equals(audio));
+      const segment = sealSegment(KEY, headerOf(samples), audio);
+      const filename = formatSegmentHeader(headerOf(samples));
+      const sessionKey = { data: KEY, algorithm: 'aes256', aeadAlgorithm: 'gcm' } as const;
+      // Release 1.0 wrote its segments like this.
+      const message = await createMessage({ binary: audio, filename });
+      const theirs = (await encrypt({ message, sessionKey, format: 'binary' })) as Uint8Array;
+      for (const sealed of [segment, theirs]) {
+        const opened = openSegment(deriveSegmentKey(KEY, sealed), sealed);
+        assert.equal(opened.header, headerOf(samples));
+        assert.ok(opened.data.equals(audio));
+      }
+      const read = await decrypt({
+        message: await readMessage({ binaryMessage: segment }),
+        sessionKeys: sessionKey,
+        format: 'binary',
+      });
+      assert.is(read.filename, filename);
+      assert.ok(audio.equals(read.data as Uint8Array));
     }
   });
 
@@ -31,7 +51,7 @@ spec('recording segments', (it) => {
     const vaults = [await createSoftwareVault('v'), await createSoftwareVault('d')];
     const { sessionKey, keyPackets } = await createSessionKey(vaults.map(({ recipient }) => recipient));
     const audio = randomBytes(16);
-    const segment = await sealSegment(sessionKey, headerOf(8), audio);
+    const segment = sealSegment(sessionKey, headerOf(8), audio);
     assert.equal([segment[0], ...segment.subarray(2, 5)], [0xd2, 2, 9, 3]);
     for (const [index, vault] of vaults.entries()) {
       const keyPacket = keyPackets[index];
@@ -48,6 +68,17 @@ spec('recording segments', (it) => {
     }
   });
 
+  it("refuses a subkey that was grafted onto a vault's certificate", async () => {
+    const [vault, other] = [await createSoftwareVault('v'), await createSoftwareVault('x')];
+    const forged = await readKey({ armoredKey: vault.certificate });
+    forged.subkeys = [other.recipient.subkey];
+    await assertRejects(
+      findRecipient('v', forged.armor(), other.recipient.subkey.getFingerprint()),
+      /valid encryption key/,
+    );
+    await assertRejects(readRecipient('v', forged.armor(), Date.now()), /valid encryption key/);
+  });
+
   it('keeps encrypting to an expired subkey and reports its expiry', async () => {
     const createdWallMs = 1_700_000_000_000;
     const { certificate } = await createSoftwareVault('v', { createdWallMs, lifetimeMs: DAY_MS });
@@ -57,13 +88,13 @@ spec('recording segments', (it) => {
   });
 
   it('does not open a segment with the key of another segment', async () => {
-    const first = await sealSegment(KEY, headerOf(8), randomBytes(16));
-    const second = await sealSegment(KEY, headerOf(8), randomBytes(16));
+    const first = sealSegment(KEY, headerOf(8), randomBytes(16));
+    const second = sealSegment(KEY, headerOf(8), randomBytes(16));
     await assertUnreadable(() => openSegment(deriveSegmentKey(KEY, first), second));
   });
 
   it('refuses every altered byte, every truncation and trailing data', async () => {
-    const segment = await sealSegment(KEY, headerOf(8), randomBytes(16));
+    const segment = sealSegment(KEY, headerOf(8), randomBytes(16));
     const open = (bytes: Buffer) => () => openSegment(deriveSegmentKey(KEY, bytes), bytes);
     for (const [index, byte] of segment.entries()) {
       await assertUnreadable(open(Buffer.from(segment).fill(byte ^ 0xff, index, index + 1)));

@@ -137,6 +137,10 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.calls.ivrFlowBroken': 'An IVR flow on node {node} is missing, or lacks a prompt or department',
   'alarm.calls.ivrFlowBroken.next':
     'The affected callers are queued for an agent. Correct and activate the flow, or remove it from the number.',
+  'alarm.calls.recordingMissing':
+    'Recordings of calls on node {node} in the last 24 hours are missing or incomplete',
+  'alarm.calls.recordingMissing.next':
+    'Check the other recording alarms and the load of the node, and tell the compliance officer. The log of call control lists every affected call.',
   'alarm.calls.noticeFailed':
     'The recording notice cannot be played on node {node}; the affected calls are not recorded',
   'alarm.calls.noticeFailed.next':

@@ -115,6 +115,9 @@ export const zh = {
   'alarm.calls.notRecorded.next': '通话不受影响。请检查该节点的其他录音告警、磁盘剩余空间和 rtpengine 日志。',
   'alarm.calls.ivrFlowBroken': '节点 {node} 上的 IVR 流程不存在，或缺少提示音或科室',
   'alarm.calls.ivrFlowBroken.next': '相关来电将转人工排队。请修正并启用该流程，或在号码规则中取消该流程。',
+  'alarm.calls.recordingMissing': '节点 {node} 在过去 24 小时内有通话的录音缺失或不完整',
+  'alarm.calls.recordingMissing.next':
+    '请检查该节点的其他录音告警和负载，并通知合规专员。呼叫控制日志列出了所有受影响的通话。',
   'alarm.calls.noticeFailed': '节点 {node} 无法播放录音提示，相关通话未被录音',
   'alarm.calls.noticeFailed.next': '通话不受影响。请在提示音页面检查录音提示，并查看呼叫控制日志。',
   'alarm.recorder.unreachable': '节点 {node} 的录音服务无响应，该节点的通话可能未被录音',

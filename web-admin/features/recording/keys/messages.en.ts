@@ -133,7 +133,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Free disk space now: audio is buffered in memory for a short time only. Calls continue.',
   'alarm.recorder.recordingAudioLost': 'Node {node} has lost recorded audio in the last 24 hours',
   'alarm.recorder.recordingAudioLost.next':
-    'Make sure that the disk has space, and tell the compliance officer. The recordings show their gaps.',
+    'Make sure that the disk has space and the node is not overloaded, and tell the compliance officer. The recordings show their gaps.',
   'alarm.recorder.recordingPeerUnreachable': 'The recorder on node {node} cannot reach another recorder',
   'alarm.recorder.recordingPeerUnreachable.next':
     'Check the other node, the network and both cluster certificates. Copying resumes automatically.',

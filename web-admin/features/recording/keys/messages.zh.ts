@@ -115,7 +115,8 @@ export const zh = {
   'alarm.recorder.recordingDiskFull': '节点 {node} 无法将录音写入磁盘',
   'alarm.recorder.recordingDiskFull.next': '请立即释放磁盘空间：录音只能在内存中短暂缓存。通话不受影响。',
   'alarm.recorder.recordingAudioLost': '节点 {node} 在过去 24 小时内有录音丢失',
-  'alarm.recorder.recordingAudioLost.next': '请确认磁盘空间充足，并通知合规专员。相关录音中已标明缺口。',
+  'alarm.recorder.recordingAudioLost.next':
+    '请确认磁盘空间充足且节点未过载，并通知合规专员。相关录音中已标明缺口。',
   'alarm.recorder.recordingPeerUnreachable': '节点 {node} 的录音服务无法连接其他节点的录音服务',
   'alarm.recorder.recordingPeerUnreachable.next':
     '请检查对方节点、网络和双方的集群证书。恢复后将自动继续复制。',
