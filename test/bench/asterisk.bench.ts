@@ -7,7 +7,15 @@ import { getSpace } from '#ops/lab/box-plan.js';
 import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
 import { AsteriskServer } from './asterisk/asterisk-server.js';
 import { ensureAsterisk } from './asterisk/fetch-asterisk.js';
-import { combine, Meter, programsOf, totalOf, withoutIdle, type Usage } from './asterisk/meter.js';
+import {
+  combine,
+  findCpuRatio,
+  Meter,
+  programsOf,
+  totalOf,
+  withoutIdle,
+  type Usage,
+} from './asterisk/meter.js';
 import { comparedHospital, staffWardline } from './asterisk/wardline-site.js';
 import { figureOf, type Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -16,11 +24,11 @@ export const name = 'asterisk';
 export const metrics: Metrics = {
   setupCpuRatio: {
     unit: 'ratio',
-    help: 'CPU time of a one-second call at 20 calls/s, without the idle load',
+    help: 'CPU time of a one-second call at 10 calls/s, without the idle load',
   },
   ringP99Ratio: {
     unit: 'ratio',
-    help: "p99 of the time from the trunk's INVITE to the agent's at 20 calls/s",
+    help: "p99 of the time from the trunk's INVITE to the agent's at 10 calls/s",
   },
   threeMinuteCallCpuRatio: {
     unit: 'ratio',
@@ -37,18 +45,17 @@ export const metrics: Metrics = {
   },
   warmUpFailedCalls: {
     unit: 'calls',
-    help: 'failures among the first 400 calls of a new site, at 20 calls/s',
+    help: 'failures among the first calls of a new site, at 10 calls/s',
   },
   failedCalls: { unit: 'calls', help: 'failures among the measured calls of both systems' },
 };
 export const trials = { full: 3, quick: 1 };
 
-const WARM_UP_CALLS = { wardline: 400, asterisk: 60 };
-const DURATIONS = {
-  full: { idleMs: 30_000, setupSeconds: 30, sampleMs: 30_000 },
-  quick: { idleMs: 8000, setupSeconds: 8, sampleMs: 6000 },
+const SIZES = {
+  full: { warmUpCalls: 400, idleMs: 30_000, setupSeconds: 60, sampleMs: { plain: 30_000, recorded: 30_000 } },
+  quick: { warmUpCalls: 60, idleMs: 10_000, setupSeconds: 8, sampleMs: { plain: 5000, recorded: 8000 } },
 };
-const TRIAL_MS_MAX = 420_000;
+const TRIAL_MS_MAX = 480_000;
 
 type Pair<T> = readonly [wardline: T, asterisk: T];
 
@@ -59,70 +66,80 @@ function describeUsage(usage: Usage): string {
   return `${totalOf(usage).toFixed(1)} (${parts.join(', ')})`;
 }
 
-function both<T>(make: (side: 0 | 1) => T): Pair<T> {
-  return [make(0), make(1)];
+/** Returns a function that measures both systems in turn. Each call of it measures those without a valid result. */
+function inTurn<T>(
+  { log, remainingMs }: BenchContext,
+  meters: Pair<Meter>,
+  what: string,
+  measure: (meter: Meter) => Promise<T>,
+): () => Promise<Pair<T> | undefined> {
+  const results: (T | undefined)[] = [];
+  const tookMs: [number, number] = [0, 0];
+  return async () => {
+    for (const side of [0, 1] as const) {
+      const beforeMs = remainingMs();
+      if (results[side] !== undefined || beforeMs <= tookMs[side]) continue;
+      log(
+        `measuring ${what} of ${side === 0 ? 'Wardline' : 'Asterisk'}; ${(beforeMs / 1000).toFixed(0)} s left`,
+      );
+      results[side] = await measure(meters[side]).catch((error: unknown) => {
+        log(`invalid measurement: ${String(error)}`);
+        return undefined;
+      });
+      tookMs[side] = beforeMs - remainingMs();
+    }
+    const [ours, theirs] = results;
+    return ours === undefined || theirs === undefined ? undefined : [ours, theirs];
+  };
 }
 
-async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>): Promise<void> {
-  const { idleMs, setupSeconds, sampleMs } = quick ? DURATIONS.quick : DURATIONS.full;
-  const inTurn = async <T>(what: string, measure: (meter: Meter) => Promise<T>): Promise<Pair<T>> => {
-    log(`measuring ${what}`);
-    return [await measure(meters[0]), await measure(meters[1])];
+/** A trial with an invalid measurement reports no ratio. The run fails if no trial is valid. */
+async function runTrial(context: BenchContext, meters: Pair<Meter>): Promise<void> {
+  const { add, log, quick } = context;
+  const { idleMs, setupSeconds, sampleMs } = quick ? SIZES.quick : SIZES.full;
+  const show = (what: string, usageOf: (side: 0 | 1) => Usage): number => {
+    log(`${what}: Asterisk ${totalOf(usageOf(1)).toFixed(1)}, Wardline ${describeUsage(usageOf(0))}`);
+    return totalOf(usageOf(0));
   };
-  const first = await inTurn('short calls', (meter) => meter.measureSetup(setupSeconds));
-  const second = await inTurn('short calls again', (meter) => meter.measureSetup(setupSeconds));
-  // An invalid measurement leaves its metric without a sample. The run then fails, but reports the other figures.
-  const measureLongCalls = (kind: 'plain' | 'recorded') =>
-    inTurn(`${kind} long calls`, (meter) => meter.measureLongCalls(kind, sampleMs)).catch(
-      (error: unknown) => {
-        log(String(error));
-        return undefined;
-      },
-    );
-  const plain = await measureLongCalls('plain');
-  const recorded = await measureLongCalls('recorded');
-  // The idle load comes last, when the panels have started and Wardline's SIP transactions have expired.
+  const longCalls = (kind: 'plain' | 'recorded') =>
+    inTurn(context, meters, `${kind} long calls`, (meter) => meter.measureLongCalls(kind, sampleMs[kind]));
+  const measurePlain = longCalls('plain');
+  const measureRecorded = longCalls('recorded');
+  const measureShort = inTurn(context, meters, 'short calls', (meter) => meter.measureSetup(setupSeconds));
+  for (const measure of [measurePlain, measureShort, measureRecorded]) await measure();
+  // The idle load comes last, when the panels have started and most SIP transactions have expired.
   const idle = await Promise.all([meters[0].measureIdle(idleMs), meters[1].measureIdle(idleMs)]);
-
-  const show = (what: string, [ours, theirs]: Pair<Usage>): Pair<number> => {
-    log(`${what}: Asterisk ${totalOf(theirs).toFixed(1)}, Wardline ${describeUsage(ours)}`);
-    return [totalOf(ours), totalOf(theirs)];
-  };
-  const cpuRatio = (what: string, cpuMsOf: (side: 0 | 1) => Usage): number => {
-    const [ours, theirs] = show(
-      `${what}, CPU ms`,
-      both((side) => withoutIdle(cpuMsOf(side), idle[side])),
-    );
-    return ours / theirs;
-  };
-  const setupCpuMsOf = (side: 0 | 1): Usage => combine([first[side].cpuMs, 0.5], [second[side].cpuMs, 0.5]);
-  add('setupCpuRatio', cpuRatio('one-second call', setupCpuMsOf));
-  if (plain !== undefined) {
-    add(
-      'threeMinuteCallCpuRatio',
-      cpuRatio('three-minute call', (side) => plain[side].cpuMs),
-    );
-    add(
-      'nodePssMiB',
-      show(
-        'memory of a machine, MiB',
-        both((side) => plain[side].pssMiB),
-      )[0],
-    );
-  }
-  if (recorded !== undefined)
-    add(
-      'recordedCallCpuRatio',
-      cpuRatio('recorded call', (side) => recorded[side].cpuMs),
-    );
   add(
     'idleCorePercent',
-    show(
-      'idle, % of a core',
-      both((side) => combine([idle[side], 100])),
-    )[0],
+    show('idle, % of a core', (side) => combine([idle[side], 100])),
   );
-  const [ours, theirs] = both((side) => figureOf('ms', [...first[side].ringMs, ...second[side].ringMs]));
+  // A disturbed measurement is repeated once, if the time allows.
+  const [recorded, plain, short] = [await measureRecorded(), await measurePlain(), await measureShort()];
+  if (plain !== undefined)
+    add(
+      'nodePssMiB',
+      show('memory of a machine, MiB', (side) => plain[side].pssMiB),
+    );
+
+  const findRatio = (
+    what: string,
+    results: Pair<{ readonly cpuMs: Usage }> | undefined,
+  ): number | undefined => {
+    if (results === undefined) return undefined;
+    show(`${what}, CPU ms`, (side) => withoutIdle(results[side].cpuMs, idle[side]));
+    return findCpuRatio([results[0].cpuMs, results[1].cpuMs], idle);
+  };
+  const ratios = Object.entries({
+    setupCpuRatio: findRatio('one-second call', short),
+    threeMinuteCallCpuRatio: findRatio('three-minute call', plain),
+    recordedCallCpuRatio: findRatio('recorded call', recorded),
+  });
+  if (short === undefined || !ratios.every((entry): entry is [string, number] => entry[1] !== undefined)) {
+    log('the trial is invalid and gives no ratios');
+    return;
+  }
+  for (const [metric, ratio] of ratios) add(metric, ratio);
+  const [ours, theirs] = [figureOf('ms', short[0].ringMs), figureOf('ms', short[1].ringMs)];
   for (const rank of ['median', 'p95', 'p99'] as const)
     log(`time to ring, ${rank} ms: Asterisk ${theirs[rank].toFixed(1)}, Wardline ${ours[rank].toFixed(1)}`);
   add('ringP99Ratio', ours.p99 / theirs.p99);
@@ -139,8 +156,9 @@ export async function run(context: BenchContext): Promise<void> {
       const parties = { trunk: namespaceOf('trunk'), phones: namespaceOf('phones') };
       const meters = [new Meter(await staffWardline(box), parties), new Meter(asterisk, parties)] as const;
       await asterisk.waitUntilReady();
-      context.add('warmUpFailedCalls', await meters[0].warmUp(WARM_UP_CALLS.wardline));
-      await meters[1].warmUp(WARM_UP_CALLS.asterisk);
+      const { warmUpCalls } = context.quick ? SIZES.quick : SIZES.full;
+      context.add('warmUpFailedCalls', await meters[0].warmUp(warmUpCalls));
+      await meters[1].warmUp(warmUpCalls / 10);
       for (let trial = 1; trial <= context.trials; trial += 1) {
         await runTrial(context, meters);
         if (context.remainingMs() < TRIAL_MS_MAX || context.signal.aborted) break;

@@ -66,7 +66,9 @@ function renderConfig(root: string, libraries: string, folder: string): Record<s
 
 export class AsteriskServer implements Contender {
   readonly name = 'Asterisk';
-  readonly recordingDelayMs = 0;
+  readonly noticeMs = 0;
+  readonly recorderWarmUpMs = 0;
+  readonly rampCallsPerSecond = 25;
   readonly addresses = [ADDRESS];
   readonly namespaces: readonly string[];
   readonly #folder = mkdtempSync(`${tmpdir()}/pbx-`);

@@ -8,8 +8,12 @@ export const AGENTS = { address: '10.77.0.100', port: 5060 } as const;
 
 export interface Contender {
   readonly name: string;
-  /** How much longer a recorded call takes to reach its steady state. */
-  readonly recordingDelayMs: number;
+  /** How long a caller hears the notice before the recording starts. */
+  readonly noticeMs: number;
+  /** How much longer recording takes to reach its steady state. */
+  readonly recorderWarmUpMs: number;
+  /** The rate at which the long calls start. */
+  readonly rampCallsPerSecond: number;
   /** The SIP addresses. Callers use them in turn. */
   readonly addresses: readonly string[];
   /** The network namespaces of the machines whose CPU time counts. */

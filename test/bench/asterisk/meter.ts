@@ -8,13 +8,19 @@ import { SippLoad, type Load, type LoadReport, type Parties } from './sipp-load.
 export type Usage = Readonly<Record<string, number>>;
 
 const ELAPSED = 'elapsed';
-const CALLS_PER_SECOND = 20;
+/** Two cores carry this rate together with the DR node and SIPp. At 20 a second, they were overloaded. */
+const CALLS_PER_SECOND = 10;
 const PACKETS_PER_SECOND = 50;
 const THREE_MINUTES_MS = 180_000;
 /** Includes the work that follows a call, such as writing its CDR. */
 const TAIL_MS = 1000;
 /** All calls are connected this long after the last INVITE. */
 const CONNECT_MS = 1500;
+/** Two channels of A-law, or one of 16-bit PCM. */
+const RECORDED_BYTES_PER_MS = 16;
+/** Audio is on the disks of both nodes within this time, unless a recorder has a backlog. */
+const STORED_AFTER_MS = 5000;
+const IDLE_WINDOWS_MAX = 6;
 /** Wardline closes and replicates a recording within the longer tail. */
 const LONG_CALLS = {
   plain: { calls: 100, tailMs: TAIL_MS },
@@ -50,6 +56,21 @@ export function withoutIdle(cpuMs: Usage, idle: Usage): Usage {
   return combine([cpuMs, 1], [idle, -elapsedMsOf(cpuMs)]);
 }
 
+/** Returns undefined if the idle load explains nearly all of a side's CPU time, which no real call allows. */
+export function findCpuRatio(
+  cpuMs: readonly [Usage, Usage],
+  idle: readonly [Usage, Usage],
+): number | undefined {
+  const [ours, theirs] = [totalOf(withoutIdle(cpuMs[0], idle[0])), totalOf(withoutIdle(cpuMs[1], idle[1]))];
+  return ours > totalOf(cpuMs[0]) / 10 && theirs > totalOf(cpuMs[1]) / 10 ? ours / theirs : undefined;
+}
+
+/** Whether two consecutive samples, in cores, show a load that has stopped falling and recorders without a backlog. */
+export function isQuiet(first: Usage, second: Usage): boolean {
+  const isSteady = totalOf(first) <= 1.3 * totalOf(second) + 0.03;
+  return isSteady && [first, second].every((cores) => (cores['recorder'] ?? 0) < 0.06);
+}
+
 export class Meter {
   readonly #system: Contender;
   readonly #parties: Parties;
@@ -61,7 +82,7 @@ export class Meter {
     this.#parties = parties;
   }
 
-  /** Places calls at 20 a second, and returns the number that failed. */
+  /** Places one-second calls, and returns the number that failed. */
   async warmUp(calls: number): Promise<number> {
     const load = await this.#start({
       dialled: NUMBERS.plain,
@@ -72,15 +93,24 @@ export class Meter {
     return (await load.report()).failed;
   }
 
-  /** Returns the CPU time per millisecond without calls. */
+  /**
+   * Waits until the system is quiet, and returns its CPU time per millisecond.
+   * @throws Error if it is still working off earlier calls.
+   */
   async measureIdle(durationMs: number): Promise<Usage> {
-    const readCpuMs = this.#startCounting();
-    await clock.sleep(durationMs);
-    const cpuMs = readCpuMs();
-    return combine([cpuMs, 1 / elapsedMsOf(cpuMs)]);
+    let previous: Usage | undefined;
+    for (let count = 0; count < IDLE_WINDOWS_MAX; count += 1) {
+      const readCpuMs = this.#startCounting();
+      await clock.sleep(durationMs / 2);
+      const cpuMs = readCpuMs();
+      const cores = combine([cpuMs, 1 / elapsedMsOf(cpuMs)]);
+      if (previous !== undefined && isQuiet(previous, cores)) return combine([previous, 0.5], [cores, 0.5]);
+      previous = cores;
+    }
+    throw new Error(`${this.#system.name} did not become quiet; cores: ${JSON.stringify(previous)}`);
   }
 
-  /** Places one-second calls at 20 a second. Returns the CPU time per call, and each call's time to ring. */
+  /** Places one-second calls. Returns the CPU time per call, and each call's time to ring. */
   async measureSetup(
     seconds: number,
   ): Promise<{ readonly cpuMs: Usage; readonly ringMs: readonly number[] }> {
@@ -93,7 +123,7 @@ export class Meter {
       callsPerSecond: CALLS_PER_SECOND,
       talkMs: 1000,
     });
-    const { ringMs } = await this.#finish(load, TAIL_MS);
+    const { ringMs } = await this.#finish(load, calls, TAIL_MS);
     return { cpuMs: combine([readCpuMs(), 1 / calls]), ringMs };
   }
 
@@ -101,24 +131,26 @@ export class Meter {
    * Keeps many calls connected for `sampleMs`. The CPU time of a three-minute call is that of a measured call, from its
    * INVITE to its CDR, plus the remaining time at the rate of the sample.
    * @returns That CPU time, and the memory of the largest machine at the end of the sample.
-   * @throws Error if audio is missing or was not recorded, because the figures would then be too low.
+   * @throws Error if audio is missing or was not recorded in time, because the figures would then be too low.
    */
   async measureLongCalls(
     kind: keyof typeof LONG_CALLS,
     sampleMs: number,
   ): Promise<{ readonly cpuMs: Usage; readonly pssMiB: Usage }> {
-    const { name, namespaces, recordingDelayMs } = this.#system;
+    const { name, namespaces, noticeMs, recorderWarmUpMs, rampCallsPerSecond } = this.#system;
     const { calls, tailMs } = LONG_CALLS[kind];
-    const leadMs =
-      (calls / CALLS_PER_SECOND) * 1000 + CONNECT_MS + (kind === 'recorded' ? recordingDelayMs : 0);
+    const rampMs = (calls / rampCallsPerSecond) * 1000;
+    const leadMs = rampMs + CONNECT_MS + (kind === 'recorded' ? noticeMs + recorderWarmUpMs : 0);
     const talkMs = leadMs + sampleMs + 500;
     await this.#system.register?.();
     const bytesBefore = await this.#system.readRecordedBytes();
+    const readStoredMs = async (): Promise<number> =>
+      ((await this.#system.readRecordedBytes()) - bytesBefore) / RECORDED_BYTES_PER_MS / calls;
     const readWholeCpuMs = this.#startCounting();
     const load = await this.#start({
       dialled: NUMBERS[kind],
       calls,
-      callsPerSecond: CALLS_PER_SECOND,
+      callsPerSecond: rampCallsPerSecond,
       talkMs,
     });
     await clock.sleep(leadMs);
@@ -131,17 +163,22 @@ export class Meter {
     const packets = load.readReceivedPackets().map((count, index) => count - (packetsBefore[index] ?? 0));
     const sizes = namespaces.map((namespace) => combine([readPssMiB(namespace), 1]));
     const [pssMiB = {}] = sizes.toSorted((a, b) => totalOf(b) - totalOf(a));
-    const { errors } = await this.#finish(load, tailMs);
+    const storedInTimeMs = await readStoredMs();
+    const { errors } = await this.#finish(load, calls, tailMs);
     const wholeCpuMs = readWholeCpuMs();
 
     const callSeconds = (calls * sampledMs) / 1000;
     const relayed = Math.min(...packets) / (callSeconds * PACKETS_PER_SECOND);
     if (relayed < 0.95)
       throw new Error(`${name} relayed only ${(relayed * 100).toFixed(0)}% of the audio\n${errors}`);
-    // Two channels of A-law, or one of 16-bit PCM.
-    const isStored = (await this.#system.readRecordedBytes()) - bytesBefore >= callSeconds * 16_000 * 0.95;
-    if (isStored !== (kind === 'recorded'))
-      throw new Error(`${name} ${isStored ? 'recorded' : 'did not record'} the ${kind} calls`);
+    const storedMs = await readStoredMs();
+    const dueMs = talkMs - noticeMs;
+    const isRecorded =
+      storedMs >= dueMs - 2 * CONNECT_MS && storedInTimeMs >= dueMs - rampMs / 2 - STORED_AFTER_MS;
+    if (kind === 'recorded' ? !isRecorded : storedMs > 0)
+      throw new Error(
+        `${name} had stored ${storedInTimeMs.toFixed(0)} ms of each ${kind} call after the sample and ${storedMs.toFixed(0)} ms at the end; a whole recording has ${String(dueMs)} ms`,
+      );
     const rest = (THREE_MINUTES_MS - talkMs) / sampledMs;
     return { cpuMs: combine([wholeCpuMs, 1 / calls], [sampleCpuMs, rest / calls]), pssMiB };
   }
@@ -150,11 +187,12 @@ export class Meter {
     return SippLoad.start(this.#parties, this.#system.addresses, load);
   }
 
-  async #finish(load: SippLoad, tailMs: number): Promise<LoadReport> {
+  async #finish(load: SippLoad, calls: number, tailMs: number): Promise<LoadReport> {
     const report = await load.report();
-    if (report.ringMs.length === 0) throw new Error(`${this.#system.name} rang no agent\n${report.errors}`);
     this.failedCalls += report.failed;
     await clock.sleep(tailMs);
+    if (report.failed > 0.05 * calls)
+      throw new Error(`${String(report.failed)} calls of ${this.#system.name} failed\n${report.errors}`);
     return report;
   }
 

@@ -34,6 +34,7 @@ async function readRecordedBytes(box: Box, nodeId: string): Promise<number> {
   const [command = '', ...words] = await box.commandOn(nodeId, [
     'find',
     folder,
+    '-ignore_readdir_race',
     '-name',
     '*.rec',
     '-printf',
@@ -74,8 +75,10 @@ export async function staffWardline(box: Box): Promise<Contender> {
   }
   return {
     name: 'Wardline',
-    // The notice takes 9 s. The recorder then replaces the session keys that it has used.
-    recordingDelayMs: 12_000,
+    noticeMs: 9000,
+    // V8 is still compiling the recorder's code during its first calls.
+    recorderWarmUpMs: 6000,
+    rampCallsPerSecond: 10,
     addresses: Object.values(SERVICE_ADDRESSES),
     namespaces: SITE_NODES.map((id) => getSpace(box.plan, id).namespace),
     register: async () => {
