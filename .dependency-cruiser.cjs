@@ -126,7 +126,8 @@ const LAYER_FOLDERS = {
 const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
-const BROWSER_BASE = '^cluster/base/(bytes-text|calendar|decode-text|durations|json|lists|masks)[.]ts$';
+const BROWSER_BASE =
+  '^cluster/base/(bytes-text|calendar|decode-text|durations|formats|json|lists|masks)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
 const FEATURES = '^web-admin/features/';
 /** The panel's features as `<domain>/<feature>`, lowest first. */

@@ -12,6 +12,7 @@ import {
   findUntrackedNotes,
 } from '#test/support/tidy/documents.js';
 import { findErrorCodeProblems } from '#test/support/tidy/error-codes.js';
+import { findOwnFormats } from '#test/support/tidy/page-formats.js';
 import { findRouteSql } from '#test/support/tidy/route-sql.js';
 import { findStateMachineProblems } from '#test/support/tidy/state-machines.js';
 import { findSystemDates } from '#test/support/tidy/system-dates.js';
@@ -43,6 +44,18 @@ const MATRIX =
 const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
+  {
+    title: 'pages use the shared formats',
+    check: findOwnFormats,
+    clean: { 'web-admin/ui/a.tsx': '<A number={caller}>{phone(caller)} {minute(wallMs)}</A>' },
+    broken: [
+      [/formats/, { 'web-admin/ui/a.tsx': 'score.toFixed(1)' }],
+      [/minute/, { 'web-admin/ui/a.tsx': 'dateTime(wallMs).slice(5)' }],
+      [/durationText/, { 'web-admin/ui/a.tsx': '{seconds} s`' }],
+      [/phone/, { 'web-admin/ui/a.tsx': '<b>{call.caller}</b>' }],
+      [/name/, { 'web-admin/ui/a.tsx': 'agent.skills.join()' }],
+    ],
+  },
   {
     title: 'every error code has a row in the documentation, and every row a code',
     check: findErrorCodeProblems,

@@ -24,16 +24,7 @@ export function useNow(): number {
   return frozenMs ?? nowMs;
 }
 
-/** Formats a duration as `1:05` or `1:02:03`. */
-export function durationText(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  return hours > 0
-    ? `${String(hours)}:${two(minutes % 60)}:${two(seconds % 60)}`
-    : `${String(minutes)}:${two(seconds % 60)}`;
-}
+export { durationText } from '#cluster/base/formats.ts';
 
 export function timeText(wallMs: number, zone: string, withDate = false): string {
   return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);

@@ -1,5 +1,6 @@
 /** UI translations: Chinese by default, and English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
+import { numberText } from '#cluster/base/formats.ts';
 import type { TextKey } from './messages.ts';
 import { getInstalled } from './installed-features.ts';
 
@@ -12,8 +13,14 @@ function textOf(language: Language, key: string): string {
   return texts[key] ?? key;
 }
 
+/** The placeholders that hold a quantity. Others may hold a port, a version or a ticket number. */
+const QUANTITIES = ['count', 'total', 'done', 'calls', 'rows'];
+
 function fill(text: string, params: Readonly<Record<string, string | number>>): string {
-  return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? ''));
+  return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+    const value = params[name] ?? '';
+    return typeof value === 'number' && QUANTITIES.includes(name) ? numberText(value) : String(value);
+  });
 }
 
 export interface I18n {

@@ -2,13 +2,15 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Table, type TableColumnType, type TableProps } from 'antd';
 import type { ReactNode } from 'react';
+import { numberText } from '#cluster/base/formats.ts';
 import { QueryResult } from './notice.tsx';
 
 export type Column<Row> = TableColumnType<Row>;
 
 /**
  * Defines a column.
- * @param cell The name of the property to show, or a function that renders the cell.
+ * @param cell The name of the property to show, or a function that renders the cell. A number is shown as a quantity, so
+ *   convert a port or a serial number to a string.
  * @param options Further settings, such as `width`, `hidden` and `sorter`.
  */
 export function column<Row>(
@@ -20,7 +22,10 @@ export function column<Row>(
     title,
     // Cells keep their state, such as an open dialog, when another column appears.
     ...(typeof title === 'string' && { key: title }),
-    render: (_, row, index) => (typeof cell === 'function' ? cell(row, index) : (row[cell] as ReactNode)),
+    render: (_, row, index) => {
+      const value = typeof cell === 'function' ? cell(row, index) : (row[cell] as ReactNode);
+      return typeof value === 'number' ? numberText(value) : value;
+    },
     ...options,
   };
 }

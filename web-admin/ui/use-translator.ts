@@ -1,6 +1,8 @@
 /** Turns keys, IDs and times into text, in the page's language and with this site's names and time zone. */
+import { dayOf } from '#cluster/base/calendar.ts';
+import { minuteText, phoneText } from '#cluster/base/formats.ts';
 import { timeText } from './clock.ts';
-import { useI18n, codeText, type Language } from './i18n.tsx';
+import { useI18n, codeText, hasCodeText, type Language } from './i18n.tsx';
 import { agentName, departmentName, useSite } from './site-context.ts';
 import type { Translator } from './messages.ts';
 
@@ -10,6 +12,11 @@ interface PageTranslator extends Translator {
   readonly agent: (id: string | null) => string;
   /** Formats as `2027-02-06 08:30:00`. */
   readonly dateTime: (wallMs: number) => string;
+  /** Formats as `2027-02-06 08:30`. */
+  readonly minute: (wallMs: number) => string;
+  readonly date: (wallMs: number) => string;
+  readonly skill: (id: string) => string;
+  readonly disposition: (code: string) => string;
 }
 
 export function useTranslator(): PageTranslator {
@@ -19,6 +26,16 @@ export function useTranslator(): PageTranslator {
     t,
     language,
     dateTime: (wallMs) => timeText(wallMs, settings.zone, true),
+    minute: (wallMs) => minuteText(wallMs, settings.zone),
+    date: (wallMs) => dayOf(wallMs, settings.zone),
+    phone: (number) =>
+      directory.seats.find(({ id }) => id === number)?.extension ?? phoneText(number, directory.numberPlan),
+    // The configuration has no names for skills, so an ID without a translation is written as words.
+    skill: (id) =>
+      hasCodeText('skill', id)
+        ? codeText(t, 'skill', id)
+        : id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' '),
+    disposition: (code) => directory.dispositions.find((one) => one.code === code)?.names[language] ?? code,
     word: (family, word) => codeText(t, family, word),
     department: (id) => departmentName(directory, id, language),
     seat: (id) => directory.seats.find((one) => one.id === id)?.extension ?? id,

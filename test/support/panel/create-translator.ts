@@ -15,6 +15,7 @@ export function createTranslator(
     word: (family, word) => (texts as Readonly<Record<string, string>>)[`${family}.${word}`] ?? word,
     department: (id) => names[id] ?? id,
     seat: (id) => names[id] ?? id,
+    phone: (number) => names[number] ?? number,
     agent: (id) => names[id] ?? id,
   };
 }

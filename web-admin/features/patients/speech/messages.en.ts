@@ -71,7 +71,6 @@ export const en: Record<keyof typeof zh, string> = {
   'speech.answerP95': 'Answer time (p95)',
   'speech.routed': 'Routed to a department',
   'speech.tooLate': 'Heard after hang-up',
-  'speech.seconds': '{seconds} s',
   'speech.median': 'Median',
   'speech.p95': 'p95',
   'speech.hitsChart': 'Hits per day',

@@ -66,7 +66,6 @@ export const zh = {
   'speech.answerP95': '接听用时（P95）',
   'speech.routed': '按语音转到科室的来电',
   'speech.tooLate': '挂机后才识别出',
-  'speech.seconds': '{seconds} 秒',
   'speech.median': '中位数',
   'speech.p95': 'P95',
   'speech.hitsChart': '每日命中次数',

@@ -2,7 +2,6 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'operation.seconds': '{value} s',
   'operation.scheduled': 'Started automatically',
   'operation.runBy': 'Run by node {node}',
   'operation.abort': 'Abort',

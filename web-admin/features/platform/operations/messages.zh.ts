@@ -1,6 +1,5 @@
 /** Chinese UI text for operations and their reports. */
 export const zh = {
-  'operation.seconds': '{value} 秒',
   'operation.scheduled': '自动执行',
   'operation.runBy': '由节点 {node} 执行',
   'operation.abort': '中止',

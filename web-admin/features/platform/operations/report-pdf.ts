@@ -5,8 +5,9 @@ import { createPdf, MARGIN } from '#cluster/pdf/create-pdf.js';
 import type { Report } from '#ops/report/report.js';
 import { MARK } from '#ops/report/signed-file.js';
 import type { StepRecord } from '#ops/runner/plan.js';
-import { describeKind, describeStep, secondsText, type OperationTexts } from './model/describe-operation.js';
 import { textsOf } from './texts.js';
+import { preciseDurationText } from '#cluster/base/formats.js';
+import { describeKind, describeStep, type OperationTexts } from './model/describe-operation.js';
 
 const LABEL_WIDTH = 125;
 const STATE_WIDTH = 62;
@@ -111,7 +112,7 @@ function addSummary(page: Layout, { siteId, rtoMs, rpoMs, operation }: Report, t
     term,
   } = operation;
   const measured = (ms: number | null): string =>
-    ms === null ? page.t('report.notMeasured') : secondsText(ms, texts);
+    ms === null ? page.t('report.notMeasured') : preciseDurationText(ms);
   page.write(page.t('report.title', { title: describeKind(operation, texts) }), { size: 18 });
   page.write(page.t('report.scope'), { size: 8.5, color: GREY });
   page.heading(page.t('report.summary'));
@@ -120,7 +121,7 @@ function addSummary(page: Layout, { siteId, rtoMs, rpoMs, operation }: Report, t
   page.field('report.started', `${dateTimeText(startedWallMs, texts.zone)} (${texts.zone})`);
   page.field(
     'report.ended',
-    `${dateTimeText(endedWallMs, texts.zone)} (${secondsText(endedWallMs - startedWallMs, texts)})`,
+    `${dateTimeText(endedWallMs, texts.zone)} (${preciseDurationText(endedWallMs - startedWallMs)})`,
   );
   page.field('report.participants', participants.join(', ') || page.t('operation.scheduled'));
   if (abortedBy !== undefined) page.field('report.abortedBy', abortedBy);

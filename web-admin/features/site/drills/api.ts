@@ -29,6 +29,9 @@ const DrillView = frozen(
       description: 'It is started by an approval of the same kind, with the node as subject.',
     }),
     schedule: nullable(Schedule),
+    isPostponed: Type.Boolean({
+      description: 'An earlier start is skipped, because the site is less than a day old.',
+    }),
     nextWallMs: nullable(
       Type.Number({ description: 'The next scheduled start (Unix time in milliseconds).' }),
     ),

@@ -161,4 +161,5 @@ export const en: Record<keyof typeof zh, string> = {
     'The test call through node {node} failed ({problem}). Check System → Nodes and Connections → Trunks.',
 
   'todo.drill': 'Run the overdue drill: {drill}',
+  'drills.first': 'first on {time}, because scheduled drills begin 24 hours after installation',
 };

@@ -155,4 +155,5 @@ export const zh = {
     '通过节点 {node} 的拨测失败（{problem}）。请查看“系统 → 节点”页和“接入管理 → 中继”页。',
 
   'todo.drill': '补做逾期演练：{drill}',
+  'drills.first': '首次 {time}（定时演练在安装满 24 小时后开始）',
 };

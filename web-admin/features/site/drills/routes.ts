@@ -150,6 +150,7 @@ export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
           needsApproval: drill.steps === undefined,
           schedule: state?.schedule ?? null,
           nextWallMs: state?.nextWallMs ?? null,
+          isPostponed: state?.isPostponed ?? false,
         };
       }),
     ),

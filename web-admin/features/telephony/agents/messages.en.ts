@@ -141,4 +141,15 @@ export const en: Record<keyof typeof zh, string> = {
 
   'step.consultationStarted': 'On hold for a consultation',
   'step.consultationEnded': 'Agent returned from the consultation',
+  'skill.english': 'English',
+  'skill.mandarin': 'Mandarin',
+  'skill.cantonese': 'Cantonese',
+  'skill.japanese': 'Japanese',
+  'skill.korean': 'Korean',
+  'skill.nurse': 'Nurse',
+  'skill.pharmacist': 'Pharmacist',
+  'skill.triage': 'Triage',
+  'skill.insurance': 'Insurance',
+  'skill.billing': 'Billing',
+  'skill.vip': 'VIP',
 };

@@ -134,4 +134,15 @@ export const zh = {
 
   'step.consultationStarted': '保持并发起咨询',
   'step.consultationEnded': '咨询结束，坐席返回',
+  'skill.english': '英语',
+  'skill.mandarin': '普通话',
+  'skill.cantonese': '粤语',
+  'skill.japanese': '日语',
+  'skill.korean': '韩语',
+  'skill.nurse': '护理',
+  'skill.pharmacist': '药师',
+  'skill.triage': '分诊',
+  'skill.insurance': '医保',
+  'skill.billing': '收费',
+  'skill.vip': '贵宾',
 };

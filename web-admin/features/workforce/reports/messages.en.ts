@@ -48,7 +48,6 @@ export const en: Record<keyof typeof zh, string> = {
   'reports.trunkPeak': 'Peak calls',
   'reports.trunkChannels': 'Channels',
   'reports.trunkUse': 'Peak utilisation',
-  'reportUnit.seconds': '{value} s',
   'reportUnit.hours': '{value} h',
 
   'kpi.offered': 'Offered',

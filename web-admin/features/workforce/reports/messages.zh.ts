@@ -42,7 +42,6 @@ export const zh = {
   'reports.trunkPeak': '峰值并发',
   'reports.trunkChannels': '通道数',
   'reports.trunkUse': '峰值利用率',
-  'reportUnit.seconds': '{value} 秒',
   'reportUnit.hours': '{value} 小时',
 
   'kpi.offered': '呼入量',

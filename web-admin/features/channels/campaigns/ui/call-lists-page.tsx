@@ -11,6 +11,7 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
 
 const REFRESH_MS = 15_000;
@@ -22,7 +23,7 @@ function TaskCard({
   readonly task: CallTask;
   readonly reload: () => Promise<unknown>;
 }): ReactNode {
-  const t = useTexts();
+  const { t, phone } = useTranslator();
   const { isBusy, notice, send } = useSubmission();
   const { id, campaignName, name, number, script, asksAnswer, attempts, bar } = task;
   const finish = (result?: AgentResult) => (): void =>
@@ -50,7 +51,7 @@ function TaskCard({
       {bar && <Notice type="error" title={t('callList.barred', { reason: t(`sendProblem.${bar}`) })} />}
       <Space wrap size="middle" className="gap-below">
         <b>{name}</b>
-        {number}
+        {phone(number)}
         <CallButton
           label={t('callList.call')}
           dial={() =>

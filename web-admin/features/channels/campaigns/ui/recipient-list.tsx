@@ -20,7 +20,7 @@ const BADGES: Partial<Record<RecipientState, 'success' | 'error' | 'warning'>> =
 };
 
 export function RecipientList({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, minute, phone } = useTranslator();
   const [state, setState] = useState<RecipientState>();
   const [result, setResult] = useState<RecipientResult>();
   const [number, setNumber] = useState('');
@@ -31,7 +31,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
     body,
     queryKey: ['campaigns', id, 'recipients', campaign.state, body],
   });
-  const at = (wallMs: number | null): string => (wallMs === null ? '' : dateTime(wallMs).slice(0, -3));
+  const at = (wallMs: number | null): string => (wallMs === null ? '' : minute(wallMs));
   const isBroadcast = settings.kind === 'broadcast';
   const resultOf = (one: RecipientEntry): ReactNode => (
     <Space wrap>
@@ -79,7 +79,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
         rowKey="position"
         pageSize={20}
         columns={[
-          column(t('common.number'), 'number'),
+          column(t('common.number'), (one) => phone(one.number)),
           column(t('common.patient'), 'name', { hidden: isBroadcast }),
           column(t('campaign.appointment'), (one) => at(one.appointmentWallMs), { hidden: isBroadcast }),
           column(t('campaign.channel'), (one) => t(`campaignChannel.${one.channel}`), {

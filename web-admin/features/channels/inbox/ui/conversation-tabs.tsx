@@ -8,6 +8,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import './inbox.css';
 import type { Replies } from './use-inbox.ts';
 
@@ -69,10 +70,10 @@ function useChime(conversations: readonly ConversationSummary[], isOnCall: boole
 
 /** Names a conversation by its channel, and by its number or else the time at which it was queued. */
 export function useConversationName(): (conversation: ConversationSummary) => string {
-  const t = useTexts();
+  const { t, phone } = useTranslator();
   const { zone } = useSite().settings;
   return ({ channel, number, queuedWallMs }) =>
-    `${t(`conversationChannel.${channel}`)} ${number === '' ? timeText(queuedWallMs, zone) : number}`;
+    `${t(`conversationChannel.${channel}`)} ${number === '' ? timeText(queuedWallMs, zone) : phone(number)}`;
 }
 
 interface TabsProps extends Selection {

@@ -10,7 +10,6 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
-import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 import { AgentLimits } from './agent-limits.tsx';
 import { CannedReplies } from './canned-replies.tsx';
@@ -38,10 +37,9 @@ function Detail({ conversation }: { readonly conversation: ConversationSummary }
 }
 
 function useColumns(open: (conversationId: string) => void): Column<ConversationSummary>[] {
-  const { t, language, department, agent } = useTranslator();
+  const { t, language, department, agent, minute } = useTranslator();
   const { directory } = useSite();
   const nameOf = useConversationName();
-  const at = useMinuteText();
   return [
     column(t('inbox.conversation'), (conversation) => (
       <>
@@ -56,7 +54,7 @@ function useColumns(open: (conversationId: string) => void): Column<Conversation
     )),
     column(t('inbox.department'), ({ departmentId }) => department(departmentId)),
     column(t('common.agent'), ({ agentId }) => (agentId === null ? '–' : agent(agentId))),
-    column(t('inbox.queuedAt'), ({ queuedWallMs }) => at(queuedWallMs)),
+    column(t('inbox.queuedAt'), ({ queuedWallMs }) => minute(queuedWallMs)),
     column(t('inbox.unanswered'), ({ state, queuedWallMs, unansweredWallMs }) => {
       const sinceWallMs = state === 'queued' ? queuedWallMs : unansweredWallMs;
       return sinceWallMs === null ? '–' : <Elapsed sinceWallMs={sinceWallMs} />;

@@ -28,7 +28,7 @@ const BADGES: Partial<Record<SmsState, 'success' | 'error' | 'warning'>> = {
 };
 
 export function MessageList({ settings }: { readonly settings: SmsSettings }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, phone } = useTranslator();
   const { account } = useSite();
   const [state, setState] = useState<SmsState>();
   const [number, setNumber] = useState('');
@@ -99,7 +99,7 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
         pageSize={20}
         columns={[
           column(t('common.time'), (one) => dateTime(one.createdWallMs)),
-          column(t('sms.number'), 'number'),
+          column(t('sms.number'), (one) => phone(one.number)),
           column(t('common.type'), ({ purpose }) => t(`smsPurpose.${purpose ?? 'inbound'}`)),
           column(t('common.state'), stateOf),
           column(

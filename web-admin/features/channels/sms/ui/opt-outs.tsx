@@ -12,7 +12,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SMS_SENDERS } from '../model/roles.ts';
 
 export function OptOuts(): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, phone } = useTranslator();
   const { account } = useSite();
   const [number, setNumber] = useState('');
   const query = useApi('POST /api/sms/opt-outs/search', { body: number === '' ? {} : { number } });
@@ -55,7 +55,7 @@ export function OptOuts(): ReactNode {
         pageSize={20}
         columns={[
           column(t('common.time'), (one) => dateTime(one.wallMs)),
-          column(t('common.number'), 'number'),
+          column(t('common.number'), (one) => phone(one.number)),
           column(t('sms.recordedBy'), ({ by }) => by ?? t('smsPurpose.inbound')),
         ]}
       />

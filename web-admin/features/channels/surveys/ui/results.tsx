@@ -17,22 +17,23 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { numberText, percentText } from '#cluster/base/formats.ts';
 import { Responses } from './responses.tsx';
 import { useDepartmentOptions } from './settings-form.tsx';
 
 const DEFAULT_DAYS = 30;
 const SCORES = [1, 2, 3, 4, 5] as const;
 
-const percent = (ratio: number): string => `${(100 * ratio).toFixed(0)}%`;
+const percent = (ratio: number): string => percentText(100 * ratio, 0);
 
 /** A figure is NaN if there are no answers. */
 const FIGURES = [
-  { name: 'answers', of: ({ scores }: Tally) => sum(scores), format: String },
+  { name: 'answers', of: ({ scores }: Tally) => sum(scores), format: numberText },
   { name: 'responseRate', of: ({ scores, offered }: Tally) => sum(scores) / offered, format: percent },
   {
     name: 'average',
     of: ({ scores }: Tally) => sum(scores.map((count, at) => count * (at + 1))) / sum(scores),
-    format: (value: number) => value.toFixed(2),
+    format: (value: number) => numberText(value, 2),
   },
   { name: 'satisfied', of: ({ scores }: Tally) => sum(scores.slice(3)) / sum(scores), format: percent },
 ] as const;
@@ -77,7 +78,9 @@ function QuestionTable({ results, questionnaires }: SummaryProps): ReactNode {
         text: `${questionnaires.length > 1 ? `${name}: ` : ''}${question.texts[language]}`,
         answers,
         result:
-          question.kind === 'yesNo' ? t('surveys.saidYes', { share: percent(average) }) : average.toFixed(2),
+          question.kind === 'yesNo'
+            ? t('surveys.saidYes', { share: percent(average) })
+            : numberText(average, 2),
       };
     }),
   );
@@ -98,7 +101,9 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
     offered: sum(channels.map(({ offered }) => offered)),
     scores: SCORES.map((score) => sum(channels.map(({ scores }) => scores[score - 1] ?? 0))),
   };
-  const trend = days.map(SATISFIED.of).map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio)));
+  const trend = days
+    .map(SATISFIED.of)
+    .map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio, 0)));
   const dayName = ({ key }: Tally): string =>
     dayOf(from + (Number(key) + 0.5) * DAY_MS, settings.zone).slice(5);
   return (

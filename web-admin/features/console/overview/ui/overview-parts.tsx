@@ -10,8 +10,8 @@ import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/ackn
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
 import { ratiosOf } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
+import { percentText } from '#cluster/base/formats.ts';
 import { Figure, ServiceLevel, TodayFigures } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
-import { percentText } from '../../../telephony/queue-metrics/ui/use-today.ts';
 
 /** Waiting times above which a queue is highlighted as a warning or as critical. */
 const WAIT_WARN_MS = 60_000;

@@ -3,13 +3,13 @@ import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ContactView, NoteView } from '#appliance/business/patients/screen-pop/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, departmentName, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { EarlierTranscript } from '../../../channels/inbox/ui/transcript.tsx';
-import { useMinuteText } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import { useContact, type Contact } from '../../../patients/screen-pop/ui/use-contact.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 
@@ -37,13 +37,12 @@ function EarlierContact({
   readonly contact: ContactView;
   readonly callId: string;
 }): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, minute } = useTranslator();
   const { directory } = useSite();
-  const at = useMinuteText();
   const [isOpen, setOpen] = useState(false);
   const { channel, wallMs, direction, department, agent, disposition, notes } = contact;
   const facts = [
-    at(wallMs),
+    minute(wallMs),
     channel === 'call'
       ? t(direction === 'inbound' ? 'patient.calledUs' : 'patient.weCalled')
       : t(`conversationChannel.${channel}`),

@@ -7,7 +7,6 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
@@ -19,12 +18,17 @@ const FILTERS = ['all', 'restrictions', 'shadow'] as const;
 const isInForce = ({ isShadow, liftedBy, untilWallMs }: RiskEvent): boolean =>
   !isShadow && liftedBy === null && untilWallMs > nodeNowMs();
 
+/** The subject is a phone number, a seat, an IP address or a person, depending on the detector. */
+function subjectText({ subject, rule }: RiskEvent, phone: (number: string) => string): string {
+  return DETECTORS[rule.detector] === 'caller' || rule.detector === 'tollFraud' ? phone(subject) : subject;
+}
+
 function LiftDialog({ event, close }: { readonly event: RiskEvent; readonly close: () => void }): ReactNode {
-  const t = useTexts();
-  const { eventId, subject, rule } = event;
+  const { t, phone } = useTranslator();
+  const { eventId, rule } = event;
   return (
     <FormFrame<{ isAllowed?: boolean }>
-      title={`${t('risk.lift')}: ${subject}`}
+      title={`${t('risk.lift')}: ${subjectText(event, phone)}`}
       saveText={t('risk.lift')}
       send={({ isAllowed = false }) =>
         callApi('POST /api/risk/events/:eventId/lift', { params: { eventId }, body: { isAllowed } })
@@ -40,7 +44,7 @@ function LiftDialog({ event, close }: { readonly event: RiskEvent; readonly clos
 }
 
 export function EventList({ restrictions }: { readonly restrictions: number }): ReactNode {
-  const { t, language, dateTime } = useTranslator();
+  const { t, language, dateTime, phone } = useTranslator();
   const { mayEdit, reload } = useRisk();
   const [only, setOnly] = useState<(typeof FILTERS)[number]>('all');
   const [lifted, setLifted] = useState<RiskEvent>();
@@ -78,7 +82,7 @@ export function EventList({ restrictions }: { readonly restrictions: number }): 
           columns={[
             column(t('common.time'), ({ wallMs }) => dateTime(wallMs)),
             column(t('risk.rule'), ({ rule }) => rule.names[language]),
-            column(t('risk.subject'), 'subject'),
+            column(t('risk.subject'), (event) => subjectText(event, phone)),
             column(t('risk.found'), ({ rule, count }) =>
               t(`riskDetector.${rule.detector}`, { count, minutes: rule.windowMinutes }),
             ),

@@ -18,6 +18,7 @@ import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
 import { useRisk } from './use-risk.ts';
 
@@ -77,7 +78,7 @@ function ImportDialog({ close }: { readonly close: () => void }): ReactNode {
 }
 
 export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskList, number>> }): ReactNode {
-  const t = useTexts();
+  const { t, phone } = useTranslator();
   const { zone } = useSite().settings;
   const { mayEdit, reload } = useRisk();
   const { notice, send } = useSubmission();
@@ -136,7 +137,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
           rowKey="entryId"
           rows={entries.found}
           columns={[
-            column(t('common.number'), 'number'),
+            column(t('common.number'), (one) => phone(one.number)),
             column(t('risk.list'), (entry) => t(`riskList.${entry.list}`)),
             column(t('risk.note'), 'note'),
             column(t('risk.lastDay'), ({ expiresWallMs }) =>

@@ -2,11 +2,11 @@
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { timeText, useTimeOfDay } from '#web-admin/ui/clock.ts';
+import { useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CardView, PatientSummary } from '../api.ts';
 import './screen-pop.css';
 
@@ -20,12 +20,6 @@ const COLOURS: Readonly<Record<string, string>> = {
   pending: 'gold',
   preliminary: 'gold',
 };
-
-/** Returns a function that formats a time to the minute, in the hospital's time zone. */
-export function useMinuteText(): (wallMs: number) => string {
-  const { zone } = useSite().settings;
-  return (wallMs) => timeText(wallMs, zone, true).slice(0, -':00'.length);
-}
 
 /** The name, sex and age, and whether the caller has proved this identity. */
 export function PatientName({ patient }: { readonly patient: PatientSummary }): ReactNode {
@@ -104,13 +98,12 @@ interface PatientCardProps {
 }
 
 export function PatientCard({ card, openReport, children }: PatientCardProps): ReactNode {
-  const t = useTexts();
-  const at = useMinuteText();
+  const { t, minute, phone } = useTranslator();
   const { patient, appointments, reports, asOfWallMs } = card;
   const identifiers = [
     [t('patient.id'), patient.patientId],
     [t('patient.idNumber'), patient.idNumber],
-    [t('common.phone'), patient.phones.join(', ')],
+    [t('common.phone'), patient.phones.map(phone).join(', ')],
   ].filter(([, value]) => value !== '');
   return (
     <div className="patient-card">
@@ -132,7 +125,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
         rows={inOrderOfInterest(appointments, nodeNowMs()).map(
           ({ ref, startWallMs, department, doctor, status }) => (
             <li key={ref}>
-              <time>{at(startWallMs)}</time>
+              <time>{minute(startWallMs)}</time>
               <span>{[department, doctor].filter(Boolean).join(' · ')}</span>
               <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'appointmentStatus', status)}</Tag>
             </li>
@@ -143,7 +136,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
         title={t('patient.reports')}
         rows={reports.map(({ ref, wallMs, date, title, status }) => (
           <li key={ref}>
-            <time>{date ?? at(wallMs)}</time>
+            <time>{date ?? minute(wallMs)}</time>
             <span>{title}</span>
             {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
               <SmallButton aria-label={`${t('common.open')} ${title}`} onClick={() => openReport(ref)}>

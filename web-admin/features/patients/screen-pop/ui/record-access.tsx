@@ -11,9 +11,9 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CardView } from '../api.ts';
 import { GRANT_MINUTES, PURPOSES } from '../model/record-grants.ts';
-import { useMinuteText } from './patient-card.tsx';
 
 interface DialogProps {
   readonly params: { readonly callId: string; readonly patientRef: string };
@@ -74,8 +74,7 @@ export function ReportDialog({
   reportRef,
   close,
 }: DialogProps & { readonly reportRef: string }): ReactNode {
-  const t = useTexts();
-  const at = useMinuteText();
+  const { t, minute } = useTranslator();
   const query = useApi('GET /api/calls/:callId/patients/:patientRef/reports/:reportRef', {
     params: { ...params, reportRef },
   });
@@ -85,7 +84,7 @@ export function ReportDialog({
         {({ wallMs, date, status, text }) => (
           <>
             <p className="hint">
-              {date ?? at(wallMs)} · {codeText(t, 'reportStatus', status)} · {t('recordAccess.audited')}
+              {date ?? minute(wallMs)} · {codeText(t, 'reportStatus', status)} · {t('recordAccess.audited')}
             </p>
             <p className="patient-text">{text === '' ? t('patient.noFindings') : text}</p>
           </>
@@ -96,8 +95,7 @@ export function ReportDialog({
 }
 
 export function RecordDialog({ params, close }: DialogProps): ReactNode {
-  const t = useTexts();
-  const at = useMinuteText();
+  const { t, minute } = useTranslator();
   const query = useApi('GET /api/calls/:callId/patients/:patientRef/record', { params });
   return (
     <Dialog title={t('patient.record')} close={close} width={640}>
@@ -112,7 +110,7 @@ export function RecordDialog({ params, close }: DialogProps): ReactNode {
             <ul>
               {medication.map(({ ref, wallMs, date, name, instructions, status }) => (
                 <li key={ref}>
-                  <time>{date ?? at(wallMs)}</time>
+                  <time>{date ?? minute(wallMs)}</time>
                   <span>
                     <b>{name}</b> {instructions}
                   </span>

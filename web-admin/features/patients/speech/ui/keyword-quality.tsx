@@ -4,10 +4,11 @@ import { Card, Segmented, Statistic } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { KeywordQuality } from '#appliance/business/patients/speech/schemas.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
-import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { preciseDurationText } from '#cluster/base/formats.ts';
 
 type Figures = KeywordQuality['total'];
 
@@ -16,8 +17,8 @@ const REFRESH_MS = 30_000;
 
 const secondsOf = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 100) / 10);
 
-function secondsText(t: Texts, ms: number | null): string {
-  return ms === null ? '—' : t('speech.seconds', { seconds: (ms / 1000).toFixed(1) });
+function delayText(ms: number | null): string {
+  return ms === null ? '—' : preciseDurationText(ms);
 }
 
 function falseAlarmsText({ hits, falseAlarms }: Figures): string {
@@ -40,7 +41,7 @@ function FiguresTable(props: {
         column(props.title, 'name'),
         column(t('speech.hits'), 'hits', { align: 'right' }),
         column(t('speech.falseAlarms'), (row) => falseAlarmsText(row), { align: 'right' }),
-        column(t('speech.answerMedian'), ({ answerMedianMs }) => secondsText(t, answerMedianMs), {
+        column(t('speech.answerMedian'), ({ answerMedianMs }) => delayText(answerMedianMs), {
           align: 'right',
         }),
       ]}
@@ -88,8 +89,8 @@ function Quality({ total, days, places, phrases, routed }: KeywordQuality): Reac
       <div className="speech-figures">
         <Statistic title={t('speech.hits')} value={total.hits} />
         <Statistic title={t('speech.falseAlarms')} value={falseAlarmsText(total)} />
-        <Statistic title={t('speech.answerMedian')} value={secondsText(t, total.answerMedianMs)} />
-        <Statistic title={t('speech.answerP95')} value={secondsText(t, total.answerP95Ms)} />
+        <Statistic title={t('speech.answerMedian')} value={delayText(total.answerMedianMs)} />
+        <Statistic title={t('speech.answerP95')} value={delayText(total.answerP95Ms)} />
         <Statistic title={t('speech.tooLate')} value={total.tooLate} />
         <Statistic title={t('speech.routed')} value={routed} />
       </div>

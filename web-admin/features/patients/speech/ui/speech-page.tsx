@@ -2,7 +2,6 @@
 import { Alert, Card, Tag, Typography } from 'antd';
 import type { ReactNode } from 'react';
 import { Chart } from '#web-admin/ui/chart.tsx';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
@@ -11,6 +10,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { axisTimeText } from '#cluster/base/formats.ts';
 import type { LoadSample, SpeechNodeView } from '../api.ts';
 import { KeywordQualityCard } from './keyword-quality.tsx';
 import './speech.css';
@@ -102,7 +102,7 @@ function NodeCard({ nodeId, state, problem, recogniser }: SpeechNodeView): React
 function LoadHistory({ history }: { readonly history: readonly LoadSample[] }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const categories = history.map(({ wallMs }) => timeText(wallMs, settings.zone).slice(0, 5));
+  const categories = history.map(({ wallMs }) => axisTimeText(wallMs, settings.zone));
   const nodeIds = [...new Set(history.flatMap(({ loads }) => Object.keys(loads)))].sort();
   const percentOf = (load: number | undefined): number | null =>
     load === undefined ? null : Math.round(100 * load);

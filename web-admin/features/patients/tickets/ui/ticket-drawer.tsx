@@ -14,11 +14,12 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { minuteText } from '#cluster/base/formats.ts';
 import { CallButton } from './call-button.tsx';
 import { PlayMessage } from './play-message.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
 import { Attachments, History } from './ticket-history.tsx';
-import { Due, minuteText, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
+import { Due, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
 
 interface TicketProps {
   readonly ticket: TicketView;
@@ -26,22 +27,22 @@ interface TicketProps {
 
 const DRAWER_WIDTH = 680;
 
-function Phone({ ticket: { ticketId, phone } }: TicketProps): ReactNode {
-  const t = useTexts();
+function Phone({ ticket: { ticketId, phone: number } }: TicketProps): ReactNode {
+  const { t, phone } = useTranslator();
   const { notice, send } = useSubmission();
   const [full, setFull] = useState<string>();
   const reveal = (): void => {
     send(
       () => callApi('POST /api/tickets/:ticketId/number', { params: { ticketId } }),
-      ({ number }) => {
-        setFull(number);
+      (answer) => {
+        setFull(answer.number);
       },
     );
   };
   return (
     <>
-      {full ?? phone}{' '}
-      {full === undefined && isMasked(phone) ? (
+      {phone(full ?? number)}{' '}
+      {full === undefined && isMasked(number) ? (
         <SmallButton title={t('calls.revealHelp')} onClick={reveal}>
           {t('calls.reveal')}
         </SmallButton>

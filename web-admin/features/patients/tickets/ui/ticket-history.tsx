@@ -15,7 +15,8 @@ import { codeText, fixText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { minuteText, useReloadTickets } from './ticket-parts.tsx';
+import { minuteText } from '#cluster/base/formats.ts';
+import { useReloadTickets } from './ticket-parts.tsx';
 
 const VALUE_TEXTS: Readonly<Record<string, string>> = {
   status: 'ticketStatus',

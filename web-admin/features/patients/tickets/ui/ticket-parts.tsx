@@ -5,11 +5,11 @@ import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { findDueWallMs } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketFilter, TicketSummary } from '#appliance/business/patients/tickets/schemas.ts';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { minuteText } from '#cluster/base/formats.ts';
 
 interface TicketProps {
   readonly ticket: TicketSummary;
@@ -42,11 +42,6 @@ export function titleOf(t: Texts, { subject, type }: TicketSummary): string {
   return subject === '' ? t(`ticketType.${type}`) : subject;
 }
 
-/** Formats a time as `2026-11-26 08:30`. */
-export function minuteText(wallMs: number, zone: string): string {
-  return timeText(wallMs, zone, true).slice(0, -3);
-}
-
 export function PriorityTag({ ticket: { priority } }: TicketProps): ReactNode {
   const t = useTexts();
   return <Tag color={PRIORITY_COLOURS[priority]}>{t(`ticketPriority.${priority}`)}</Tag>;
@@ -64,7 +59,7 @@ export function Due({ ticket }: TicketProps): ReactNode {
   const dueWallMs = findDueWallMs(ticket);
   if (dueWallMs === undefined)
     return ticket.rating === null ? null : <span>{t('tickets.rated', { rating: ticket.rating })}</span>;
-  const time = minuteText(dueWallMs, zone).slice('2026-'.length);
+  const time = minuteText(dueWallMs, zone);
   if (dueWallMs <= nodeNowMs())
     return (
       <span className="bad-text">

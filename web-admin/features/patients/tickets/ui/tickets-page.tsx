@@ -19,11 +19,12 @@ import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { minuteText } from '#cluster/base/formats.ts';
 import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
 import { SlaDialog } from './sla-dialog.tsx';
 import { TicketDrawer } from './ticket-drawer.tsx';
 import { NewTicket } from './ticket-forms.tsx';
-import { Due, minuteText, PriorityTag, StatusTag, titleOf, useTicketSearch } from './ticket-parts.tsx';
+import { Due, PriorityTag, StatusTag, titleOf, useTicketSearch } from './ticket-parts.tsx';
 import { UNRESOLVED } from './todo.tsx';
 
 const PAGE_SIZE = 20;
@@ -135,11 +136,9 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
     column(t('ticketField.status'), (ticket) => <StatusTag ticket={ticket} />, { width: 100 }),
     column(t('ticketField.department'), (row) => department(row.department), { width: 115 }),
     column(t('ticketField.assignee'), ({ assigneeName }) => assigneeName, { width: 100 }),
-    column(
-      t('tickets.created'),
-      ({ createdWallMs }) => minuteText(createdWallMs, settings.zone).slice('2026-'.length),
-      { width: 105 },
-    ),
+    column(t('tickets.created'), ({ createdWallMs }) => minuteText(createdWallMs, settings.zone), {
+      width: 105,
+    }),
     column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 190 }),
   ];
   return (

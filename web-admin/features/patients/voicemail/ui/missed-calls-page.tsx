@@ -19,7 +19,7 @@ import { CallButton } from '../../tickets/ui/call-button.tsx';
 const REFRESH_MS = 15_000;
 
 export default function MissedCallsPage(): ReactNode {
-  const { t, dateTime, department } = useTranslator();
+  const { t, dateTime, department, phone } = useTranslator();
   const { account } = useSite();
   const { notice, send } = useSubmission();
   const query = useApi('GET /api/missed-calls', { refetchInterval: REFRESH_MS });
@@ -47,7 +47,7 @@ export default function MissedCallsPage(): ReactNode {
     column(t('missedCalls.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller }) => (
       <>
-        {caller} <RevealNumber callId={callId} number={caller} isLive={false} />
+        {phone(caller)} <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
     )),
     column(t('calls.department'), (row) => department(row.department)),

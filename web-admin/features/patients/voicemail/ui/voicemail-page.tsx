@@ -69,7 +69,7 @@ function Actions({
 }
 
 export default function VoicemailPage(): ReactNode {
-  const { t, dateTime, department } = useTranslator();
+  const { t, dateTime, department, phone } = useTranslator();
   const { account } = useSite();
   const [list, setList] = useState<'open' | 'handled'>('open');
   const query = useApi('GET /api/voicemails', { refetchInterval: REFRESH_MS });
@@ -80,7 +80,7 @@ export default function VoicemailPage(): ReactNode {
     column(t('voicemail.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller }) => (
       <>
-        {caller === '' ? t('calls.withheld') : caller}{' '}
+        {caller === '' ? t('calls.withheld') : phone(caller)}{' '}
         <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
     )),

@@ -13,16 +13,12 @@
 import { dateTimeText } from '#cluster/base/calendar.js';
 import type { StepText } from '#ops/runner/contract.js';
 import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
+import { preciseDurationText } from '#cluster/base/formats.js';
 
 export interface OperationTexts {
   /** Returns the filled text, or undefined if the key has none. */
   readonly find: (key: string, params?: Readonly<Record<string, string>>) => string | undefined;
   readonly zone: string;
-}
-
-export function secondsText(ms: number, { find }: OperationTexts): string {
-  const value = (ms / 1000).toFixed(ms < 1000 ? 2 : 1);
-  return find('operation.seconds', { value }) ?? value;
 }
 
 export function describeKind(
@@ -37,7 +33,7 @@ export function describeKind(
 function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
   if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
-  else if (typeof raw === 'number' && name.endsWith('Ms')) value = secondsText(raw, texts);
+  else if (typeof raw === 'number' && name.endsWith('Ms')) value = preciseDurationText(raw);
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;
 }
@@ -54,7 +50,7 @@ export function describeStep(step: StepRecord, texts: OperationTexts): StepText 
     id,
     state,
     title: texts.find(`operationStep.${word}`, { node: node.toUpperCase(), name }) ?? id,
-    duration: durationMs === undefined ? '' : secondsText(durationMs, texts),
+    duration: durationMs === undefined ? '' : preciseDurationText(durationMs),
     findings: Object.entries(findings).map(([key, value]) => describeFinding(word, key, value, texts)),
     failure: failure === undefined ? '' : describeFailure(failure, texts),
   };

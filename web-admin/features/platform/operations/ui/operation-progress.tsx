@@ -12,7 +12,8 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { describeStep, secondsText } from '../model/describe-operation.ts';
+import { preciseDurationText } from '#cluster/base/formats.ts';
+import { describeStep } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 
@@ -84,7 +85,7 @@ function Summary({ operation }: { readonly operation: Operation }): ReactNode {
     dateTimeText(startedWallMs, texts.zone),
     participants.join(', ') || t('operation.scheduled'),
     t('operation.runBy', { node: nodeId.toUpperCase() }),
-    ...(endedWallMs === undefined ? [] : [secondsText(endedWallMs - startedWallMs, texts)]),
+    ...(endedWallMs === undefined ? [] : [preciseDurationText(endedWallMs - startedWallMs)]),
     ...(abortedBy === undefined ? [] : [t('operation.abortedBy', { name: abortedBy })]),
   ];
   return (

@@ -15,11 +15,11 @@ import { S3Settings } from './s3-settings.tsx';
 const REFRESH_MS = 5000;
 
 function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeStorage }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, date } = useTranslator();
   if (disk === null)
     return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
   const { usedBytes, freeBytes, daily, fullWallMs } = disk;
-  const forecast = fullWallMs === null ? t('storage.neverFull') : dateTime(fullWallMs).slice(0, 10);
+  const forecast = fullWallMs === null ? t('storage.neverFull') : date(fullWallMs);
   const backlogItems = backlog.map(({ target, parts, bytes, oldestAgeMs }) => ({
     label: target === 's3' ? t('storage.toS3') : t('storage.toNode', { node: target.toUpperCase() }),
     children:

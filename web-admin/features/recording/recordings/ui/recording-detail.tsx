@@ -27,8 +27,7 @@ import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
 type Part = RecordingView['parts'][number];
 
 function Facts({ recording }: { readonly recording: RecordingView }): ReactNode {
-  const { t, department, agent } = useTranslator();
-  const { seat } = useTranslator();
+  const { t, department, agent, phone } = useTranslator();
   const { call, callId, durationMs } = recording;
   const ofCall =
     call === null
@@ -36,9 +35,9 @@ function Facts({ recording }: { readonly recording: RecordingView }): ReactNode 
       : [
           {
             label: t('calls.caller'),
-            children: call.caller === '' ? t('calls.withheld') : seat(call.caller),
+            children: call.caller === '' ? t('calls.withheld') : phone(call.caller),
           },
-          { label: t('calls.dialled'), children: call.dialled },
+          { label: t('calls.dialled'), children: phone(call.dialled) },
           {
             label: t('calls.department'),
             children: (

@@ -100,7 +100,7 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
 export function RecordingSearch({ play }: { readonly play: (callId: string) => void }): ReactNode {
   const { t, dateTime, department, agent } = useTranslator();
   const { settings } = useSite();
-  const { seat } = useTranslator();
+  const { phone } = useTranslator();
   const [wanted, setWanted] = useState<SearchValues>(() => ({
     days: lastDays(7, nodeNowMs(), settings.zone),
   }));
@@ -119,7 +119,7 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
     )),
     column(t('calls.caller'), ({ call }) => {
       if (call === null) return <Tag>{t('callAudio.noCdr')}</Tag>;
-      return call.caller === '' ? t('calls.withheld') : seat(call.caller);
+      return call.caller === '' ? t('calls.withheld') : phone(call.caller);
     }),
     column(t('calls.department'), ({ call }) => (
       <>

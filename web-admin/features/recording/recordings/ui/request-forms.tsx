@@ -81,7 +81,7 @@ function TermsFields(): ReactNode {
 }
 
 export function RequestDialog({ recording, close, done }: RecordingDialogProps): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, phone } = useTranslator();
   const sign = useSignRequest(done);
   const { callId, startedWallMs, endedWallMs } = recording;
   const seconds = Math.ceil((endedWallMs - startedWallMs) / 1000);
@@ -100,7 +100,7 @@ export function RequestDialog({ recording, close, done }: RecordingDialogProps):
       saveText={t('approval.send')}
     >
       <p className="hint">
-        {dateTime(startedWallMs)} · {recording.call?.caller} · {durationText(first * 1000)}–
+        {dateTime(startedWallMs)} · {phone(recording.call?.caller ?? '')} · {durationText(first * 1000)}–
         {durationText(last * 1000)}
       </p>
       <TermsFields />

@@ -13,7 +13,8 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
+import { preciseDurationText } from '#cluster/base/formats.ts';
+import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress, OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { BackupList } from './backup-list.tsx';
@@ -53,7 +54,7 @@ function History(props: {
         column(t('drills.operation'), link),
         column(t('report.result'), (one) => <OperationState state={one.state} />),
         column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
-          endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
+          endedWallMs === undefined ? '' : preciseDurationText(endedWallMs - startedWallMs),
         ),
         column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
       ]}

@@ -50,7 +50,7 @@ function ScheduleDialog(props: {
 }
 
 export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Props): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, minute } = useTranslator();
   const { account } = useSite();
   const [isEditing, setEditing] = useState(false);
   const edit = (
@@ -72,9 +72,7 @@ export function ScheduleCard({ view: { schedule, nextWallMs }, onChanged }: Prop
         <>
           <div>
             {t(`drills.schedule.${schedule.every}`, { time: schedule.time })}
-            {nextWallMs === null
-              ? null
-              : ` · ${t('drills.next', { time: dateTime(nextWallMs).slice(0, 16) })}`}
+            {nextWallMs === null ? null : ` · ${t('drills.next', { time: minute(nextWallMs) })}`}
           </div>
           {t('backups.kept', { days: schedule.keepDays, months: schedule.keepMonths })}
         </>

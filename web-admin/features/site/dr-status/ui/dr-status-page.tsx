@@ -19,7 +19,7 @@ const REFRESH_MS = 3000;
 function lagText(t: Texts, ms: number | null): string {
   if (ms === null) return t('drStatus.unknown');
   if (ms < 1000) return t('drStatus.underSecond');
-  return ms < 60_000 ? t('drStatus.seconds', { count: Math.round(ms / 1000) }) : durationText(ms);
+  return durationText(ms);
 }
 
 function Rpo({ rpo: { storeMs, recordingsMs }, trend }: DrStatus): ReactNode {

@@ -23,20 +23,21 @@ const DAYS_SEARCHED = 33;
 const LATE_MS_MAX = HOUR_MS;
 
 /** Returns the times of the schedule within a month of `aroundWallMs`, in order. */
-function listTimes(schedule: ActiveSchedule, aroundWallMs: number, zone: string): readonly number[] {
-  const { every, day, time, sinceWallMs } = schedule;
+function listTimes(schedule: DrillSchedule, aroundWallMs: number, zone: string): readonly number[] {
+  const { every, day, time } = schedule;
   if (every === 'never') return [];
   const today = dayOf(aroundWallMs, zone);
   return listDays([addDays(today, -DAYS_SEARCHED), addDays(today, DAYS_SEARCHED)])
     .filter(
       (date) => every === 'day' || (every === 'week' ? weekdayOf(date) + 1 : Number(date.slice(8))) === day,
     )
-    .map((date) => wallMsOf(Date.parse(`${date}T${time}Z`), zone))
-    .filter((wallMs) => wallMs >= sinceWallMs);
+    .map((date) => wallMsOf(Date.parse(`${date}T${time}Z`), zone));
 }
 
 export interface DrillStanding {
   readonly nextWallMs: number | undefined;
+  /** A regular time before `nextWallMs` is skipped, because the schedule is not yet in force. */
+  readonly isPostponed: boolean;
   readonly isDue: boolean;
   /** When `isDue` or `missedWallMs` can next change without a new operation. Infinity if never. */
   readonly changesWallMs: number;
@@ -53,13 +54,15 @@ export function decideStanding(
   nowWallMs: number,
   zone: string,
 ): DrillStanding {
-  const times = listTimes(schedule, nowWallMs, zone);
+  const regular = listTimes(schedule, nowWallMs, zone);
+  const times = regular.filter((wallMs) => wallMs >= schedule.sinceWallMs);
   const due = times.find((wallMs) => wallMs <= nowWallMs && nowWallMs < wallMs + LATE_MS_MAX);
   const passed = times.findLast((wallMs) => wallMs + LATE_MS_MAX <= nowWallMs);
   const counted = recent.filter(({ state }) => state !== 'aborted');
   const completed = counted.find(({ state }) => state === 'passed' || state === 'failed');
   return {
     nextWallMs: times.find((wallMs) => wallMs > nowWallMs),
+    isPostponed: regular.some((wallMs) => wallMs > nowWallMs && wallMs < schedule.sinceWallMs),
     changesWallMs: Math.min(
       ...times.flatMap((wallMs) => [wallMs, wallMs + LATE_MS_MAX]).filter((wallMs) => wallMs > nowWallMs),
     ),

@@ -13,8 +13,9 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { minuteText, preciseDurationText } from '#cluster/base/formats.ts';
 import { usePageAction } from '#web-admin/ui/page-action.tsx';
-import { describeKind, secondsText } from '../../../platform/operations/model/describe-operation.ts';
+import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import {
   OperationPreview,
   OperationProgress,
@@ -87,7 +88,7 @@ function DrillCard(props: {
   readonly onScheduled: () => void;
 }): ReactNode {
   const { drill, onOpen, onScheduled } = props;
-  const { kind, schedule, nextWallMs, choices } = drill;
+  const { kind, schedule, nextWallMs, isPostponed, choices } = drill;
   const i18n = useI18n();
   const { t } = i18n;
   const { settings } = useSite();
@@ -109,7 +110,7 @@ function DrillCard(props: {
         {schedule === null ? t('drills.scheduleUnknown') : scheduleText(i18n, schedule)}
         {nextWallMs === null
           ? null
-          : ` · ${t('drills.next', { time: timeText(nextWallMs, settings.zone, true).slice(0, 16) })}`}{' '}
+          : ` · ${t(isPostponed ? 'drills.first' : 'drills.next', { time: minuteText(nextWallMs, settings.zone) })}`}{' '}
         {mayStart && schedule !== null ? (
           <SmallButton onClick={() => setEditing(true)}>{t('drills.editSchedule')}</SmallButton>
         ) : null}
@@ -182,7 +183,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
           column(t('drills.operation'), (one) => show(one, describeKind(one, texts))),
           column(t('report.result'), (one) => <OperationState state={one.state} />),
           column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
-            endedWallMs === undefined ? '' : secondsText(endedWallMs - startedWallMs, texts),
+            endedWallMs === undefined ? '' : preciseDurationText(endedWallMs - startedWallMs),
           ),
           column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
           column(t('drills.report'), (one) => <ReportButtons operation={one} />),

@@ -8,7 +8,7 @@ const COLORS = { passed: '#2fb3a3', failed: '#e5484d', aborted: '#8b98a5' } as c
 
 /** @param props.operations Finished operations, latest first. */
 export function HistoryChart({ operations }: { readonly operations: readonly Operation[] }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, minute } = useTranslator();
   const seconds = (value: unknown): string => t('operation.seconds', { value: String(value) });
   const shown = operations.toReversed();
   const option = {
@@ -16,7 +16,7 @@ export function HistoryChart({ operations }: { readonly operations: readonly Ope
     tooltip: { trigger: 'item', renderMode: 'richText', valueFormatter: seconds },
     xAxis: {
       type: 'category',
-      data: shown.map(({ startedWallMs }) => dateTime(startedWallMs).slice(5, 16)),
+      data: shown.map(({ startedWallMs }) => minute(startedWallMs)),
     },
     yAxis: { type: 'value', splitNumber: 3, axisLabel: { formatter: seconds } },
     series: Object.entries(COLORS).map(([result, barColor]) => ({

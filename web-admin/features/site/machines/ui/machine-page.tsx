@@ -15,6 +15,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { MachineView } from '../api.ts';
 import { RestartDialog } from './restart-dialog.tsx';
@@ -44,7 +45,7 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
       label: t('machine.hardware'),
       children: t('machine.hardware.text', {
         cores: machine.cores,
-        gib: (machine.memoryBytes / 2 ** 30).toFixed(1),
+        gib: numberText(machine.memoryBytes / 2 ** 30, 1),
       }),
     },
     { label: t('machine.booted'), children: dateTime(machine.bootWallMs) },

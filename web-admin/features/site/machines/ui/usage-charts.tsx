@@ -10,6 +10,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { axisTimeText } from '#cluster/base/formats.ts';
 
 const CHARTS = {
   load: ['cpuPercent', 'memoryPercent'],
@@ -25,10 +26,10 @@ interface ChartProps {
 }
 
 function UsageChart({ name, samples, range }: ChartProps): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t } = useTranslator();
   const { settings } = useSite();
   const labelOf = ({ wallMs }: UsageSample): string =>
-    range === 'hour' ? timeText(wallMs, settings.zone) : dateTime(wallMs).slice(5, 16);
+    range === 'hour' ? timeText(wallMs, settings.zone) : axisTimeText(wallMs, settings.zone, true);
   return (
     <Chart
       type="line"

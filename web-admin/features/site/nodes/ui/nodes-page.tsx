@@ -17,6 +17,7 @@ import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
@@ -187,16 +188,15 @@ const GB = 1e9;
 const NO_END_WALL_MS = Date.UTC(9999, 11, 31);
 
 function Machine({ node }: { readonly node: SnapshotNode }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, date } = useTranslator();
   const { disk, certificates } = node;
-  const dateOf = (wallMs: number): string => dateTime(wallMs).slice(0, 10);
   const lines = [
     ...(disk === null
       ? []
-      : [t('node.disk', { percent: disk.usedPercent, free: (disk.freeBytes / GB).toFixed(1) })]),
+      : [t('node.disk', { percent: disk.usedPercent, free: numberText(disk.freeBytes / GB, 1) })]),
     ...certificates
       .filter(({ expiresWallMs }) => expiresWallMs < NO_END_WALL_MS)
-      .map(({ of, expiresWallMs }) => t(`node.certificate.${of}`, { date: dateOf(expiresWallMs) })),
+      .map(({ of, expiresWallMs }) => t(`node.certificate.${of}`, { date: date(expiresWallMs) })),
   ];
   return lines.length === 0 ? null : <p className="hint">{lines.join(' · ')}</p>;
 }

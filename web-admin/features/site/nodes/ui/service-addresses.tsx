@@ -6,6 +6,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { preciseDurationText } from '#cluster/base/formats.ts';
 
 function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] }): ReactNode {
   const t = useTexts();
@@ -45,7 +46,7 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
         ),
         column(t('takeover.kept'), 'kept'),
         column(t('takeover.lost'), ({ lost }) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>)),
-        column(t('common.duration'), ({ tookMs }) => `${(tookMs / 1000).toFixed(1)} s`),
+        column(t('common.duration'), ({ tookMs }) => preciseDurationText(tookMs)),
       ]}
     />
   );

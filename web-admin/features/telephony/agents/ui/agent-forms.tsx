@@ -8,10 +8,11 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { PasswordField, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { mayManageAgent } from '#appliance/business/base/model/supervised.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 export type Agent = Directory['agents'][number];
 
@@ -30,7 +31,7 @@ function useSaving(): (work: Promise<unknown>) => Promise<void> {
 }
 
 function Duties(): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, skill } = useTranslator();
   const { account, directory } = useSite();
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
@@ -49,7 +50,7 @@ function Duties(): ReactNode {
         label={t('staff.skills')}
         extra={t('staff.skillsHelp')}
         mode="tags"
-        options={[...skills].map((value) => ({ value, label: value }))}
+        options={[...skills].map((value) => ({ value, label: skill(value) }))}
       />
     </>
   );

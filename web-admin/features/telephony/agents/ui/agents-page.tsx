@@ -78,7 +78,7 @@ function focus(row: HTMLElement | null): void {
 }
 
 export default function AgentsPage(): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, skill } = useTranslator();
   const { directory, account } = useSite();
   const { snapshot } = useLive();
   const nowMs = useNow();
@@ -146,7 +146,9 @@ export default function AgentsPage(): ReactNode {
               <li key={id} {...(id === foundId && { className: 'is-found', tabIndex: -1, ref: focus })}>
                 <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
                 <b>{name}</b> <span className="hint">{id}</span>
-                <span className="hint">{[...departments.map(department), ...skills].join(' · ')}</span>
+                <span className="hint">
+                  {[...departments.map(department), ...skills.map(skill)].join(' · ')}
+                </span>
                 <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
                 {mayManageAgent(account, departments) ? (
                   <SmallButton

@@ -21,7 +21,7 @@ export function usePhoneState(): PhoneState | undefined {
 
 /** Names the other party of a call: its number, and for a colleague also the name. */
 function useCounterpartText(call: SnapshotCall | undefined): string {
-  const { agent, department } = useTranslator();
+  const { agent, department, phone } = useTranslator();
   const partyText = usePartyText();
   const found = useSeatPart(({ seatId }, { seats }) => {
     const party = call?.caller.seatId === seatId ? call.other : call?.caller;
@@ -29,11 +29,11 @@ function useCounterpartText(call: SnapshotCall | undefined): string {
   });
   if (call === undefined) return '';
   if (found?.party) return `${partyText(found.party)} ${agent(found.agentId ?? null)}`.trim();
-  return call.dialled === '' ? department(call.departmentId) : call.dialled;
+  return call.dialled === '' ? department(call.departmentId) : phone(call.dialled);
 }
 
 function ActiveCall({ call, phase, isConsulting }: Line & { readonly isConsulting: boolean }): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, phone } = useTranslator();
   const reason = useReasonText();
   const nowMs = useNow();
   const { emergency, callback, waitingSinceWallMs, openedWallMs } = call;
@@ -41,7 +41,9 @@ function ActiveCall({ call, phase, isConsulting }: Line & { readonly isConsultin
     emergency !== null && phase !== 'ringing' && phase !== 'dialling' && waitingSinceWallMs !== null;
   const details = [
     department(call.departmentId),
-    call.direction === 'inbound' && call.dialled !== '' ? `${t('seatPage.dialled')} ${call.dialled}` : '',
+    call.direction === 'inbound' && call.dialled !== ''
+      ? `${t('seatPage.dialled')} ${phone(call.dialled)}`
+      : '',
     emergency === null ? '' : reason(call),
     callback === undefined ? '' : t('seatPage.ringsBack'),
   ];

@@ -19,10 +19,10 @@ interface Complaint {
 const READ_SECONDS = 8;
 
 export function usePartyText(): (party: SnapshotParty | null) => string {
-  const { t, seat } = useTranslator();
+  const { t, seat, phone } = useTranslator();
   return (party) => {
     if (party === null) return '';
-    if (party.kind === 'trunk') return party.number === '' ? t('calls.withheld') : party.number;
+    if (party.kind === 'trunk') return party.number === '' ? t('calls.withheld') : phone(party.number);
     return seat(party.seatId);
   };
 }

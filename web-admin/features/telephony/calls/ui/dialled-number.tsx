@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 interface DialledNumberProps {
   readonly call: { readonly dialled: string; readonly divertedFrom?: string | null };
@@ -7,13 +7,15 @@ interface DialledNumberProps {
 
 /** The called number and, for a call that the carrier diverted, the number that the caller dialled. */
 export function DialledNumber({ call: { dialled, divertedFrom = null } }: DialledNumberProps): ReactNode {
-  const { t } = useI18n();
+  const { t, phone } = useTranslator();
   return (
     <>
-      {dialled}
+      {phone(dialled)}
       {divertedFrom === null ? null : (
         <div className="hint">
-          {t('calls.divertedFrom', { number: divertedFrom === '' ? t('calls.withheld') : divertedFrom })}
+          {t('calls.divertedFrom', {
+            number: divertedFrom === '' ? t('calls.withheld') : phone(divertedFrom),
+          })}
         </div>
       )}
     </>

@@ -28,7 +28,7 @@ function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
 }
 
 function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly close: () => void }): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, phone } = useTranslator();
   const party = usePartyText();
   const reason = useReasonText();
   const nowMs = useNow();
@@ -39,7 +39,7 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
   const Actions = call.callback === undefined ? CallActions : CallbackActions;
   const details = [
     [t('calls.caller'), party(call.caller)],
-    [t('calls.dialled'), call.dialled],
+    [t('calls.dialled'), phone(call.dialled)],
     [t('calls.department'), department(call.departmentId)],
     [t('calls.with'), party(call.other)],
     [t('calls.since'), durationText(nowMs - call.openedWallMs)],

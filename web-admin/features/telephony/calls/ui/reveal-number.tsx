@@ -4,8 +4,8 @@ import { mayRevealPastCalls, REVEALER_ROLES } from '#web-admin/auth/model/mask-n
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 interface RevealNumberProps {
   readonly callId: string;
@@ -16,13 +16,13 @@ interface RevealNumberProps {
 
 /** A button that shows the full number of one call. It renders nothing if the user may not, or need not, use it. */
 export function RevealNumber({ callId, number = '', isLive }: RevealNumberProps): ReactNode {
-  const t = useTexts();
+  const { t, phone } = useTranslator();
   const { account } = useSite();
   const { send } = useAction();
   const [full, setFull] = useState<string>();
   const mayReveal = isLive ? hasRole(account, ...REVEALER_ROLES) : mayRevealPastCalls(account.roles);
   if (!mayReveal || !isMasked(number)) return null;
-  if (full !== undefined) return <b className="revealed-number">{full}</b>;
+  if (full !== undefined) return <b className="revealed-number">{phone(full)}</b>;
   return (
     <SmallButton
       title={t('calls.revealHelp')}

@@ -23,13 +23,13 @@ type OwnCall = Pick<SnapshotCall, 'callId' | 'conference'>;
 
 function Guests({ callId, conference }: OwnCall): ReactNode {
   const translator = useTranslator();
-  const { t, seat } = translator;
+  const { t, seat, phone } = translator;
   const { send } = useAction({ errorSeconds: 8 });
   if (conference === undefined) return null;
   const { guests, failure, isMixerDown } = conference;
   const nameOf = ({ isOnCall, party }: SnapshotGuest): string => {
     if (isOnCall) return t('conference.onCall');
-    return party.kind === 'seat' ? seat(party.seatId) : party.number;
+    return party.kind === 'seat' ? seat(party.seatId) : phone(party.number);
   };
   const show = (guest: SnapshotGuest): ReactNode => {
     const { guestId, role, isAnswered } = guest;

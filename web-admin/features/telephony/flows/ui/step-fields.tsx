@@ -9,6 +9,7 @@ import { codeText, hasCodeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useActiveRules } from '../../routing/ui/use-classifier.ts';
 import { putStep } from '../model/edit-flow.ts';
 import { useEditor } from './editor-context.ts';
@@ -223,7 +224,7 @@ function HttpFields({ step }: { readonly step: StepOf<'http'> }): ReactNode {
 }
 
 function OwnFields({ step }: { readonly step: FlowStep }): ReactNode {
-  const t = useTexts();
+  const { t, skill } = useTranslator();
   const { seats, agents } = useSite().directory;
   const variables = useVariableOptions();
   const translated = (family: string, values: readonly string[]): Option[] =>
@@ -284,7 +285,7 @@ function OwnFields({ step }: { readonly step: FlowStep }): ReactNode {
             step={step}
             name="skills"
             mode="tags"
-            options={[...skills].map((value) => ({ value, label: value }))}
+            options={[...skills].map((value) => ({ value, label: skill(value) }))}
           />
         </>
       );

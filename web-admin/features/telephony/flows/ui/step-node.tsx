@@ -15,7 +15,7 @@ import { StepIcon } from './step-kinds.tsx';
 export type StepNodeType = Node<{ step: FlowStep; links: readonly Link[] }, 'step'>;
 
 function useSummary(step: FlowStep): string {
-  const { t, department } = useTranslator();
+  const { t, department, phone } = useTranslator();
   const { promptText } = useEditor();
   switch (step.kind) {
     case 'menu':
@@ -33,7 +33,7 @@ function useSummary(step: FlowStep): string {
     case 'http':
       return `${step.interfaceId} ${step.requestId}`;
     case 'transfer':
-      return step.number;
+      return phone(step.number);
     case 'hours':
     case 'queue':
     case 'callback':

@@ -1,7 +1,6 @@
 /** Chart of today's calls and service level for each half hour. */
 import { useMemo, type ReactNode } from 'react';
 import EChart from '#web-admin/ui/echart-canvas.tsx';
-import { timeText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TodayView } from '../api.ts';
@@ -10,7 +9,7 @@ import {
   ratiosOf,
   type QueueCounts,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
-import { percentText } from './use-today.ts';
+import { axisTimeText, percentText } from '#cluster/base/formats.ts';
 
 const INTERVALS_PER_DAY = 48;
 
@@ -33,7 +32,7 @@ export default function TodayChart({
       data: intervals.map(countOf),
     });
     const times = Array.from({ length: Math.max(INTERVALS_PER_DAY, intervals.length) }, (_, at) =>
-      timeText(fromWallMs + at * INTERVAL_MS, zone).slice(0, 5),
+      axisTimeText(fromWallMs + at * INTERVAL_MS, zone),
     );
     return {
       grid: { left: 36, right: 44, top: 34, bottom: 24 },

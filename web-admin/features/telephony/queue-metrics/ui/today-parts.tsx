@@ -9,7 +9,8 @@ import {
   ratiosOf,
   sumCounts,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
-import { currentOf, percentText, waitText, type TodayQuery } from './use-today.ts';
+import { numberText, percentText } from '#cluster/base/formats.ts';
+import { currentOf, waitText, type TodayQuery } from './use-today.ts';
 
 const TodayChart = lazyPage(
   () => import('./today-chart.tsx'),
@@ -51,7 +52,11 @@ export function Figure({
 }): ReactNode {
   return (
     <Card size="small">
-      <Statistic title={title} value={value} formatter={String} />
+      <Statistic
+        title={title}
+        value={typeof value === 'number' ? numberText(value) : value}
+        formatter={String}
+      />
     </Card>
   );
 }

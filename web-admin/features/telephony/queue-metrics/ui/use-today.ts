@@ -2,10 +2,10 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { NO_VALUE } from '#cluster/base/formats.ts';
 import type { TodayView } from '../api.ts';
 
 const REFRESH_MS = 10_000;
-const NO_VALUE = '–';
 
 export type TodayQuery = UseQueryResult<TodayView>;
 
@@ -22,12 +22,6 @@ export function useToday(departments: 'own' | 'all'): TodayQuery {
 /** Returns undefined after a failed refresh, so that outdated figures are never shown as current. */
 export function currentOf({ data, isError }: TodayQuery): TodayView | undefined {
   return isError ? undefined : data;
-}
-
-/** Rounds down, so that a service level just below its target is not shown as meeting it. */
-export function percentText(percent: number | undefined, decimals = 1): string {
-  if (percent === undefined) return NO_VALUE;
-  return `${(Math.floor(percent * 10 ** decimals + 1e-9) / 10 ** decimals).toFixed(decimals)}%`;
 }
 
 export function waitText(ms: number | undefined): string {

@@ -18,6 +18,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TextKey } from '#web-admin/ui/messages.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
 import { useFlowNames } from './flow-name.tsx';
 
@@ -76,7 +77,7 @@ function PriorityField(props: { readonly name?: readonly string[]; readonly help
 }
 
 function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] }): ReactNode {
-  const t = useTexts();
+  const { t, skill } = useTranslator();
   const { directory } = useSite();
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
@@ -85,7 +86,7 @@ function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] 
       label={t('staff.skills')}
       extra={t('staff.skillsHelp')}
       mode="tags"
-      options={[...skills].map((value) => ({ value, label: value }))}
+      options={[...skills].map((value) => ({ value, label: skill(value) }))}
     />
   );
 }

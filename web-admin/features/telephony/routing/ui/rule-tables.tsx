@@ -20,6 +20,8 @@ import { FlowName } from './flow-name.tsx';
 interface CellContext {
   readonly t: Texts;
   readonly language: Language;
+  readonly phone: (number: string) => string;
+  readonly skill: (id: string) => string;
   readonly department: (id: string | undefined) => string;
 }
 
@@ -62,15 +64,15 @@ const CELLS: Cells = {
         : `→ ${department(row.closedTo)}`,
     t(`recordingMode.${(row.recording ?? DEFAULT_RECORDING).mode}`),
   ],
-  numbers: (row, { t, department }) => [
-    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+  numbers: (row, { t, department, phone, skill }) => [
+    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
     department(row.departmentId),
     row.flowId === undefined ? '' : <FlowName flowId={row.flowId} />,
     row.isEmergency ? <Tag color="red">{t('rule.emergency')}</Tag> : row.priority,
-    row.skills.join(' · '),
+    row.skills.map(skill).join(' · '),
   ],
-  callers: (row, { department }) => [
-    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+  callers: (row, { department, phone }) => [
+    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
     `+${String(row.priority)}`,
     department(row.departmentId),
   ],
@@ -79,8 +81,8 @@ const CELLS: Cells = {
     row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
     actionText(row.action, context),
   ],
-  outbound: (row, { t }) => [
-    <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
+  outbound: (row, { t, phone }) => [
+    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
     row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.join(' → '),
   ],
 };

@@ -49,7 +49,7 @@ function TestResult({ test }: { readonly test: SnapshotTest }): ReactNode {
 
 /** Shows the test calls, which check that external calls to the emergency numbers arrive here. */
 function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, phone } = useTranslator();
   const [running, setRunning] = useState('');
   const { isBusy, notice, send } = useSubmission();
   const mayTest = useHasRole(...OPERATOR_ROLES);
@@ -67,7 +67,7 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
         rows={tests}
         scroll={{ x: 'max-content' }}
         columns={[
-          column(t('test.number'), 'number'),
+          column(t('test.number'), (one) => phone(one.number)),
           column(t('trunk.name'), 'trunkId'),
           column(t('test.outcome'), (test) => <TestResult test={test} />),
           column(t('test.at'), ({ atWallMs }) => (atWallMs === null ? '' : dateTime(atWallMs))),
@@ -168,7 +168,7 @@ function useShown(): Shown | undefined {
 }
 
 export default function TrunksPage(): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, phone } = useTranslator();
   const { account, directory } = useSite();
   const snapshot = useShown();
   const { data: status } = useDeviceStatus();
@@ -219,7 +219,7 @@ export default function TrunksPage(): ReactNode {
       const inUse = status?.reduce((sum, { channels }) => sum + (channels[id] ?? 0), 0);
       return inUse === undefined ? callsMax : `${String(inUse)} / ${String(callsMax)}`;
     }),
-    column(t('trunk.callerId'), 'callerId'),
+    column(t('trunk.callerId'), (one) => phone(one.callerId)),
     column(t('trunk.drWay'), ({ drWay }) => codeText(t, 'drWay', drWay)),
     column('', ({ id }) =>
       mayChange ? (

@@ -38,12 +38,12 @@ export function useNotices(isEnabled: boolean, agentId?: string): readonly Notic
 
 /** Returns a function that words what an agent lacks for a queue, and any exemption. */
 export function useReasons(): (queue: QueueStanding) => string {
-  const { t, dateTime } = useTranslator();
+  const { t, minute } = useTranslator();
   const { zone } = useSite().settings;
   return ({ gaps, exemption, exemptUntilWallMs: untilWallMs }) => {
     const reasons = gaps.map(({ reason, course }) => t(`gap.${reason}`, { course }));
     if (untilWallMs !== null && exemption === 'override')
-      reasons.push(t('qualifications.overrideUntil', { time: dateTime(untilWallMs).slice(0, -3) }));
+      reasons.push(t('qualifications.overrideUntil', { time: minute(untilWallMs) }));
     if (untilWallMs !== null && exemption === 'transition')
       reasons.push(t('qualifications.transitionUntil', { date: dayOf(untilWallMs - 1, zone) }));
     return reasons.join(t('qualifications.separator'));

@@ -11,6 +11,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { agentName, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { numberText, percentText } from '#cluster/base/formats.ts';
 import { Score, useCallColumns } from './parts.tsx';
 
 /** Twelve whole weeks. */
@@ -37,9 +38,10 @@ function Trend({ agents }: { readonly agents: readonly AgentScores[] }): ReactNo
         type: 'line',
         name: agentName(directory, agentId),
         connectNulls: true,
-        data: starts.map(
-          (start) => weeks.find(({ fromWallMs }) => fromWallMs === start)?.average.toFixed(1) ?? null,
-        ),
+        data: starts.map((start) => {
+          const week = weeks.find(({ fromWallMs }) => fromWallMs === start);
+          return week === undefined ? null : numberText(week.average, 1);
+        }),
       })),
     };
   }, [agents, directory, settings.zone]);
@@ -67,8 +69,8 @@ export function Scores(): ReactNode {
       </button>
     )),
     column(t('quality.reviews'), 'reviews'),
-    column(t('quality.average'), ({ average }) => average.toFixed(1)),
-    column(t('quality.passRate'), ({ passed, reviews }) => `${((100 * passed) / reviews).toFixed(0)}%`),
+    column(t('quality.average'), ({ average }) => numberText(average, 1)),
+    column(t('quality.passRate'), ({ passed, reviews }) => percentText((100 * passed) / reviews, 0)),
   ];
   const reviewColumns: Column<ReviewSummary>[] = [
     ...useCallColumns<ReviewSummary>(),

@@ -16,6 +16,7 @@ import {
   type Unit,
 } from '#appliance/business/workforce/reports/model/metrics.js';
 import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.js';
+import { durationText, numberText, percentText } from '#cluster/base/formats.js';
 
 type Translate = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
@@ -103,13 +104,13 @@ export class Words {
     });
   }
 
-  /** A percentage is rounded down, so that a service level just below its target is not shown as meeting it. */
   value(value: number | undefined, unit: Unit): string {
     if (value === undefined) return '–';
-    if (unit === 'count') return value.toLocaleString('en');
-    if (unit === 'score') return value.toFixed(2);
-    if (unit === 'percent') return `${(Math.floor(value * 10 + 1e-9) / 10).toFixed(1)}%`;
-    return this.t(`reportUnit.${unit}`, { value: value.toFixed(value < 100 ? 1 : 0) });
+    if (unit === 'count') return numberText(value);
+    if (unit === 'score') return numberText(value, 2);
+    if (unit === 'percent') return percentText(value);
+    if (unit === 'seconds') return durationText(value * 1000);
+    return this.t('reportUnit.hours', { value: numberText(value, value < 100 ? 1 : 0) });
   }
 
   metric(metric: Metric, figures: Figures): string {

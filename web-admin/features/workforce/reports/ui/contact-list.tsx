@@ -9,6 +9,8 @@ import { callApi, download } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { CallSteps } from '../../../telephony/calls/ui/cdr-list.tsx';
 import { secondsOf } from '../model/sheets.ts';
 import { useWords } from './selection.tsx';
@@ -55,6 +57,7 @@ export function ContactList({
   readonly drill: Drill;
   readonly close: () => void;
 }): ReactNode {
+  const { phone } = useTranslator();
   const words = useWords();
   const { t, language } = words;
   const [callId, setCallId] = useState<string>();
@@ -72,14 +75,14 @@ export function ContactList({
     const body = { ...drill, format, language };
     send(() => download('POST /api/reports/contacts/export', { body }, name));
   };
-  const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds').replace(' ', '\u00a0');
+  const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds');
   const columns: Column<Contact>[] = [
     column(t('reportColumn.time'), (contact) => (
       <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />
     )),
     column(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
     column(t('reportColumn.number'), ({ number, isDemo }) =>
-      isDemo ? <Tag>{t('reports.demo')}</Tag> : number,
+      isDemo ? <Tag>{t('reports.demo')}</Tag> : phone(number ?? ''),
     ),
     column(t('reportColumn.departments'), ({ department }) => words.department(department)),
     column(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),
@@ -93,7 +96,7 @@ export function ContactList({
     column(t('reportColumn.enquiry'), ({ enquiry }) => (enquiry === null ? '' : words.enquiry(enquiry))),
     column(t('reportColumn.wait'), ({ waitMs }) => seconds(waitMs)),
     column(t('reportColumn.talk'), ({ talkMs }) => seconds(talkMs)),
-    column(t('reportColumn.mos'), ({ mos }) => mos?.toFixed(1)),
+    column(t('reportColumn.mos'), ({ mos }) => (mos === null ? '' : numberText(mos, 1))),
   ];
   const exports = (['xlsx', 'csv'] as const).map((format) => (
     <Button key={format} loading={isBusy} onClick={() => exportAs(format)}>

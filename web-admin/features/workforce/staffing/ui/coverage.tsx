@@ -9,6 +9,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { datesOf, DAY_SLOTS } from '#appliance/business/workforce/staffing/model/week.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { dayText, shareText } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 
@@ -36,7 +37,7 @@ export function CoverageTab({
   readonly week: string;
   readonly roster: RosterView;
 }): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, skill } = useTranslator();
   const [selectedId, select] = useState<string>();
   const selected =
     roster.coverage.find(({ departmentId }) => departmentId === selectedId) ?? roster.coverage[0];
@@ -46,7 +47,7 @@ export function CoverageTab({
   const skillGapsOf = (slots: Slots): string => {
     const missing = slots.flatMap(({ missingSkills }) => missingSkills);
     return [...new Set(missing)]
-      .map((skill) => `${skill}: ${String(missing.filter((one) => one === skill).length / 2)}`)
+      .map((id) => `${skill(id)}: ${String(missing.filter((one) => one === id).length / 2)}`)
       .join(', ');
   };
   return (
@@ -108,7 +109,7 @@ export function AdherenceTab({ week }: { readonly week: string }): ReactNode {
     name: 'scheduled' | 'adherent' | 'notReady' | 'absent' | 'unscheduled',
     msOf: (row: AdherenceView) => number,
   ) =>
-    column(t(`adherence.${name}`), (row: AdherenceView) => (msOf(row) / HOUR_MS).toFixed(1), {
+    column(t(`adherence.${name}`), (row: AdherenceView) => numberText(msOf(row) / HOUR_MS, 1), {
       align: 'right',
     });
   return (

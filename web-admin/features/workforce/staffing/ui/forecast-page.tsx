@@ -14,6 +14,7 @@ import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { maySee } from '#appliance/business/base/model/supervised.ts';
 import { HISTORY_DAYS_MIN } from '#appliance/business/workforce/staffing/model/forecast.ts';
 import { datesOf, DAY_SLOTS, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { dayText, useWeek, WeekPicker } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';
@@ -30,7 +31,7 @@ function Figures({ forecast: { slots, backtest } }: { readonly forecast: Forecas
       <Figure title={t('staffing.agentHours')} value={sum(agents) / 2} />
       <Figure
         title={t('staffing.error')}
-        value={backtest === null ? '–' : `${backtest.errorPercent.toFixed(0)}%`}
+        value={backtest === null ? '–' : `${numberText(backtest.errorPercent, 0)}%`}
       />
     </div>
   );
@@ -55,7 +56,7 @@ function ForecastTable(props: {
       rowKey="period"
       rows={rows.map(({ period, slots }) => ({
         period,
-        calls: sum(slots.map(({ calls }) => calls)).toFixed(day === WHOLE_WEEK ? 0 : 1),
+        calls: numberText(sum(slots.map(({ calls }) => calls)), day === WHOLE_WEEK ? 0 : 1),
         agents: Math.max(...slots.map(({ scenarioAgents }) => scenarioAgents)),
         hours: sum(slots.map(({ scenarioAgents }) => scenarioAgents)) / 2,
       }))}
@@ -105,9 +106,9 @@ function Charts(props: {
           ? t('staffing.noBacktest')
           : t('staffing.backtest', {
               weeks: backtest.weeks,
-              error: backtest.errorPercent.toFixed(0),
-              daily: backtest.dailyErrorPercent.toFixed(0),
-              naive: backtest.naiveErrorPercent.toFixed(0),
+              error: numberText(backtest.errorPercent, 0),
+              daily: numberText(backtest.dailyErrorPercent, 0),
+              naive: numberText(backtest.naiveErrorPercent, 0),
             })}
       </p>
       <WeekChart

@@ -14,7 +14,7 @@ import { dayText, hoursText, shareText, shiftClass, useToday, useWeek, WeekPicke
 
 function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsView }): ReactNode {
   const { isAgent, publishedWallMs, shifts, adherence } = own;
-  const { t, dateTime } = useTranslator();
+  const { t, minute } = useTranslator();
   const today = useToday();
   if (!isAgent) return <Empty description={t('ownShifts.noAgent')} />;
   if (publishedWallMs === null) return <Empty description={t('ownShifts.unpublished')} />;
@@ -43,7 +43,7 @@ function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsVie
         {adherence === null || adherence.scheduledMs === 0
           ? null
           : t('ownShifts.adherence', { share: shareText(adherence.adherentMs, adherence.scheduledMs) })}{' '}
-        {t('roster.publishedAt', { time: dateTime(publishedWallMs).slice(0, -3) })}
+        {t('roster.publishedAt', { time: minute(publishedWallMs) })}
       </p>
     </>
   );

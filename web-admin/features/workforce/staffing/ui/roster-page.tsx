@@ -22,7 +22,7 @@ const countViolations = (agents: RosterView['agents']): number =>
 
 /** States whether the roster is published, and what is wrong with it. */
 function Summary({ roster }: { readonly roster: RosterView }): ReactNode {
-  const { t, department, dateTime } = useTranslator();
+  const { t, department, minute } = useTranslator();
   const { directory } = useSite();
   const { agents, coverage, publishedWallMs } = roster;
   const changed = agents.filter(({ hasUnpublishedChanges }) => hasUnpublishedChanges).length;
@@ -41,7 +41,7 @@ function Summary({ roster }: { readonly roster: RosterView }): ReactNode {
   const sentences = [
     changed > 0 || publishedWallMs === null
       ? t('roster.unpublished', { count: changed })
-      : t('roster.publishedAt', { time: dateTime(publishedWallMs).slice(0, -3) }),
+      : t('roster.publishedAt', { time: minute(publishedWallMs) }),
     ...(coverage.length === 0
       ? []
       : [t('roster.coverageIs', { share: coverageText(coverage.flatMap(({ slots }) => slots)) })]),

@@ -6,6 +6,7 @@ import { sum } from '#cluster/base/lists.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
+import { numberText } from '#cluster/base/formats.ts';
 
 export type Scenario = Omit<ForecastQuery, 'department'>;
 
@@ -33,16 +34,20 @@ function Result({
   const extraHours = sum(slots.map(({ agents, scenarioAgents }) => Math.max(0, scenarioAgents - agents))) / 2;
   const isOverloaded = scenario.lostNode !== undefined && peakCalls > nodeCallsMax;
   const lines = [
-    abandonmentPercent === null ? '' : t('staffing.abandonment', { percent: abandonmentPercent.toFixed(1) }),
+    abandonmentPercent === null
+      ? ''
+      : t('staffing.abandonment', { percent: numberText(abandonmentPercent, 1) }),
     isWhatIf(scenario) && lostSeatPercent < 100 ? t('staffing.extraHours', { hours: extraHours }) : '',
-    scenario.lostNode === undefined ? '' : t('staffing.lostSeats', { percent: lostSeatPercent.toFixed(0) }),
+    scenario.lostNode === undefined
+      ? ''
+      : t('staffing.lostSeats', { percent: numberText(lostSeatPercent, 0) }),
     scenario.lostNode === undefined ? '' : t('staffing.nodeLoad', { calls: peakCalls, max: nodeCallsMax }),
   ];
   return (
     <Alert
       type={serviceLevelPercent < target.percent || isOverloaded ? 'warning' : 'success'}
       role="status"
-      title={t('staffing.serviceLevel', { percent: serviceLevelPercent.toFixed(0) })}
+      title={t('staffing.serviceLevel', { percent: numberText(serviceLevelPercent, 0) })}
       description={lines.flatMap((line) => (line === '' ? [] : [<div key={line}>{line}</div>]))}
     />
   );

@@ -100,7 +100,7 @@ export function AgentTable(props: {
   readonly today: TodayView | undefined;
   readonly edit: (agent: Agent) => void;
 }): ReactNode {
-  const { t, department, word } = useTranslator();
+  const { t, department, word, phone, skill } = useTranslator();
   const { account, directory } = useSite();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
   const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
@@ -121,7 +121,9 @@ export function AgentTable(props: {
     )),
     column(t('console.duties'), ({ agent }) => (
       <>
-        <span className="hint">{[...agent.departments.map(department), ...agent.skills].join(' · ')}</span>
+        <span className="hint">
+          {[...agent.departments.map(department), ...agent.skills.map(skill)].join(' · ')}
+        </span>
         <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
       </>
     )),
@@ -130,7 +132,7 @@ export function AgentTable(props: {
       call === undefined ? null : (
         <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
           {call.emergency === null ? '' : `${t('common.emergency')} `}
-          {findExternalNumber(call) ?? call.dialled}{' '}
+          {phone(findExternalNumber(call) ?? call.dialled)}{' '}
           {call.keywordAlert === undefined ? null : (
             <Tag color="red">{word('triageCategory', call.keywordAlert.phrase)}</Tag>
           )}

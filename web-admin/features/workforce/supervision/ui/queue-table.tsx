@@ -15,14 +15,10 @@ import {
   type ServiceTarget,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { ServiceLevel } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
-import {
-  currentOf,
-  percentText,
-  waitText,
-  type TodayQuery,
-} from '../../../telephony/queue-metrics/ui/use-today.ts';
+import { currentOf, waitText, type TodayQuery } from '../../../telephony/queue-metrics/ui/use-today.ts';
 import { isOperator } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import { percentText } from '#cluster/base/formats.ts';
 
 function TargetForm(props: {
   readonly department: DepartmentToday;

@@ -1,0 +1,65 @@
+/** The one format of each kind of value that the panel and its reports show. Pure. */
+import { dateTimeText } from './calendar.js';
+import { hasNoPrefix, normaliseNumber, type NumberPlan } from './telephone-number.js';
+
+export const NO_VALUE = '–';
+
+/**
+ * Formats a phone number as it is dialled in the hospital's country: `13900000006`, `01065129000` or `+442079460000`.
+ * A masked number keeps its mask. Extensions, prefixes such as `+86139*` and other text are returned unchanged.
+ */
+export function phoneText(written: string, plan: NumberPlan | undefined): string {
+  const [maskedEnd = ''] = /\*{3,4}\d{4}$/.exec(written) ?? [];
+  // Any digit that starts no prefix can stand in for the hidden ones.
+  const digits = written.replace(maskedEnd, '5'.repeat(maskedEnd.length));
+  if (plan === undefined || digits.includes('*')) return written;
+  const normal = normaliseNumber(digits, plan);
+  if (normal === undefined) return written;
+  const home = `+${plan.countryCode}`;
+  const national = normal.slice(home.length);
+  const prefix = hasNoPrefix(national, plan) ? '' : plan.nationalPrefix;
+  const shown = normal.startsWith(home) ? prefix + national : normal;
+  return shown.slice(0, shown.length - maskedEnd.length) + maskedEnd;
+}
+
+/** Formats a duration as `1:05` or `1:02:03`. */
+export function durationText(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  const two = (value: number): string => String(value).padStart(2, '0');
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  return hours > 0
+    ? `${String(hours)}:${two(minutes % 60)}:${two(seconds % 60)}`
+    : `${String(minutes)}:${two(seconds % 60)}`;
+}
+
+/** Like `durationText`, with hundredths for a measurement such as a failover: `0:01.25`. */
+export function preciseDurationText(ms: number): string {
+  const hundredths = Math.max(0, Math.round(ms / 10));
+  return `${durationText(hundredths * 10)}.${String(hundredths % 100).padStart(2, '0')}`;
+}
+
+/**
+ * Formats a count or another quantity as `12,345.6`.
+ * @param decimals Without it, the value is not rounded.
+ */
+export function numberText(value: number, decimals?: number): string {
+  const text = decimals === undefined ? String(value) : value.toFixed(decimals);
+  return text.replace(/\d+/, (whole) => whole.replaceAll(/\B(?=(\d{3})+$)/g, ','));
+}
+
+/** Rounds down, so that a service level just below its target is not shown as meeting it. */
+export function percentText(percent: number | undefined, decimals = 1): string {
+  if (percent === undefined) return NO_VALUE;
+  return `${numberText(Math.floor(percent * 10 ** decimals + 1e-9) / 10 ** decimals, decimals)}%`;
+}
+
+/** Formats a planned time or a deadline as `2026-12-24 08:30`. */
+export function minuteText(wallMs: number, zone: string): string {
+  return dateTimeText(wallMs, zone).slice(0, -':00'.length);
+}
+
+/** Formats the label of a chart's time axis as `08:30`, or with the day as `12-24 08:30`. */
+export function axisTimeText(wallMs: number, zone: string, withDay = false): string {
+  return minuteText(wallMs, zone).slice((withDay ? 'YYYY-' : 'YYYY-MM-DD ').length);
+}

@@ -1,0 +1,43 @@
+import {
+  durationText,
+  numberText,
+  percentText,
+  phoneText,
+  preciseDurationText,
+} from '#cluster/base/formats.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const phone = (number: string): string => phoneText(number, exampleRouting.numberPlan);
+
+spec('formats', (it) => {
+  it('show every form of a phone number alike, with or without a mask', () => {
+    const numbers = [
+      ['13900000006', '+8613900000006', '008613900000006', '8613900000006', '013900000006'],
+      ['01065129000', '+861065129000', '65129000', '+8601065129000'],
+      ['4008123123', '+864008123123'],
+      ['+442079460000', '00442079460000'],
+    ] as const;
+    for (const forms of numbers)
+      for (const form of forms) {
+        assert.is(phone(form), forms[0]);
+        assert.is(phone(maskNumber(form)), maskNumber(forms[0]));
+      }
+  });
+
+  it('leave extensions, prefixes and other text unchanged', () => {
+    for (const text of ['', '120', '8001', '*21#', '+86139*', '(DATA_KEY_MISSING)'])
+      assert.is(phone(text), text);
+  });
+
+  it('write durations and quantities', () => {
+    assert.equal([2000, 478_000, 3_723_000].map(durationText), ['0:02', '7:58', '1:02:03']);
+    assert.equal([52, 59_999].map(preciseDurationText), ['0:00.05', '1:00.00']);
+    assert.equal(
+      [numberText(-1_234_567), numberText(999.96, 1), numberText(0.12345)],
+      ['-1,234,567', '1,000.0', '0.12345'],
+    );
+    assert.is(percentText(79.99), '79.9%');
+  });
+});
