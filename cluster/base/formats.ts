@@ -10,8 +10,9 @@ export const NO_VALUE = '–';
  */
 export function phoneText(written: string, plan: NumberPlan | undefined): string {
   const [maskedEnd = ''] = /\*{3,4}\d{4}$/.exec(written) ?? [];
-  // Any digit that starts no prefix can stand in for the hidden ones.
-  const digits = written.replace(maskedEnd, '5'.repeat(maskedEnd.length));
+  // Zeros stand in for the hidden digits, which keeps a 400 number recognisable. At the start they would be a prefix.
+  const filler = written === maskedEnd ? '5' : '0';
+  const digits = written.replace(maskedEnd, filler.repeat(maskedEnd.length));
   if (plan === undefined || digits.includes('*')) return written;
   const normal = normaliseNumber(digits, plan);
   if (normal === undefined) return written;
@@ -62,4 +63,8 @@ export function minuteText(wallMs: number, zone: string): string {
 /** Formats the label of a chart's time axis as `08:30`, or with the day as `12-24 08:30`. */
 export function axisTimeText(wallMs: number, zone: string, withDay = false): string {
   return minuteText(wallMs, zone).slice((withDay ? 'YYYY-' : 'YYYY-MM-DD ').length);
+}
+
+export function timeText(wallMs: number, zone: string, withDate = false): string {
+  return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);
 }

@@ -278,6 +278,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       direction: 'inbound',
       caller: '13900000000',
       dialled: '010',
+      divertedFrom: null,
       department: 'reception',
       isEmergency: false,
       openedWallMs: Date.now(),
@@ -289,8 +290,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       disposition: null,
       agent: null,
     } as never);
-    await pages.goTo('calls');
-    await page.getByRole('tab', { name: '通话记录' }).click();
+    await pages.goTo('contacts');
     await page.getByText('13900000000').waitFor();
     await page.getByLabel('号码').fill('777');
     panel.filters.length = 0;
@@ -299,7 +299,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       'the export is requested with the number from the form',
       () => panel.filters[0]?.number === '777' || notYet(panel.filters),
     );
-    const release = await holdBack(pages, '/api/calls/search');
+    const release = await holdBack(pages, '/api/contacts/search');
     await page.getByRole('button', { name: /查\s*询/ }).click();
     await page.getByText('13900000000').waitFor({ state: 'detached' });
     release();

@@ -69,5 +69,6 @@ export { overview } from './console/overview/feature.js';
 export { settings } from './console/settings/feature.js';
 export { setup } from './console/setup/feature.js';
 export { metrics } from './console/metrics/feature.js';
+export { contacts } from './console/contacts/feature.js';
 export { workspace } from './console/workspace/feature.js';
 export { approvals } from './console/approvals/feature.js';

@@ -1,6 +1,5 @@
 /** Time hooks and formatting in the hospital's time zone. */
 import { useEffect, useState } from 'react';
-import { dateTimeText } from '#cluster/base/calendar.ts';
 import { nodeNowMs, useLivePart } from './live.ts';
 
 /** Returns the nodes' current time, updated every second. */
@@ -24,8 +23,4 @@ export function useNow(): number {
   return frozenMs ?? nowMs;
 }
 
-export { durationText } from '#cluster/base/formats.ts';
-
-export function timeText(wallMs: number, zone: string, withDate = false): string {
-  return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);
-}
+export { durationText, timeText } from '#cluster/base/formats.ts';

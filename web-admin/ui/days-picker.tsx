@@ -1,6 +1,7 @@
 /** Pickers for a range of days in the hospital's time zone. A `Field` can supply their props. */
 import { DatePicker } from 'antd';
 import dayjs from 'dayjs';
+import 'dayjs/locale/zh-cn';
 import type { ReactNode } from 'react';
 import { lastDays, type Days } from '#cluster/base/calendar.ts';
 import { useTexts } from './i18n.tsx';

@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
 import type { EntryName } from './entries.ts';
 import type { FeatureMessages, TextKey, Translator } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
@@ -10,6 +11,7 @@ import type { SiteSnapshot } from '../site-state/site-snapshot.ts';
 export interface UiFeature {
   readonly messages?: FeatureMessages;
   readonly pages?: readonly Page[];
+  readonly contactParts?: readonly ContactPart[];
   /** Notices above every page. */
   readonly strips?: readonly ComponentType<FrameProps>[];
   readonly approvals?: ApprovalRules;
@@ -72,6 +74,22 @@ export interface Finder {
   readonly list: (translator: Translator, site: SiteContext) => Promise<readonly FoundRecord[]>;
   /** For records that are too many to list: returns those that the typed text identifies. */
   readonly lookUp?: (translator: Translator, text: string) => Promise<readonly FoundRecord[]>;
+}
+
+export interface ContactProps {
+  readonly contact: ContactSummary;
+}
+
+/** A card on a contact's page. It reads its feature's own route, which checks the access and audits it. */
+export interface ContactPart {
+  readonly title: TextKey;
+  /** Wrap it in `lazyPage`. */
+  readonly component: ComponentType<ContactProps>;
+  /** `top` has the page's width, and the other two are side by side below it. */
+  readonly area: 'top' | 'main' | 'side';
+  readonly position: number;
+  readonly roles: readonly string[];
+  readonly appliesTo?: (contact: ContactSummary) => boolean;
 }
 
 /** The usual values of `menuRoles`. */

@@ -65,5 +65,6 @@ export { compliance } from '../features/governance/compliance/ui/feature.ts';
 export { overview } from '../features/console/overview/ui/feature.ts';
 export { settings } from '../features/console/settings/ui/feature.ts';
 export { setup } from '../features/console/setup/ui/feature.ts';
+export { contacts } from '../features/console/contacts/ui/feature.ts';
 export { workspace } from '../features/console/workspace/ui/feature.ts';
 export { approvals } from '../features/console/approvals/ui/feature.ts';

@@ -12,6 +12,9 @@ function combine(features: readonly UiFeature[]) {
     pages: features
       .flatMap(({ pages = [] }) => pages)
       .sort((a, b) => placeOf(a) - placeOf(b) || a.position - b.position),
+    contactParts: features
+      .flatMap(({ contactParts = [] }) => contactParts)
+      .sort((a, b) => a.position - b.position),
     strips: features.flatMap(({ strips = [] }) => strips),
     approvals: combineApprovals(features),
     messages: combineMessages(features),

@@ -24,6 +24,10 @@ export interface CallFilter {
    * internal phone.
    */
   readonly department?: string | null;
+  /** The external party's whole number. Unlike `number`, it is indexed, so the period may be of any length. */
+  readonly party?: string;
+  readonly callIds?: readonly string[];
+  readonly agent?: string;
   readonly handlers?: CallHandlers;
   readonly isEmergency?: boolean;
   readonly isOpen?: boolean;

@@ -13,7 +13,7 @@ import {
 } from './cdr-read-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
 import type { DataKeyPort } from '../data-key-port.js';
-import { endingIn, showNumber } from './call-numbers.js';
+import { endingIn, partyHashes, showNumber } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
   readonly store: StorePort;
@@ -40,13 +40,21 @@ type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 /** Excludes placeholder rows that hold only a disposition. */
 const IS_CALL: Condition = ['revision > 0'];
 
+function oneOf(column: string, values: readonly string[]): Condition {
+  return [`${column} IN (SELECT value FROM json_each(?))`, JSON.stringify(values)];
+}
+
 function conditionsOf(filter: CallFilter, dataKey: DataKeyPort): readonly Condition[] {
   const { fromWallMs, toWallMs, number, department, handlers, isEmergency, isOpen, before } = filter;
+  const { party, callIds, agent } = filter;
   return [
     IS_CALL,
     ['opened_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs],
     ...(number === undefined ? [] : [endingIn(dataKey, number)]),
     ...(department === undefined ? [] : [ofDepartment(department)]),
+    ...(party === undefined ? [] : [oneOf('party_hash', partyHashes(dataKey, party))]),
+    ...(callIds === undefined ? [] : [oneOf('call_id', callIds)]),
+    ...(agent === undefined ? [] : [['agent = ?', agent] as const]),
     ...(handlers === undefined ? [] : [handledBy(handlers)]),
     ...(isEmergency === undefined ? [] : [['is_emergency = ?', Number(isEmergency)] as const]),
     ...(isOpen === undefined ? [] : [[`ended_wall_ms IS ${isOpen ? '' : 'NOT '}NULL`] as const]),

@@ -239,10 +239,9 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
 
   it('finds a past call, describes its steps in plain language, and exports the results as CSV', async () => {
     const { page } = browser;
-    await browser.goTo('calls');
-    await page.getByRole('tab', { name: '通话记录' }).click();
-    const records = page.getByRole('tabpanel', { name: '通话记录' });
-    await records.getByLabel('号码').fill('65129120');
+    await browser.goTo('contacts');
+    const records = page.getByRole('main');
+    await records.getByLabel('号码', { exact: true }).fill('65129120');
     const emergency = records.getByRole('row', { name: /01065129120.*主叫放弃/ });
     const other = records.getByText('01065129000');
     await waitFor('only the matching CDR is listed', async () => {
@@ -251,15 +250,15 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
         ((await emergency.count()) === 1 && (await other.count()) === 0) || notYet(await records.innerText())
       );
     });
-    await emergency.getByRole('button').click();
-    const steps = page.getByRole('dialog', { name: '通话轨迹' });
+    await emergency.getByRole('link').click();
+    const steps = page.getByRole('region', { name: '通话轨迹' });
     await steps.getByText('进入队列').waitFor();
     const text = await steps.innerText();
     assert.match(text, /急诊[^]*结束[^]*主叫放弃/);
     assert.not.match(text, /department|priority|abandoned/);
     await browser.screenshot('call-steps');
     assert.equal(await browser.findViolations(), []);
-    await page.keyboard.press('Escape');
+    await page.goBack();
     const saving = page.waitForEvent('download');
     await records.getByRole('button', { name: 'CSV' }).click();
     const saved = await saving;

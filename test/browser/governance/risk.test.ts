@@ -101,7 +101,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await pages.page.locator('.ant-form-item-explain-error').getByText('Enter a full phone number').waitFor();
     await pages.page.getByLabel('Number', { exact: true }).fill('135 1234 0000');
     await click('Save');
-    await sees('+8613512340000');
+    await sees('13512340000');
     await click('Import CSV');
     await choose('a.csv', 'number,list\n13512340001,block\n13512340002,red');
     await sees('Use block, watch or allow');

@@ -48,7 +48,7 @@ spec('the triage review in a browser', { deadlineMs: 120_000 }, (it) => {
       await pages.goTo('triage');
       await pages.setLanguage(language);
       await pages.show({});
-      for (const shown of [page.getByText(notice), page.getByText(/^\d\d(\.\d)?% → 100%/), miss])
+      for (const shown of [page.getByText(notice), page.getByText(/^\d\d\.\d% → 100\.0%/), miss])
         await shown.waitFor();
       await shoot(name);
     }

@@ -231,9 +231,8 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
     const left = { kind: 'ivrExit', detail: { flow: 'hospital', step: 'mainMenu', exit: 'agent' } };
     const steps = [...entered, left].map((one) => ({ ...one, node: 'a', wallMs: 5 }));
     pages.panel.records.push({ ...CALL, steps });
-    await pages.goTo('calls');
-    await openTab('Call history');
-    await pages.page.locator('tbody .plain-link').first().click();
+    await pages.goTo('contacts');
+    await pages.page.locator('tbody .contact-link').first().click();
     await see('Patient self-service · Welcome → Main menu');
     await see('Main menu · Pressed 0 for an agent');
     assert.is(await pages.page.getByText('IVR path').count(), 1);

@@ -25,16 +25,20 @@ export async function findViolations(page: Page): Promise<readonly Violation[]> 
     return !isMoving && document.querySelector('.ant-btn-loading') === null;
   });
   // Evaluate axe-core directly: the content security policy would block it as a script element.
-  await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
+  if (await page.evaluate<boolean>('globalThis.axe === undefined'))
+    await page.evaluate(
+      await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'),
+    );
   return page.evaluate(async () => {
     const { axe } = globalThis as unknown as {
       axe: {
-        run: () => Promise<{
+        run: (options: object) => Promise<{
           violations: { id: string; impact: string; nodes: { target: string[] }[] }[];
         }>;
       };
     };
-    const { violations } = await axe.run();
+    // Building selectors for the elements that pass would take most of the time.
+    const { violations } = await axe.run({ resultTypes: ['violations'] });
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, impact, nodes }) => ({

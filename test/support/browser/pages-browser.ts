@@ -47,6 +47,7 @@ export interface PagesOptions extends Pick<
   PanelSetup,
   | 'prompts'
   | 'database'
+  | 'cdrs'
   | 'hasDemoLogin'
   | 'attachmentFolder'
   | 'clock'

@@ -81,7 +81,11 @@ export function findExternalNumber({ caller, other, direction, dialled }: Snapsh
 }
 
 /** Like `findExternalNumber`, for a CDR. */
-export function findRecordedNumber({ direction, caller, dialled }: Cdr): string | undefined {
+export function findRecordedNumber({
+  direction,
+  caller,
+  dialled,
+}: Pick<Cdr, 'direction' | 'caller' | 'dialled'>): string | undefined {
   if (direction === 'internal') return undefined;
   return direction === 'inbound' ? caller : dialled;
 }

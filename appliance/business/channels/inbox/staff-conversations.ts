@@ -46,9 +46,7 @@ const SMS_VALID_MS = 4 * HOUR_MS;
 /** An outgoing SMS and its message have the same ID. */
 const DELIVERIES = `SELECT id, state FROM sms_messages WHERE +state <> 'received'
   AND id IN (SELECT id FROM conversation_messages WHERE conversation_id = ?)`;
-const ENDED = `state = 'ended' AND department IS NOT NULL
-  AND (? OR emergency_wall_ms IS NOT NULL OR department IN ${LISTED})
-  ORDER BY changed_wall_ms DESC LIMIT 100`;
+const ENDED = "state = 'ended' ORDER BY changed_wall_ms DESC LIMIT 100";
 
 /** Every supervisor sees emergencies. A chat that never left the bot is not supervised. */
 function isSupervisedBy(account: Actor, { department, emergencyWallMs }: Conversation): boolean {
@@ -56,6 +54,16 @@ function isSupervisedBy(account: Actor, { department, emergencyWallMs }: Convers
   return (
     supervises(account, [department]) || (emergencyWallMs !== null && account.roles.includes('supervisor'))
   );
+}
+
+/** `isSupervisedBy` as SQL. */
+export function supervisedBy(account: Actor): Statement {
+  return [
+    `department IS NOT NULL AND (? OR (? AND (emergency_wall_ms IS NOT NULL OR department IN ${LISTED})))`,
+    Number(supervises(account, [])),
+    Number(account.roles.includes('supervisor')),
+    JSON.stringify(account.departments),
+  ];
 }
 
 function summaryOf(account: Actor, conversation: TrackedConversation): ConversationSummary {
@@ -108,8 +116,8 @@ export async function listSupervised(
 ): Promise<readonly ConversationSummary[]> {
   const { monitor } = context;
   await monitor.ensureLoaded();
-  const scope = [Number(supervises(account, [])), JSON.stringify(account.departments)];
-  const ended = await listConversations(context, [ENDED, ...scope]);
+  const [isSupervised, ...scope] = supervisedBy(account);
+  const ended = await listConversations(context, [`${isSupervised} AND ${ENDED}`, ...scope]);
   const open = monitor.conversations.filter(
     ({ id, state }) => state !== 'ended' && ended.every((one) => one.id !== id),
   );

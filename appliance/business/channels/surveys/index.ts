@@ -1,2 +1,2 @@
 /** The survey results, as admin reads them. */
-export { listResponses, readResults } from './read-results.js';
+export { findResponse, listResponses, readResults } from './read-results.js';

@@ -1,6 +1,7 @@
 /** Reads survey results from the local replica. A survey belongs to the period in which it was offered. */
 import type { Statement } from '#cluster/store/store-port.js';
 import { surveyTicketId } from '#firmware-config/schema/survey-types.js';
+import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import type { DataContext } from '../../base/context.js';
 import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import type { SurveyFilter, SurveyResponse, SurveyResults, Tally } from './schemas.js';
@@ -14,8 +15,9 @@ const MATCHES = `offered_wall_ms BETWEEN ?1 AND ?2 AND (?3 IS NULL OR department
   AND (?5 IS NULL OR agent = ?5) AND (?6 IS NULL OR department IN (SELECT value FROM json_each(?6)))`;
 const QUESTIONS = `SELECT questionnaire_id AS questionnaireId, answer.key AS questionId, COUNT(*) AS answers,
   AVG(answer.value) AS average FROM survey_responses, json_each(survey_responses.answers) answer WHERE ${MATCHES} GROUP BY 1, 2`;
-const RESPONSES = `SELECT contact_id AS contactId, channel, department, agent, answered_wall_ms AS answeredWallMs, score,
-  sealed, ticket FROM survey_responses WHERE ${MATCHES} AND score IS NOT NULL ORDER BY offered_wall_ms DESC LIMIT 200`;
+const ANSWERED = `SELECT contact_id AS contactId, channel, department, agent, answered_wall_ms AS answeredWallMs, score,
+  sealed, ticket FROM survey_responses WHERE score IS NOT NULL`;
+const RESPONSES = `${ANSWERED} AND ${MATCHES} ORDER BY offered_wall_ms DESC LIMIT 200`;
 
 function matching(sql: string, actor: Actor, filter: SurveyFilter): Statement {
   const { from, to, department = null, channel = null, agent = null } = filter;
@@ -50,9 +52,28 @@ export async function listResponses(
   filter: SurveyFilter,
 ): Promise<readonly SurveyResponse[]> {
   const rows = await store.scan<ResponseRow>(matching(RESPONSES, actor, filter));
-  return rows.map(({ sealed, ticket, ...response }) => ({
+  return rows.map((row) => responseOf(dataKey, row));
+}
+
+function responseOf(
+  dataKey: DataContext['dataKey'],
+  { sealed, ticket, ...response }: ResponseRow,
+): SurveyResponse {
+  return {
     ...response,
     comment: openPersonal(dataKey, sealed).comment ?? '',
     ticketId: ticket === 'opened' ? surveyTicketId(response.contactId) : null,
-  }));
+  };
+}
+
+/** Returns undefined if the contact has no response in the actor's departments. */
+export async function findResponse(
+  { store, dataKey }: DataContext,
+  actor: Actor,
+  contactId: string,
+): Promise<SurveyResponse | undefined> {
+  const [row] = await store.readReplica<ResponseRow>([`${ANSWERED} AND contact_id = ?`, contactId]);
+  return row !== undefined && isInScope(callerScopeOf(actor), row.department)
+    ? responseOf(dataKey, row)
+    : undefined;
 }

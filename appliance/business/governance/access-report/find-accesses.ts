@@ -40,6 +40,8 @@ async function planSubjectSearches(
         'numberRevealed',
         'conversationViewed',
         'callNotesViewed',
+        'relatedContactsViewed',
+        'surveyResponsesRead',
       ],
     },
     {

@@ -8,7 +8,8 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import { digitsOfNumber } from '../../base/model/directory-lookups.js';
-import type { AgentCall } from './agent-call.js';
+import type { Actor } from '../../base/model/actor.js';
+import { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
 import { DRAFT_PREFIX } from './note-drafts.js';
 import type { ContactView, NoteView } from './schemas.js';
 
@@ -163,4 +164,35 @@ export async function findContacts(
   const earlierCalls = calls.map((one) => ({ ...one, notes: notesOf(one.callId) }));
   const earlier = [...earlierCalls, ...(await findEarlierConversations(context, call, card))];
   return { notes: notesOf(callId), earlier: earlier.toSorted((a, b) => b.wallMs - a.wallMs) };
+}
+
+/**
+ * Returns the notes of a past call that the actor may read, and counts the others.
+ * @param inWorkspace The notes of the caller whom the actor is serving. Apart from these, only the actor's own notes of
+ *   the last hour are readable.
+ */
+export async function listCallNotes(
+  { store, dataKey, accounts, clock }: ServiceContext,
+  actor: Actor,
+  callId: string,
+  inWorkspace: readonly NoteView[],
+): Promise<{ readonly notes: readonly NoteView[]; readonly withheld: number }> {
+  const rows = await store.readReplica<NoteRow>([
+    'SELECT * FROM call_notes WHERE call_id = ? ORDER BY wall_ms',
+    callId,
+  ]);
+  const written = rows
+    .map((row) => ({ ...row, text: dataKey.decrypt('call_notes.text', row.text) }))
+    .filter(({ text }) => text !== '');
+  const isReadable = (row: NoteRow): boolean =>
+    inWorkspace.some(({ noteId }) => noteId === row.note_id) ||
+    (row.author === actor.accountId && clock.wallMs() - row.wall_ms < LATE_NOTE_MS);
+  const notes = written.filter(isReadable).map((row) => ({
+    noteId: row.note_id,
+    author: accounts.nameOf(row.author),
+    wallMs: row.wall_ms,
+    text: row.text,
+    delivery: null,
+  }));
+  return { notes, withheld: written.length - notes.length };
 }

@@ -110,3 +110,18 @@ export async function listCallerTickets(
     elsewhere: rows.filter((row) => !own.includes(row) && row.status !== 'closed').length,
   };
 }
+
+/** Lists the tickets of one call or conversation that are in the actor's departments. */
+export async function listContactTickets(
+  context: ServiceContext,
+  actor: Actor,
+  contactId: string,
+): Promise<readonly TicketSummary[]> {
+  const rows = await context.store.readReplica<TicketRow>([
+    'SELECT * FROM tickets WHERE contact_id = ? ORDER BY number',
+    contactId,
+  ]);
+  return rows
+    .filter(({ department }) => isInScope(callerScopeOf(actor), department))
+    .map((row) => summaryOf(context, actor, row));
+}

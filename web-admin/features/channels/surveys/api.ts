@@ -5,6 +5,7 @@ import { SurveyFilter, SurveyResponse, SurveyResults } from '#appliance/business
 import { SurveySettingsSchema } from '#firmware-config/schema/surveys.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
+import { contactParams } from '../../telephony/calls/api.js';
 import { RESULT_READERS, SURVEY_VIEWERS } from './model/roles.js';
 
 const SettingsView = Type.Object({
@@ -45,6 +46,12 @@ export const SURVEYS_API = {
     access: [...RESULT_READERS, 'integration'],
     query: SurveyFilter,
     response: frozen(SurveyResults),
+  },
+  'GET /api/contacts/:contactId/survey': {
+    summary: 'Get the survey response to a call or a conversation; audited',
+    access: RESULT_READERS,
+    params: contactParams,
+    response: frozen(Type.Object({ response: nullable(SurveyResponse) })),
   },
   'GET /api/surveys/responses': {
     summary: 'List the latest 200 responses of a period with their comments; audited',

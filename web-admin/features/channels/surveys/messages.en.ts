@@ -113,4 +113,6 @@ export const en: Record<keyof typeof zh, string> = {
     'Another user has changed the survey settings. Reload the page and make your change again.',
   'audit.surveySettingsSaved': 'Saved the survey settings',
   'audit.surveyResponsesRead': 'Read survey responses',
+  'surveys.ofContact': 'Survey',
+  'surveys.notRated': 'Not rated',
 };

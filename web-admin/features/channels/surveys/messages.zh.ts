@@ -99,4 +99,6 @@ export const zh = {
   'error.SURVEY_SETTINGS_CHANGED': '其他用户已修改调查设置。请刷新页面后重新修改。',
   'audit.surveySettingsSaved': '保存满意度调查设置',
   'audit.surveyResponsesRead': '查看评价明细',
+  'surveys.ofContact': '满意度评价',
+  'surveys.notRated': '未评价',
 };

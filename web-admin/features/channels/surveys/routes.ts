@@ -1,5 +1,5 @@
 /** Routes for the survey settings and results. */
-import { listResponses, readResults } from '#appliance/business/channels/surveys/index.js';
+import { findResponse, listResponses, readResults } from '#appliance/business/channels/surveys/index.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
@@ -32,6 +32,14 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
     readResults(parts.context, account, query),
   );
 
+  routes.add(
+    'GET /api/contacts/:contactId/survey',
+    async ({ params: { contactId }, session: { account } }) => {
+      const response = await findResponse(parts.context, account, contactId);
+      if (response !== undefined) audit(account.accountId, 'surveyResponsesRead', contactId, 'done', {});
+      return { response: response ?? null };
+    },
+  );
   routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
     const responses = await listResponses(parts.context, account, query);
     audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});

@@ -5,7 +5,7 @@ import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/bu
 import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RISK_LISTS } from '#firmware-config/schema/risk.js';
-import { callParams } from '../../telephony/calls/api.js';
+import { callParams, contactParams } from '../../telephony/calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
 
 export const RiskWarning = Type.Object({
@@ -107,6 +107,18 @@ export const SCREEN_POP_API = {
     params: callParams,
     body: Type.Object({ identifier: text(40, 'Enter the complete patient ID or ID card number.') }, strict),
     response: Type.Object({ found: nullable(PopView) }),
+  },
+  'GET /api/contacts/:contactId/notes': {
+    summary:
+      "List a call's notes for the agent who is serving its caller, or who wrote them in the last hour; audited",
+    access: AGENT_ROLES,
+    params: contactParams,
+    response: frozen(
+      Type.Object({
+        notes: Type.Array(NoteView),
+        withheld: Type.Integer({ description: 'The number of notes that the user may not read.' }),
+      }),
+    ),
   },
   'GET /api/calls/:callId/contacts': {
     summary: 'List the notes of this call, and the earlier calls, chats and SMS of its patient or number',

@@ -116,3 +116,14 @@ export async function getCallToNote(
   if (!hasHandled || !isRecent) throw notServed(parts.context, account, callId);
   return agentCallOf(account, call);
 }
+
+/** Returns the call that the account is serving now, if any. */
+export async function findCurrentCall(
+  parts: RouteParts,
+  account: AccountRecord,
+): Promise<AgentCall | undefined> {
+  const snapshot = parts.live.siteSnapshot();
+  const seat = findOwnSeat(parts.live.directory, snapshot, account.name);
+  const served = seat && findServedCall(snapshot.calls, seat);
+  return served && findServed(parts, account, served.callId);
+}

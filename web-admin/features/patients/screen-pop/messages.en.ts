@@ -120,4 +120,8 @@ export const en: Record<keyof typeof zh, string> = {
     'You have no valid grant for this patient. Request access, or break glass in an emergency.',
   'error.PATIENT_SEARCH_LIMIT':
     'You have reached the search limit. Continue without the patient card, or look the patient up in the HIS.',
+  'callNote.ofContact': 'Notes',
+  'callNote.noneOfContact': 'No notes',
+  'callNote.withheld':
+    'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller.',
 };

@@ -113,4 +113,7 @@ export const zh = {
   'error.PATIENT_NOT_SERVED': '您当前未在处理该通话或该患者。患者信息仅在振铃、通话和话后处理期间可见。',
   'error.PATIENT_NO_GRANT': '您没有该患者的有效授权。请提交申请；情况紧急时可紧急调阅。',
   'error.PATIENT_SEARCH_LIMIT': '查找次数已达上限。请继续通话，或到 HIS 中查找该患者。',
+  'callNote.ofContact': '通话备注',
+  'callNote.noneOfContact': '没有备注',
+  'callNote.withheld': '有 {count} 条备注未显示。备注属于患者数据，仅在您接听该来电人的电话时可见。',
 };

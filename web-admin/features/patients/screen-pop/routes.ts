@@ -2,6 +2,7 @@
 import {
   CallPatients,
   findContacts,
+  listCallNotes,
   listDrafts,
   notServed,
   saveDraft,
@@ -14,8 +15,9 @@ import {
 import { dayOf } from '#cluster/base/calendar.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { getHistory } from '../../telephony/calls/routes.js';
 import type { CardView, PatientSummary, PopView } from './api.js';
-import { getAnsweredCall, getCallToNote, getServedCall } from './call-access.js';
+import { findCurrentCall, getAnsweredCall, getCallToNote, getServedCall } from './call-access.js';
 import { summaryOf } from './model/mask-patient.js';
 import { accessOf, addRecordRoutes } from './record-routes.js';
 
@@ -116,6 +118,17 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       return { found: await view(call) };
     },
   );
+  routes.add('GET /api/contacts/:contactId/notes', async ({ params: { contactId }, session }) => {
+    const { account } = session;
+    await getHistory(parts, session, contactId);
+    const call = await findCurrentCall(parts, account);
+    const card = call && (await patients.find(call)).selected;
+    const served = call && (await findContacts(parts.context, parts.records, call, card));
+    const inWorkspace = served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
+    const found = await listCallNotes(parts.context, account, contactId, inWorkspace);
+    if (found.notes.length > 0) identity.audit(account.accountId, 'callNotesViewed', contactId, 'done', {});
+    return found;
+  });
   routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
     const { selected } = await patients.find(call);

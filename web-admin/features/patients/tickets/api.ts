@@ -14,7 +14,7 @@ import {
   TicketView,
 } from '#appliance/business/patients/tickets/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
-import { callParams } from '../../telephony/calls/api.js';
+import { callParams, contactParams } from '../../telephony/calls/api.js';
 import {
   ATTACHMENT_BYTES_MAX,
   SIZE_FIX,
@@ -121,6 +121,12 @@ export const TICKETS_API = {
     access: AGENT_ROLES,
     params: attachmentParams,
     response: Done,
+  },
+  'GET /api/contacts/:contactId/tickets': {
+    summary: 'List the tickets that were opened for a call or a conversation',
+    access: TICKET_READERS,
+    params: contactParams,
+    response: frozen(Type.Object({ tickets: Type.Array(TicketSummary) })),
   },
   'GET /api/calls/:callId/tickets': {
     summary: 'List the latest tickets of the caller whom the agent is serving',

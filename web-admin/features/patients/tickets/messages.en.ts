@@ -132,6 +132,7 @@ export const en: Record<keyof typeof zh, string> = {
   'tickets.call': 'Call the patient',
   'tickets.dialling': 'Calling from your desk phone',
   'tickets.noSeat': 'Log in at a phone in the workspace first.',
+  'tickets.noneOfContact': 'No tickets in your departments',
 
   'todo.ownTickets': 'Tickets assigned to you',
   'todo.overdueTickets': 'Overdue tickets',

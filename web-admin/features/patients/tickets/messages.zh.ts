@@ -122,6 +122,7 @@ export const zh = {
   'tickets.call': '电话回访',
   'tickets.dialling': '正在通过您的话机呼叫',
   'tickets.noSeat': '请先在工作台签入话机。',
+  'tickets.noneOfContact': '您的科室没有相关工单',
 
   'todo.ownTickets': '分配给我的工单',
   'todo.overdueTickets': '已超时的工单',

@@ -6,6 +6,7 @@ import {
   getTicket,
   listAssignees,
   listCallerTickets,
+  listContactTickets,
   noteCall,
   openTicket,
   readSlaTargets,
@@ -34,6 +35,9 @@ function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
       identity.audit(account.accountId, 'ticketsSearched', numbers.join(', '), 'done', {});
     return found;
   });
+  routes.add('GET /api/contacts/:contactId/tickets', async ({ params, session }) => ({
+    tickets: await listContactTickets(context, session.account, params.contactId),
+  }));
   routes.add('GET /api/calls/:callId/tickets', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
     const liveCall = live.siteSnapshot().calls.find((one) => one.callId === callId);

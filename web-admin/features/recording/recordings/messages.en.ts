@@ -16,7 +16,6 @@ export const en: Record<keyof typeof zh, string> = {
   'callAudio.noCdr': 'No CDR',
   'callAudio.title': 'Recording of {time}',
   'callAudio.back': 'Back to recordings',
-  'callAudio.open': 'Open recording',
   'callAudio.details': 'Call',
   'callAudio.consent': 'Consent and recording events',
   'callAudio.heardBy': 'Who has heard this call',
@@ -162,4 +161,6 @@ export const en: Record<keyof typeof zh, string> = {
   'error.EXPORT_KEY_UNUSABLE': '{message}. {action}',
   'error.PANEL_REQUEST_UNSIGNED':
     'Both people must sign, and the requester has not. The requester signs under Recordings > My requests.',
+  'callAudio.ofContact': 'Recording and transcript',
+  'callAudio.custody': 'Copies, retention and requests',
 };

@@ -14,7 +14,6 @@ export const zh = {
   'callAudio.noCdr': '无通话记录',
   'callAudio.title': '通话录音 {time}',
   'callAudio.back': '返回录音列表',
-  'callAudio.open': '查看录音',
   'callAudio.details': '通话信息',
   'callAudio.consent': '告知同意与录音过程',
   'callAudio.heardBy': '谁听过此通话',
@@ -154,4 +153,6 @@ export const zh = {
   'error.EXPORT_KEY_EXPIRED': '该公钥已过期，请向接收方索取有效的公钥。',
   'error.EXPORT_KEY_UNUSABLE': '该公钥不能用于加密，请向接收方索取未吊销且带加密子密钥的公钥。',
   'error.PANEL_REQUEST_UNSIGNED': '调阅须由两人签名，申请人尚未签名。请申请人在“录音 > 我的申请”中签名。',
+  'callAudio.ofContact': '录音与转写',
+  'callAudio.custody': '副本、保存期限与调听申请',
 } as const;

@@ -12,7 +12,6 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.unknownHelp':
     'This node cannot reach the database leader, call control or the recorders that it needs for the measurement. See the last responses below and the trend before the gap.',
   'drStatus.underSecond': '< 1 s',
-  'drStatus.seconds': '{count} s',
   'drStatus.trend': 'Replication lag in seconds, last 3 hours',
   'drStatus.noTrend': 'The chart appears after the first samples, which are taken every 10 s.',
   'drStatus.guarantees': 'What this layout ({layout}) guarantees',

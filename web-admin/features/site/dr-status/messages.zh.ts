@@ -10,7 +10,6 @@ export const zh = {
   'drStatus.unknownHelp':
     '本节点无法连接测量所需的数据库主节点、呼叫控制或录音服务。请参考下表中的最近响应时间和中断前的趋势。',
   'drStatus.underSecond': '< 1 秒',
-  'drStatus.seconds': '{count} 秒',
   'drStatus.trend': '复制延迟趋势（秒，最近 3 小时）',
   'drStatus.noTrend': '每 10 秒采样一次，趋势图稍后显示。',
   'drStatus.guarantees': '当前部署形态（{layout}）的保障',

@@ -4,15 +4,9 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.js';
+import { CALL_READERS } from './model/roles.js';
 
-const CALL_ROLES = [
-  'operations',
-  'dutyManager',
-  'supervisor',
-  'complianceOfficer',
-  'agent',
-  'integration',
-] as const;
+const CALL_ROLES = [...CALL_READERS, 'integration'] as const;
 
 const wallMs = Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' });
 const callFilter = {
@@ -25,9 +19,29 @@ const callFilter = {
     }),
   ),
   department: Type.Optional(text(64, 'Enter a department ID.')),
+  agent: Type.Optional(text(64, 'Choose one of the listed values.')),
   emergency: Type.Optional(flag),
   open: Type.Optional(flag),
 };
+export const CallSearch = Type.Object(
+  {
+    ...callFilter,
+    beforeMs: Type.Optional(wallMs),
+    beforeId: Type.Optional(text(40, 'Enter a call ID.')),
+    limit: Type.Integer({
+      minimum: 1,
+      maximum: 500,
+      default: 100,
+      description: 'Enter a number from 1 to 500.',
+    }),
+  },
+  strict,
+);
+export type CallSearch = Static<typeof CallSearch>;
+export const contactParams = Type.Object(
+  { contactId: text(40, 'Enter the ID of a call or a conversation.') },
+  strict,
+);
 export const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
 
 const CdrView = Type.Object({
@@ -139,20 +153,7 @@ export const CALLS_API = {
   'POST /api/calls/search': {
     summary: 'Search CDRs, newest first',
     access: CALL_ROLES,
-    body: Type.Object(
-      {
-        ...callFilter,
-        beforeMs: Type.Optional(wallMs),
-        beforeId: Type.Optional(text(40, 'Enter a call ID.')),
-        limit: Type.Integer({
-          minimum: 1,
-          maximum: 500,
-          default: 100,
-          description: 'Enter a number from 1 to 500.',
-        }),
-      },
-      strict,
-    ),
+    body: CallSearch,
     response: frozen(Type.Array(CdrView)),
     isPassThrough: true,
   },

@@ -2,8 +2,6 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'calls.live': 'Active calls',
-  'calls.records': 'Call history',
   'calls.state': 'Status',
   'calls.caller': 'Caller',
   'calls.dialled': 'Called number',
@@ -75,7 +73,6 @@ export const en: Record<keyof typeof zh, string> = {
   'records.talked': 'Talk time',
   'records.end': 'Result',
   'records.open': 'In progress',
-  'records.none': 'No matching calls. Try a wider date range or fewer filters.',
 
   'end.callback': 'Callback requested',
   'end.completed': 'Completed',
@@ -189,4 +186,5 @@ export const en: Record<keyof typeof zh, string> = {
   'triggerOutcome.closed': 'Not applied: department closed',
   'triggerOutcome.emergency': 'Emergency calls cannot switch to a callback',
   'triggerOutcome.noNumber': 'No caller ID for a callback',
+  'calls.openContact': 'Contact details',
 };

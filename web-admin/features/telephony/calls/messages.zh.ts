@@ -1,7 +1,5 @@
 /** Chinese UI text for active calls and call history. */
 export const zh = {
-  'calls.live': '实时通话',
-  'calls.records': '通话记录',
   'calls.state': '状态',
   'calls.caller': '主叫号码',
   'calls.dialled': '被叫号码',
@@ -69,7 +67,6 @@ export const zh = {
   'records.talked': '通话时长',
   'records.end': '结束原因',
   'records.open': '进行中',
-  'records.none': '没有符合条件的记录，请调整日期或筛选条件',
 
   'end.callback': '转为回拨',
   'end.completed': '正常结束',
@@ -183,4 +180,5 @@ export const zh = {
   'triggerOutcome.closed': '目标科室非工作时间，保留在原队列',
   'triggerOutcome.emergency': '急救来电不能转为回拨',
   'triggerOutcome.noNumber': '无主叫号码，无法回拨',
+  'calls.openContact': '联络详情',
 };

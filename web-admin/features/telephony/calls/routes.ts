@@ -1,16 +1,9 @@
 /** Routes for CDRs and for commands on active calls. */
 import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
-import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
-import {
-  QUEUEING_STEPS,
-  type CallFilter,
-  type CallHistory,
-  type Cdr,
-} from '#cluster/store/cdr/cdr-read-port.js';
-import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
+import { type CallFilter, type CallHistory, type Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { CSV_ROWS_MAX, exportCalls } from './calls-csv.js';
 import {
@@ -23,63 +16,40 @@ import {
 import { digitsToFind } from './number-search.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
+import { findVisibleCall, findVisibleCalls } from '#appliance/business/telephony/call-history/index.js';
+import type { CallSearch } from './api.js';
 
 const PAGE_MAX = 1000;
-
-interface SearchCriteria {
-  readonly from: number;
-  readonly to: number;
-  readonly number?: string;
-  readonly department?: string;
-  readonly emergency?: boolean;
-  readonly open?: boolean;
-}
 
 function filterOf(
   parts: RouteParts,
   { account }: Session,
-  { from, to, number, department, emergency, open }: SearchCriteria,
+  { from, to, number, department, agent, emergency, open }: Omit<CallSearch, 'limit'>,
 ): Omit<CallFilter, 'limit'> {
   return {
     fromWallMs: from,
     toWallMs: to,
     ...(number === undefined ? {} : { number: digitsToFind(parts, account, number) }),
     ...(department === undefined ? {} : { department }),
+    ...(agent === undefined ? {} : { agent }),
     ...(emergency === undefined ? {} : { isEmergency: emergency }),
     ...(open === undefined ? {} : { isOpen: open }),
   };
 }
 
-/**
- * Returns the queries that together find the CDRs that the account may see: a single one, or one per department in its
- * scope plus one for its outbound calls.
- */
-function filtersFor({ live }: RouteParts, { account }: Session, filter: CallFilter): readonly CallFilter[] {
-  const scope = callerScopeOf(account);
-  if (scope.kind === 'all') return [filter];
-  if (filter.department !== undefined) return isInScope(scope, filter.department) ? [filter] : [];
-  const ofNone = { ...filter, department: null, handlers: handlersOf(live.directory, scope) };
-  return [ofNone, ...[...scope.ids].map((department) => ({ ...filter, department }))];
-}
-
-function maySee({ live }: RouteParts, { account }: Session, { call, steps }: CallHistory): boolean {
-  const scope = callerScopeOf(account);
-  const placed = steps.filter(({ kind }) => QUEUEING_STEPS.includes(kind));
-  const departments = [call.department, ...placed.map(({ detail }) => detail['department'])];
-  if (departments.some((id) => isInScope(scope, id))) return true;
-  if (call.department !== null) return false;
-  const { agents, seats } = handlersOf(live.directory, scope);
-  return agents.includes(call.agent ?? '') || seats.includes(call.seat ?? '');
+/** Converts a search request. A search by number is checked against the account's mask, and audited. */
+export function pageFilterOf(parts: RouteParts, session: Session, search: CallSearch): CallFilter {
+  const { beforeMs, beforeId, limit } = search;
+  const before =
+    beforeMs === undefined || beforeId === undefined
+      ? {}
+      : { before: { openedWallMs: beforeMs, callId: beforeId } };
+  return { ...filterOf(parts, session, search), ...before, limit };
 }
 
 /** Returns the matching CDRs that the account may see, newest first, masked according to its roles. */
 async function findRecords(parts: RouteParts, session: Session, filter: CallFilter): Promise<readonly Cdr[]> {
-  const filters = filtersFor(parts, session, filter);
-  const lists = await Promise.all(filters.map((one) => parts.records.findCalls(one)));
-  // Remove duplicates: a call that moved between two of the departments is found in both.
-  const found = [...new Map(lists.flat().map((call) => [call.callId, call])).values()]
-    .sort((a, b) => b.openedWallMs - a.openedWallMs || (a.callId < b.callId ? 1 : -1))
-    .slice(0, filter.limit);
+  const found = await findVisibleCalls(parts, session.account, filter);
   return seesFullNumbers(session.account.roles) ? found : found.map(maskCdr);
 }
 
@@ -113,13 +83,10 @@ function getLiveCall({ live }: RouteParts, session: Session, callId: string): { 
 }
 
 /** @throws PANEL_NOT_FOUND if there is no such CDR, or it belongs to another department. */
-async function getHistory(parts: RouteParts, session: Session, callId: string): Promise<CallHistory> {
-  const history = await parts.records.findCall(callId);
-  if (history === undefined || !maySee(parts, session, history))
-    throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
-  // Agents read CDRs, and must not see how a caller has rated them.
-  const steps = history.steps.map((step) => (step.kind === 'surveyExit' ? { ...step, detail: {} } : step));
-  return { ...history, steps };
+export async function getHistory(parts: RouteParts, session: Session, callId: string): Promise<CallHistory> {
+  const history = await findVisibleCall(parts, session.account, callId);
+  if (history === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+  return history;
 }
 
 /** @throws PANEL_NOT_FOUND if the account may not reveal the number of this call. */
@@ -207,14 +174,9 @@ function addTestCalls(routes: RouteRegistry, parts: RouteParts): void {
 
 export function addCallRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity } = parts;
-  routes.add('POST /api/calls/search', ({ body, session }) => {
-    const { beforeMs, beforeId, limit, ...wanted } = body;
-    const before =
-      beforeMs === undefined || beforeId === undefined
-        ? {}
-        : { before: { openedWallMs: beforeMs, callId: beforeId } };
-    return findRecords(parts, session, { ...filterOf(parts, session, wanted), ...before, limit });
-  });
+  routes.add('POST /api/calls/search', ({ body, session }) =>
+    findRecords(parts, session, pageFilterOf(parts, session, body)),
+  );
   routes.add('POST /api/calls/csv', async ({ body, session, reply, job }) => {
     const pages = findPages(parts, session, filterOf(parts, session, body));
     const { file, count } = await exportCalls(

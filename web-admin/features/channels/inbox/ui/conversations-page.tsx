@@ -11,6 +11,7 @@ import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { AgentLimits } from './agent-limits.tsx';
 import { CannedReplies } from './canned-replies.tsx';
 import { ConversationActions, EmergencyNotice, useInboxAgents } from './conversation-actions.tsx';
@@ -37,7 +38,7 @@ function Detail({ conversation }: { readonly conversation: ConversationSummary }
 }
 
 function useColumns(open: (conversationId: string) => void): Column<ConversationSummary>[] {
-  const { t, language, department, agent, minute } = useTranslator();
+  const { t, language, department, agent, dateTime } = useTranslator();
   const { directory } = useSite();
   const nameOf = useConversationName();
   return [
@@ -54,7 +55,9 @@ function useColumns(open: (conversationId: string) => void): Column<Conversation
     )),
     column(t('inbox.department'), ({ departmentId }) => department(departmentId)),
     column(t('common.agent'), ({ agentId }) => (agentId === null ? '–' : agent(agentId))),
-    column(t('inbox.queuedAt'), ({ queuedWallMs }) => minute(queuedWallMs)),
+    column(t('inbox.queuedAt'), ({ conversationId, queuedWallMs }) => (
+      <ContactLink contactId={conversationId}>{dateTime(queuedWallMs)}</ContactLink>
+    )),
     column(t('inbox.unanswered'), ({ state, queuedWallMs, unansweredWallMs }) => {
       const sinceWallMs = state === 'queued' ? queuedWallMs : unansweredWallMs;
       return sinceWallMs === null ? '–' : <Elapsed sinceWallMs={sinceWallMs} />;

@@ -5,6 +5,16 @@ import { messages } from '../messages.ts';
 
 export const inbox: UiFeature = {
   messages,
+  contactParts: [
+    {
+      title: 'inbox.messages',
+      component: lazyPage(() => import('./contact-part.tsx')),
+      area: 'main',
+      position: 20,
+      roles: SUPERVISOR_ROLES,
+      appliesTo: ({ channel }) => channel !== 'call',
+    },
+  ],
   pages: [
     {
       route: 'conversations',

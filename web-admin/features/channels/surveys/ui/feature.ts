@@ -1,10 +1,19 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
-import { SURVEY_VIEWERS } from '../model/roles.ts';
+import { SURVEY_VIEWERS, RESULT_READERS } from '../model/roles.ts';
 
 export const surveys: UiFeature = {
   messages,
+  contactParts: [
+    {
+      title: 'surveys.ofContact',
+      component: lazyPage(() => import('./contact-part.tsx')),
+      area: 'side',
+      position: 30,
+      roles: RESULT_READERS,
+    },
+  ],
   pages: [
     {
       route: 'surveys',

@@ -5,12 +5,17 @@ import type { SurveyFilter, SurveyResponse } from '#appliance/business/channels/
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 
 export function Responses({ filter }: { readonly filter: SurveyFilter }): ReactNode {
   const { t, dateTime, department, agent } = useTranslator();
   const query = useApi('GET /api/surveys/responses', { query: filter });
   const columns: Column<SurveyResponse>[] = [
-    column(t('surveys.time'), (one) => dateTime(one.answeredWallMs)),
+    column(t('surveys.time'), (one) => (
+      <ContactLink contactId={one.contactId} channel={one.channel}>
+        {dateTime(one.answeredWallMs)}
+      </ContactLink>
+    )),
     column(t('surveys.channel'), (one) => t(`surveyChannel.${one.channel}`)),
     column(t('surveys.department'), (one) => department(one.department)),
     column(t('common.agent'), (one) => agent(one.agent)),

@@ -101,9 +101,7 @@ function Summary({ results, questionnaires, from }: SummaryProps & { readonly fr
     offered: sum(channels.map(({ offered }) => offered)),
     scores: SCORES.map((score) => sum(channels.map(({ scores }) => scores[score - 1] ?? 0))),
   };
-  const trend = days
-    .map(SATISFIED.of)
-    .map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio, 0)));
+  const trend = days.map(SATISFIED.of).map((ratio) => (Number.isNaN(ratio) ? null : Math.round(100 * ratio)));
   const dayName = ({ key }: Tally): string =>
     dayOf(from + (Number(key) + 0.5) * DAY_MS, settings.zone).slice(5);
   return (

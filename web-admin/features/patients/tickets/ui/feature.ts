@@ -8,6 +8,15 @@ import { ticketFinder } from './finder.ts';
 
 export const tickets: UiFeature = {
   messages,
+  contactParts: [
+    {
+      title: 'nav.tickets',
+      component: lazyPage(() => import('./contact-part.tsx')),
+      area: 'side',
+      position: 20,
+      roles: TICKET_READERS,
+    },
+  ],
   pages: [
     {
       route: 'tickets',

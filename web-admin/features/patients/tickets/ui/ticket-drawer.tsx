@@ -15,6 +15,7 @@ import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { minuteText } from '#cluster/base/formats.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { CallButton } from './call-button.tsx';
 import { PlayMessage } from './play-message.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
@@ -68,7 +69,12 @@ function Facts({ ticket }: TicketProps): ReactNode {
   );
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('ticketField.type'), t(`ticketType.${ticket.type}`)],
-    [t('tickets.channel'), codeText(t, 'ticketChannel', ticket.channel)],
+    [
+      t('tickets.channel'),
+      <ContactLink key="contact" contactId={ticket.contactId ?? ''} channel={ticket.channel}>
+        {codeText(t, 'ticketChannel', ticket.channel)}
+      </ContactLink>,
+    ],
     [t('ticketField.department'), department(ticket.department)],
     [t('ticketField.assignee'), ticket.assignee === '' ? t('tickets.unassigned') : ticket.assigneeName],
     [t('tickets.patient'), ticket.patientName ?? '—'],

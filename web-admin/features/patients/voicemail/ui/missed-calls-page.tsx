@@ -13,6 +13,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { CallButton } from '../../tickets/ui/call-button.tsx';
 
@@ -47,7 +48,8 @@ export default function MissedCallsPage(): ReactNode {
     column(t('missedCalls.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller }) => (
       <>
-        {phone(caller)} <RevealNumber callId={callId} number={caller} isLive={false} />
+        <ContactLink contactId={callId}>{phone(caller)}</ContactLink>{' '}
+        <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
     )),
     column(t('calls.department'), (row) => department(row.department)),

@@ -16,6 +16,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { PlayMessage } from '../../tickets/ui/play-message.tsx';
 import { GRANT_SIGNERS } from '../model/roles.ts';
@@ -80,7 +81,7 @@ export default function VoicemailPage(): ReactNode {
     column(t('voicemail.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller }) => (
       <>
-        {caller === '' ? t('calls.withheld') : phone(caller)}{' '}
+        <ContactLink contactId={callId}>{caller === '' ? t('calls.withheld') : phone(caller)}</ContactLink>{' '}
         <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
     )),

@@ -1,20 +1,20 @@
 /** The progress of this tab's exports and other jobs, on top of every page and dialog. */
 import { Button } from 'antd';
 import { useEffect, type ReactNode } from 'react';
-import { useI18n } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { cancelJobs, useRunningJobs } from '#web-admin/ui/running-jobs.ts';
 import './job-tray.css';
 
 export function JobTray(): ReactNode {
-  const { t, language } = useI18n();
+  const t = useTexts();
   const jobs = useRunningJobs();
   // A file must not arrive after a logout.
   useEffect(() => cancelJobs, []);
   if (jobs.length === 0) return null;
   const countText = (done: number, total: number | null): string =>
     t(total === null ? 'userJobs.count' : 'userJobs.countOf', {
-      done: done.toLocaleString(language),
-      total: total?.toLocaleString(language) ?? '',
+      done,
+      total: total ?? '',
     });
   return (
     <section className="job-tray" aria-label={t('userJobs.title')}>

@@ -6,6 +6,16 @@ import { RecordingsBadge } from './menu-badge.tsx';
 
 export const recordings: UiFeature = {
   messages,
+  contactParts: [
+    {
+      title: 'callAudio.ofContact',
+      component: lazyPage(() => import('./contact-part.tsx')),
+      area: 'top',
+      position: 10,
+      roles: REQUESTER_ROLES,
+      appliesTo: ({ isRecorded, endReason }) => isRecorded && endReason !== null,
+    },
+  ],
   pages: [
     {
       route: 'recordings',

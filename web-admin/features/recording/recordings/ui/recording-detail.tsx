@@ -14,6 +14,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
 import { describeStep } from '../../../telephony/calls/model/describe-call.ts';
 import { CallRetention } from '../../retention/ui/call-retention.tsx';
@@ -52,7 +53,10 @@ function Facts({ recording }: { readonly recording: RecordingView }): ReactNode 
   const items = [
     ...ofCall,
     { label: t('callAudio.duration'), children: durationText(durationMs) },
-    { label: t('callAudio.callId'), children: callId },
+    {
+      label: t('callAudio.callId'),
+      children: call === null ? callId : <ContactLink contactId={callId}>{callId}</ContactLink>,
+    },
   ];
   return <FactList items={items} />;
 }

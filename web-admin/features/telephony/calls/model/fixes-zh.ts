@@ -1,6 +1,8 @@
 /** Calls, nodes, trunks, prompts: Chinese translations of the validation hints. */
 export const CALLS_FIXES: Readonly<Record<string, string>> = {
   'Enter the phone number, or at least its last four digits.': '请输入完整号码，或至少末四位。',
+  'Enter the ID of a call or a conversation.': '请填写通话或会话的编号。',
+  'Choose a period of at most one year.': '请选择不超过一年的时间范围。',
   'Enter a call ID.': '请填写通话编号。',
   'Enter the ID of the last entry received, or leave it empty.': '请填写已获取的最后一条记录的编号，或留空。',
   'Enter the whole phone number, or only its last four digits.': '请填写完整号码，或只填后四位。',

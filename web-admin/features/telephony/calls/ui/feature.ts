@@ -1,17 +1,28 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { CALL_READERS } from '../model/roles.ts';
 import { messages } from '../messages.ts';
 
 export const calls: UiFeature = {
   messages,
+  contactParts: [
+    {
+      title: 'calls.ladder',
+      component: lazyPage(() => import('./call-steps.tsx')),
+      area: 'main',
+      position: 10,
+      roles: CALL_READERS,
+      appliesTo: ({ channel }) => channel === 'call',
+    },
+  ],
   pages: [
     {
       route: 'calls',
-      entry: 'contacts',
-      position: 20,
+      entry: 'live',
+      position: 15,
       title: 'nav.calls',
       component: lazyPage(() => import('./calls-page.tsx')),
-      roles: ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'],
+      roles: CALL_READERS,
       isLive: true,
     },
   ],

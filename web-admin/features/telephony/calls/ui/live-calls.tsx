@@ -9,6 +9,7 @@ import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from './contact-link.tsx';
 import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
 import { DialledNumber } from './dialled-number.tsx';
 import { RecordingTag } from './recording-tag.tsx';
@@ -60,6 +61,9 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
       </dl>
       <p>
         <RevealNumber callId={call.callId} number={findExternalNumber(call)} isLive />
+      </p>
+      <p>
+        <ContactLink contactId={call.callId}>{t('calls.openContact')}</ContactLink>
       </p>
       {mayAct ? <Actions call={call} /> : null}
     </Drawer>

@@ -12,8 +12,9 @@ import {
   type Row,
   type Section,
 } from '../model/edit-routing.ts';
-import { useI18n, type Language, type Texts } from '#web-admin/ui/i18n.tsx';
+import { type Language, type Texts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DEFAULT_RECORDING } from './department-form.tsx';
 import { FlowName } from './flow-name.tsx';
 
@@ -109,7 +110,7 @@ export function RuleTable(props: {
   readonly edit: ((at: number) => void) | undefined;
 }): ReactNode {
   const { section, routing, problems, edit } = props;
-  const { t, language } = useI18n();
+  const { t, language, phone, skill } = useTranslator();
   const department = (id: string | undefined): string =>
     routing.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
   const cellsOf = CELLS[section] as (row: Row, context: CellContext) => readonly ReactNode[];
@@ -121,7 +122,7 @@ export function RuleTable(props: {
       rows={rows.map((row, at) => ({
         at,
         id: row.id,
-        cells: cellsOf(row, { t, language, department }),
+        cells: cellsOf(row, { t, language, phone, skill, department }),
       }))}
       rowClassName={({ at }) => (wrong.has(at) ? 'row-wrong' : '')}
       pageSize={50}

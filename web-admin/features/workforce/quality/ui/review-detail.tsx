@@ -22,6 +22,7 @@ import {
   type Criterion,
   type Rating,
 } from '#appliance/business/workforce/quality/model/review-form.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { Score } from './parts.tsx';
 
 type Row = Criterion & { readonly at: number };
@@ -123,7 +124,8 @@ export function ReviewDetail({ callId }: { readonly callId: string }): ReactNode
           <>
             <p>
               <b>{agent(review.agentId)}</b> · {department(review.departmentId)} ·{' '}
-              {dateTime(review.callWallMs)} · {durationText(review.talkedMs)} ·{' '}
+              <ContactLink contactId={callId}>{dateTime(review.callWallMs)}</ContactLink> ·{' '}
+              {durationText(review.talkedMs)} ·{' '}
               {t('quality.reviewedBy', { name: review.reviewer, passMark: review.passMark })}
             </p>
             {supervises(account, [review.departmentId]) ? <RecordingAccess callId={callId} /> : null}

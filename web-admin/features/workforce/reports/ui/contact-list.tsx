@@ -1,7 +1,7 @@
 /** Lists and exports the contacts behind a figure. */
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { Button, Drawer, Space, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { Contact, Drill, Report } from '#appliance/business/workforce/reports/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -11,7 +11,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { numberText } from '#cluster/base/formats.ts';
-import { CallSteps } from '../../../telephony/calls/ui/cdr-list.tsx';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { secondsOf } from '../model/sheets.ts';
 import { useWords } from './selection.tsx';
 
@@ -26,25 +26,17 @@ export interface SectionProps {
   readonly drill: (drillDown: DrillDown) => void;
 }
 
-function ContactLink({
-  contact,
-  showCall,
-}: {
-  readonly contact: Contact;
-  readonly showCall: () => void;
-}): ReactNode {
+function ContactTime({ contact }: { readonly contact: Contact }): ReactNode {
   const { account, settings } = useSite();
   const { contactId, kind, channel, isDemo, wallMs } = contact;
   const time = timeText(wallMs, settings.zone, true);
   if (isDemo) return time;
   if (kind === 'ticket')
     return hasRole(account, ...TICKET_READERS) ? <a href={`#/tickets/${contactId}`}>{time}</a> : time;
-  return channel === 'voice' ? (
-    <button type="button" className="plain-link" onClick={showCall}>
+  return (
+    <ContactLink contactId={contactId} channel={channel} isNewTab>
       {time}
-    </button>
-  ) : (
-    time
+    </ContactLink>
   );
 }
 
@@ -60,7 +52,6 @@ export function ContactList({
   const { phone } = useTranslator();
   const words = useWords();
   const { t, language } = words;
-  const [callId, setCallId] = useState<string>();
   const query = useInfiniteQuery({
     queryKey: ['report contacts', drill],
     queryFn: ({ pageParam: cursor }) =>
@@ -77,9 +68,7 @@ export function ContactList({
   };
   const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds');
   const columns: Column<Contact>[] = [
-    column(t('reportColumn.time'), (contact) => (
-      <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />
-    )),
+    column(t('reportColumn.time'), (contact) => <ContactTime contact={contact} />),
     column(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
     column(t('reportColumn.number'), ({ number, isDemo }) =>
       isDemo ? <Tag>{t('reports.demo')}</Tag> : phone(number ?? ''),
@@ -104,14 +93,7 @@ export function ContactList({
     </Button>
   ));
   return (
-    <Drawer
-      open
-      push={false}
-      onClose={close}
-      title={title}
-      size="min(1140px, 94vw)"
-      extra={<Space>{exports}</Space>}
-    >
+    <Drawer open onClose={close} title={title} size="min(1140px, 94vw)" extra={<Space>{exports}</Space>}>
       {notice}
       <QueryTable
         query={query}
@@ -128,7 +110,6 @@ export function ContactList({
           {t('common.loadMore')}
         </Button>
       ) : null}
-      {callId === undefined ? null : <CallSteps callId={callId} close={() => setCallId(undefined)} />}
     </Drawer>
   );
 }

@@ -10,10 +10,18 @@ const standing = (now: string, ...recent: ReturnType<typeof ran>[]) =>
   decideStanding(SUNDAYS, recent, at(now), 'Asia/Shanghai');
 
 spec('the drill schedule', (it) => {
+  it('reports that a new site skips a regular time', () => {
+    const daily = { every: 'day', day: 1, time: '06:30', sinceWallMs: at('29 06:49') } as const;
+    const early = decideStanding(daily, [], at('28 06:49'), 'Asia/Shanghai');
+    assert.equal([early.nextWallMs, early.isPostponed], [at('30 06:30'), true]);
+    assert.is(decideStanding(daily, [], at('29 06:31'), 'Asia/Shanghai').isPostponed, false);
+  });
+
   it('raises no alarm before the first scheduled time', () => {
     assert.equal(standing('03 02:59'), {
       nextWallMs: at('03 03:00'),
       changesWallMs: at('03 03:00'),
+      isPostponed: false,
       isDue: false,
       missedWallMs: undefined,
       failedWallMs: undefined,

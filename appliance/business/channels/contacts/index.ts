@@ -1,0 +1,1 @@
+export { getContact, listRelatedContacts, searchContacts } from './contacts.js';

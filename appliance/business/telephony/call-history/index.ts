@@ -1,0 +1,1 @@
+export { findVisibleCall, findVisibleCalls, type HistorySources } from './call-history.js';

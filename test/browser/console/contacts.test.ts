@@ -1,0 +1,64 @@
+/** The contact history and a contact's page, against an in-memory panel with a real rqlited. */
+import { join } from 'node:path';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { planContacts } from '#test/support/panel/contact-records.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+
+const DEADLINE_MS = 20_000;
+
+spec('the contact history', { deadlineMs: 120_000 }, (it) => {
+  it("leads from a search to a call's page, to the same caller's chat, and back to the search", async (t) => {
+    const { client: store } = await startRqlited(t);
+    await resetStore(store);
+    await store.execute(planContacts(Date.now()), DEADLINE_MS);
+    const pages = await PagesBrowser.open({
+      roles: ['supervisor'],
+      departments: ['reception', 'pharmacy'],
+      database: store,
+      cdrs: new RqliteCdrs({ store, dataKey, deadlineMs: DEADLINE_MS }),
+      width: 1366,
+      height: 768,
+    });
+    t.defer(() => pages.close());
+    const { page, panel } = pages;
+    const { departments, numberPlan } = exampleRouting;
+    panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, departments, numberPlan });
+    await panel.live.refreshDirectory();
+    const inspect = async (name: string, ...texts: string[]): Promise<void> => {
+      for (const text of texts) await page.getByText(text).filter({ visible: true }).first().waitFor();
+      await page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}.png`) });
+      assert.equal(await findViolations(page), []);
+      assert.not.match(await page.getByRole('main').innerText(), '+86');
+    };
+    await pages.goTo('contacts');
+    await inspect('contacts', '139****0006', '7:58');
+    await page.getByLabel('号码').fill('13800130901');
+    await page.keyboard.press('Enter');
+    await page.getByText('139****0006').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'English' }).click();
+    await page.getByRole('row', { name: 'Inbound call' }).getByRole('link').click();
+    await page.getByRole('button', { name: 'Show full number' }).click();
+    await inspect(
+      'contact-call',
+      '13800130901',
+      'Queued',
+      '4 / 5',
+      'Hidden notes: 1',
+      'No tickets',
+      '010****1234',
+    );
+    await page.getByRole('row', { name: 'Chat' }).getByRole('link').click();
+    await inspect('contact-chat', '报告出来了吗', 'Not rated');
+    await page.getByRole('link', { name: 'Back to the history' }).click();
+    assert.is(await page.getByRole('textbox', { name: 'Number' }).inputValue(), '13800130901');
+    assert.equal(pages.errors, []);
+  });
+});

@@ -1,0 +1,68 @@
+/** A small history of one caller in all channels, for the tests of contacts. */
+import {
+  planAddMessage,
+  planEndConversation,
+  planOpenConversation,
+} from '#appliance/business/channels/conversations/conversation-rows.js';
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { dataKey } from '../store/test-data-key.js';
+import { FAMILY_NUMBER } from './screen-pop-site.js';
+
+function planCall(id: string, number: string, department: string, wallMs: number): Statement[] {
+  const { caller, dialled, number_hashes: hashes } = encryptCallNumbers(dataKey, number, '+861065129000');
+  const sql = `INSERT INTO calls (call_id, generation, revision, direction, caller, dialled, number_hashes, party_hash,
+      department, agent, opened_wall_ms, answered_wall_ms, ended_wall_ms, waited_ms, talked_ms, end_reason)
+    VALUES (?1, 1, 1, 'inbound', ?2, ?3, ?4, ?5, ?6, '1001', ?7, ?7 + 2000, ?7 + 480000, 2000, 478000, 'completed')`;
+  return [
+    [sql, id, caller, dialled, hashes, partyHashes(dataKey, number)[0]!, department, wallMs],
+    ["INSERT INTO call_steps VALUES (?, 1, ?, 'queued', 'a', ?)", id, wallMs, JSON.stringify({ department })],
+  ];
+}
+
+function planConversation(
+  id: string,
+  channel: 'chat' | 'sms',
+  department: string | null,
+  wallMs: number,
+): Statement[] {
+  return [
+    planOpenConversation(dataKey, {
+      id,
+      channel,
+      state: 'queued',
+      language: 'zh',
+      createdWallMs: wallMs,
+      phone: FAMILY_NUMBER,
+    }),
+    ['UPDATE conversations SET department = ? WHERE id = ?', department, id],
+    planAddMessage(dataKey, id, { id: 'm', sender: 'patient', text: '报告出来了吗', wallMs }),
+    ...planEndConversation(dataKey, id, 'patient', wallMs + MINUTE_MS),
+  ];
+}
+
+/** `call` has a note and a rating. `office` is the same patient on another number, and `bot` never reached a queue. */
+export function planContacts(nowWallMs: number): Statement[] {
+  const wallMs = Math.floor(nowWallMs) - 10 * MINUTE_MS;
+  return [
+    ...planConversation('chat', 'chat', 'reception', wallMs),
+    ...planCall('call', '13800130901', 'reception', wallMs),
+    ...planConversation('bot', 'chat', null, wallMs),
+    ...planConversation('sms', 'sms', 'pharmacy', wallMs - MINUTE_MS),
+    ...planCall('office', '01088881234', 'reception', wallMs - 2 * MINUTE_MS),
+    ...planCall('stranger', '+8613900000006', 'pharmacy', wallMs - 3 * MINUTE_MS),
+    ...planCall('old', FAMILY_NUMBER, 'reception', wallMs - 800 * DAY_MS),
+    ["INSERT INTO call_patients VALUES ('call', 'mother', ?1), ('office', 'mother', ?1)", wallMs],
+    [
+      "INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text) VALUES ('n', 'call', 'mother', 'x', ?, ?)",
+      wallMs,
+      dataKey.encrypt('call_notes.text', '周五复诊'),
+    ],
+    [
+      `INSERT INTO survey_responses (contact_id, channel, department, questionnaire_id, offered_wall_ms, answered_wall_ms, score)
+        VALUES ('call', 'call', 'reception', 'q', ?1, ?1, 4)`,
+      wallMs,
+    ],
+  ];
+}

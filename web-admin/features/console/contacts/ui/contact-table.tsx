@@ -1,0 +1,67 @@
+import { Tag } from 'antd';
+import type { ReactNode } from 'react';
+import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
+import { durationText } from '#cluster/base/formats.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
+import { DialledNumber } from '../../../telephony/calls/ui/dialled-number.tsx';
+
+type Fact = readonly [label: string, render: (contact: ContactSummary) => ReactNode];
+
+function durationOf(contact: ContactSummary, field: 'waitedMs' | 'talkedMs'): string {
+  const ms = contact[field];
+  return ms === null ? '' : `${contact.estimated === field ? '≈ ' : ''}${durationText(ms)}`;
+}
+
+/** What the table and a contact's page both show. A fact that does not apply is an empty string. */
+export function useContactFacts(): readonly Fact[] {
+  const { t, word, phone, department, agent } = useTranslator();
+  return [
+    [
+      t('contacts.channel'),
+      ({ channel, direction }) =>
+        channel === 'call' ? word('contactKind', direction) : t(`conversationChannel.${channel}`),
+    ],
+    [t('contacts.from'), ({ caller }) => (caller === '' ? t('calls.withheld') : phone(caller))],
+    [t('calls.dialled'), (one) => (one.channel === 'call' ? <DialledNumber call={one} /> : '')],
+    [
+      t('calls.department'),
+      (one) => (
+        <span>
+          {department(one.department)}{' '}
+          {one.isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}
+        </span>
+      ),
+    ],
+    [t('common.agent'), (one) => agent(one.agent)],
+    [t('calls.waited'), (one) => durationOf(one, 'waitedMs')],
+    [t('contacts.duration'), (one) => durationOf(one, 'talkedMs')],
+    [
+      t('records.end'),
+      ({ channel, endReason }) =>
+        endReason === null
+          ? t('records.open')
+          : word(channel === 'call' ? 'end' : 'conversationEnd', endReason),
+    ],
+  ];
+}
+
+export function ContactTable({ contacts }: { readonly contacts: readonly ContactSummary[] }): ReactNode {
+  const { t, dateTime } = useTranslator();
+  const facts = useContactFacts();
+  return (
+    <DataTable<ContactSummary>
+      rowKey="contactId"
+      rows={contacts}
+      pageSize={50}
+      scroll={{ x: 'max-content' }}
+      columns={[
+        column(t('records.opened'), ({ contactId, openedWallMs }) => (
+          <ContactLink contactId={contactId}>{dateTime(openedWallMs)}</ContactLink>
+        )),
+        ...facts.map(([label, render]) => column(label, render)),
+      ]}
+    />
+  );
+}

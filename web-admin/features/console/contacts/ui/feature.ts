@@ -1,0 +1,18 @@
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { CALL_READERS } from '../../../telephony/calls/model/roles.ts';
+import { messages } from '../messages.ts';
+
+export const contacts: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'contacts',
+      entry: 'contacts',
+      position: 10,
+      title: 'contacts.history',
+      component: lazyPage(() => import('./contacts-page.tsx')),
+      roles: CALL_READERS,
+    },
+  ],
+};

@@ -1,0 +1,29 @@
+import { Flex } from 'antd';
+import type { ReactNode } from 'react';
+import type { ContactProps } from '#web-admin/ui/feature.ts';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { StatusTag, titleOf } from './ticket-parts.tsx';
+
+export default function TicketsOfContact({ contact: { contactId } }: ContactProps): ReactNode {
+  const t = useTexts();
+  const query = useApi('GET /api/contacts/:contactId/tickets', { params: { contactId } });
+  return (
+    <QueryResult query={query}>
+      {({ tickets }) => (
+        <Flex vertical gap={6}>
+          {tickets.length === 0 && <span className="hint">{t('tickets.noneOfContact')}</span>}
+          {tickets.map((ticket) => (
+            <Flex key={ticket.ticketId} justify="space-between" align="start">
+              <a href={`#/tickets/${ticket.ticketId}`}>
+                #{ticket.number} {titleOf(t, ticket)}
+              </a>
+              <StatusTag ticket={ticket} />
+            </Flex>
+          ))}
+        </Flex>
+      )}
+    </QueryResult>
+  );
+}
