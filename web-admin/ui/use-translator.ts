@@ -37,7 +37,8 @@ export function useTranslator(): PageTranslator {
         : id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' '),
     disposition: (code) => directory.dispositions.find((one) => one.code === code)?.names[language] ?? code,
     word: (family, word) => codeText(t, family, word),
-    department: (id) => departmentName(directory, id, language),
+    // A feature may file its tickets under a department that is not in the directory.
+    department: (id) => codeText(t, 'builtInDepartment', departmentName(directory, id, language)),
     seat: (id) => directory.seats.find((one) => one.id === id)?.extension ?? id,
     agent: (id) => agentName(directory, id),
   };

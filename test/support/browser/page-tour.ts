@@ -108,12 +108,11 @@ export class PageTour {
   /** axe and the screenshot are the expensive part, so they run once for each page and language. */
   async #inspect(role: string, name: string): Promise<void> {
     const page = this.#page;
+    const isQuiet = (): boolean => this.#pending.size === 0;
     await waitFor(
       'the page has loaded',
       async () =>
-        (this.#pending.size === 0 &&
-          !(await page.evaluate<boolean>(IS_LOADING)) &&
-          this.#pending.size === 0) ||
+        (isQuiet() && !(await page.evaluate<boolean>(IS_LOADING)) && isQuiet()) ||
         notYet([...this.#pending].map((one) => one.url())),
       { deadlineMs: 10_000, intervalMs: 30 },
     );

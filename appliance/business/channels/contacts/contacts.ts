@@ -132,7 +132,7 @@ function ofNumber({ dataKey, directory }: ServiceContext, number: string): State
 function conditionsOf(context: ServiceContext, filter: ContactFilter): readonly Statement[] {
   const { fromWallMs, toWallMs, typedNumber, before } = filter;
   const conditions: Statement[] = [['created_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs]];
-  const equals: Record<string, SqlValue | boolean | undefined> = {
+  const equals: Record<string, SqlValue | undefined> = {
     channel: filter.channel,
     department: filter.department,
     agent: filter.agent,

@@ -154,4 +154,5 @@ export const en: Record<keyof typeof zh, string> = {
     'The person who uploaded the pack or started its shadow mode cannot approve it.',
   'error.RISK_FEED_UNAVAILABLE':
     'The pack could not be downloaded. Check the address of the feed, or upload the pack.',
+  'builtInDepartment.risk': 'Risk control',
 };

@@ -141,4 +141,5 @@ export const zh = {
   'error.RISK_PACK_STATE': '规则包当前不处于该步骤。请刷新页面。',
   'error.RISK_SECOND_PERSON': '上传规则包或启动影子运行的人不能批准该规则包。',
   'error.RISK_FEED_UNAVAILABLE': '无法下载规则包。请检查订阅源地址，或改为上传。',
+  'builtInDepartment.risk': '风险管控',
 };

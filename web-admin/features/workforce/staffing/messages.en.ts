@@ -24,7 +24,7 @@ export const en: Record<keyof typeof zh, string> = {
     'In the last {weeks} weeks the forecast was off by {error}% per half hour and {daily}% per day (WAPE). "Same time last week" was off by {naive}% per half hour.',
   'staffing.noBacktest': 'The error can be measured once this department has three weeks of calls.',
   'staffing.inputs':
-    'For {percent}% answered within {seconds} s, a handle time of {handle} s and {shrinkage}% shrinkage, if the agents serve only this department.',
+    'For {percent}% answered within {seconds} s, a handle time of {handle} and {shrinkage}% shrinkage, if the agents serve only this department.',
   'staffing.tooLittle': 'A forecast needs {min} days of call history. So far there are {days}.',
   'staffing.noCalls': 'Too few calls are expected to calculate the staffing.',
   'staffing.whatIf': 'What if',

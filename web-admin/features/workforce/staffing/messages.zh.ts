@@ -22,7 +22,7 @@ export const zh = {
     '最近 {weeks} 周回测的加权绝对百分比误差（WAPE）：每半小时 {error}%，每日 {daily}%。直接沿用上周同期的每半小时误差为 {naive}%。',
   'staffing.noBacktest': '该科室积累三周话务数据后即可回测误差。',
   'staffing.inputs':
-    '按 {seconds} 秒内接通 {percent}%、平均处理时长 {handle} 秒、工时损耗率 {shrinkage}% 计算，假定坐席只服务本科室。',
+    '按 {seconds} 秒内接通 {percent}%、平均处理时长 {handle}、工时损耗率 {shrinkage}% 计算，假定坐席只服务本科室。',
   'staffing.tooLittle': '预测至少需要 {min} 天的话务数据，目前只有 {days} 天。',
   'staffing.noCalls': '预测话务量过少，无法测算人力。',
   'staffing.whatIf': '情景模拟',

@@ -18,9 +18,7 @@ import { ContactTable, useContactFacts } from './contact-table.tsx';
 function Section({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   return (
     <Card size="small" className="gap-below" role="region" aria-label={title} title={title}>
-      <PageGuard>
-        {children}
-      </PageGuard>
+      <PageGuard>{children}</PageGuard>
     </Card>
   );
 }

@@ -137,9 +137,9 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
     column(t('ticketField.department'), (row) => department(row.department), { width: 115 }),
     column(t('ticketField.assignee'), ({ assigneeName }) => assigneeName, { width: 100 }),
     column(t('tickets.created'), ({ createdWallMs }) => minuteText(createdWallMs, settings.zone), {
-      width: 105,
+      width: 146,
     }),
-    column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 190 }),
+    column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 232 }),
   ];
   return (
     <QueryResult query={query}>

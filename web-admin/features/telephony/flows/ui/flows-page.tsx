@@ -16,6 +16,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { VersionView } from '../../../platform/config-versions/api.ts';
 import type { PromptView } from '../../prompts/api.ts';
 import type { FlowsDraft } from '../api.ts';
@@ -70,7 +71,7 @@ function StatusLine(props: {
   readonly numbers: readonly string[] | undefined;
 }): ReactNode {
   const { control, version, flow, numbers } = props;
-  const t = useTexts();
+  const { t, phone } = useTranslator();
   const state = control.draft === null && control.saving !== 'failed' ? 'active' : control.saving;
   return (
     <div className="flow-status">
@@ -82,7 +83,9 @@ function StatusLine(props: {
       )}
       {flow === undefined || numbers === undefined ? null : (
         <span>
-          {numbers.length === 0 ? t('flows.noNumbers') : t('flows.numbers', { numbers: numbers.join(', ') })}{' '}
+          {numbers.length === 0
+            ? t('flows.noNumbers')
+            : t('flows.numbers', { numbers: numbers.map(phone).join(', ') })}{' '}
           <a href="#/routing">{t('flows.toRouting')}</a>
         </span>
       )}

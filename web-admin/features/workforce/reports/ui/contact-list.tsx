@@ -71,7 +71,7 @@ export function ContactList({
     column(t('reportColumn.time'), (contact) => <ContactTime contact={contact} />),
     column(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
     column(t('reportColumn.number'), ({ number, isDemo }) =>
-      isDemo ? <Tag>{t('reports.demo')}</Tag> : phone(number ?? ''),
+      isDemo ? <Tag>{t('reports.demo')}</Tag> : phone(number),
     ),
     column(t('reportColumn.departments'), ({ department }) => words.department(department)),
     column(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),

@@ -14,7 +14,7 @@ import { Figure } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { maySee } from '#appliance/business/base/model/supervised.ts';
 import { HISTORY_DAYS_MIN } from '#appliance/business/workforce/staffing/model/forecast.ts';
 import { datesOf, DAY_SLOTS, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
-import { numberText } from '#cluster/base/formats.ts';
+import { numberText, durationText } from '#cluster/base/formats.ts';
 import { dayText, useWeek, WeekPicker } from './parts.tsx';
 import { WeekChart } from './week-chart.tsx';
 import { isWhatIf, WhatIf, type Scenario } from './what-if.tsx';
@@ -127,7 +127,7 @@ function Charts(props: {
         {t('staffing.inputs', {
           percent: target.percent,
           seconds: target.seconds,
-          handle: Math.round(handleSeconds),
+          handle: durationText(1000 * handleSeconds),
           shrinkage: shrinkagePercent,
         })}
       </p>
