@@ -178,7 +178,7 @@ const PACKAGE_ROOMS = [
     names: 'opencc-js',
     room: '^(appliance/speech/engines/|cluster/base/written-text[.]ts$)',
   },
-  { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$' },
+  { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$|^ops/lab/demo-page/' },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   {
     package: 'cockatiel',
@@ -249,7 +249,7 @@ const PACKAGE_ROOMS = [
     package: 'browser-libraries',
     names:
       'react|react-dom|antd|dayjs|@vant/area-data|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|@tiptap/[^/]+|wouter',
-    room: BROWSER,
+    room: `${BROWSER}|^ops/lab/demo-page/ui/`,
   },
   {
     package: 'noble-curves',

@@ -118,6 +118,11 @@ export class UaFarm {
     return (await this.command(command)) as string;
   }
 
+  /** Starts sending mu-law audio instead of the tone. */
+  async say(call: string, audio: Buffer): Promise<void> {
+    await this.command({ do: 'say', call, audio: audio.toString('base64') });
+  }
+
   async report(call: string): Promise<CallReport> {
     return (await this.command({ do: 'report', call })) as CallReport;
   }

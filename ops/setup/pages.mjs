@@ -1,4 +1,4 @@
-/** Builds the panel's pages with Vite if they are missing or their sources have changed. */
+/** Builds the panel's pages and the lab's demo page with Vite if they are missing or their sources have changed. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -18,8 +18,14 @@ const FOLDERS = [
   'appliance/business',
   'firmware-config',
   'cluster/base',
+  'ops/lab/demo-page/ui',
 ];
-const FILES = ['package-lock.json', 'vite.config.mjs'];
+const FILES = ['package-lock.json', 'vite.config.mjs', 'ops/lab/traffic/demo-script.ts'];
+/** The Vite arguments of each build. The demo page has its own folder, which is not packaged. */
+const BUILDS = [
+  ['--config', 'vite.config.mjs'],
+  ['ops/lab/demo-page/ui', '--outDir', '../../../../artefacts/demo-page', '--emptyOutDir'],
+];
 /** The default quality of 11 takes 11 s instead of 0.3 s, for files that are 9% smaller. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } };
 
@@ -77,12 +83,14 @@ export async function makePages({ run, folder, logPath }) {
   const stamp = pagesFingerprint(folder);
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;
-  const args = ['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.config.mjs'];
-  const { code } = await run(process.execPath, args, { logPath });
-  if (code !== 0)
-    throw new SetupProblem(
-      `The panel pages could not be built: fix the error at the end of the log and start again (log: ${logPath}).`,
-    );
+  for (const build of BUILDS) {
+    const args = ['node_modules/vite/bin/vite.js', 'build', ...build];
+    const { code } = await run(process.execPath, args, { logPath });
+    if (code !== 0)
+      throw new SetupProblem(
+        `The panel pages could not be built: fix the error at the end of the log and start again (log: ${logPath}).`,
+      );
+  }
   compressAll(join(folder, OUTPUT, 'assets'));
   fs.writeFileSync(stampPath, stamp);
   return true;

@@ -63,6 +63,12 @@ export class HostedAgents {
     say: ({ call, audio }) => {
       this.#getCall(call).rtp.say(Buffer.from(audio, 'base64'));
     },
+    stream: ({ call, audio }) => {
+      this.#getCall(call).rtp.stream(Buffer.from(audio, 'base64'));
+    },
+    listen: ({ call }) => {
+      this.#getCall(call).listen();
+    },
     reset: ({ call }) => {
       this.#getCall(call).rtp.reset();
     },

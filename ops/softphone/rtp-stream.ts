@@ -8,8 +8,10 @@ import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from './telephone-event.js';
 import {
+  decodeALaw,
   decodeMuLaw,
   encodeALaw,
+  encodeMuLaw,
   findTone,
   findTones,
   SAMPLES,
@@ -85,6 +87,8 @@ const TONE_SAMPLE_INTERVAL_MS = 200;
 /** An SRTP receiver can follow only jumps of less than half the sequence number space (RFC 3711 3.3.1). */
 const SKIPPED_AT_ONCE = 20_000;
 const HEARD_MAX = 3000;
+/** Half a second. */
+const STREAM_BACKLOG_BYTES = 4000;
 const SSRCS_MAX = 64;
 /** RTP and RTCP on one port: RFC 5761 4. */
 const RTCP_TYPE_MIN = 192;
@@ -147,6 +151,8 @@ export class RtpStream {
   #speech: Uint8Array = new Uint8Array();
   /** Stops all sending, as if the phone had lost power. */
   isMuted = false;
+  /** Receives the audio of each packet as mu-law. */
+  onAudio: ((audio: Uint8Array) => void) | undefined;
 
   constructor(options: RtpOptions) {
     const { rng } = options;
@@ -223,6 +229,11 @@ export class RtpStream {
   /** Sends mu-law audio instead of the tone. */
   say(audio: Uint8Array): void {
     this.#speech = audio;
+  }
+
+  /** Appends live mu-law audio. It is dropped while much is still unsent, which bounds its delay. */
+  stream(audio: Uint8Array): void {
+    if (this.#speech.length < STREAM_BACKLOG_BYTES) this.#speech = Buffer.concat([this.#speech, audio]);
   }
 
   /** Makes the next packets skip this many sequence numbers in total, to simulate a long call. */
@@ -317,7 +328,7 @@ export class RtpStream {
     const codec = G711.get(payloadType);
     const isKnown = this.#remote?.ownTypes.includes(payloadType) !== false;
     if (payloadType === this.#remote?.keyType) this.#receiveDtmf(packet);
-    else if (codec !== undefined && isKnown) this.#sampleTone(packet, codec, nowMs);
+    else if (codec !== undefined && isKnown) this.#receiveAudio(packet, codec, nowMs);
     else this.#refused += 1;
   }
 
@@ -344,13 +355,18 @@ export class RtpStream {
     this.#options.onKey(key);
   }
 
-  #sampleTone(packet: Buffer, codec: Codec, nowMs: number): void {
+  #receiveAudio(packet: Buffer, codec: Codec, nowMs: number): void {
+    this.onAudio?.(toMuLaw(packet.subarray(HEADER_BYTES), codec));
     if (nowMs - this.#heardMs < TONE_SAMPLE_INTERVAL_MS) return;
     this.#heardMs = nowMs;
     this.#sampled = [Uint8Array.from(packet.subarray(HEADER_BYTES)), codec];
     if (this.#heard.length < HEARD_MAX)
       this.#heard.push({ atMs: nowMs, hz: findTone(packet.subarray(HEADER_BYTES), codec) });
   }
+}
+
+function toMuLaw(payload: Uint8Array, codec: Codec): Uint8Array {
+  return codec === 'PCMU' ? payload : payload.map((byte) => encodeMuLaw(decodeALaw(byte)));
 }
 
 /** 0.0.0.0 is the way to signal hold before RFC 3264; port 0 is a rejected stream. */

@@ -148,6 +148,13 @@ export class UaCall {
     return dialog.callId === callId && dialog.localTag === localTag && dialog.remoteTag === remoteTag;
   }
 
+  /** Reports the received audio as events from now on. */
+  listen(): void {
+    this.rtp.onAudio = (audio) => {
+      this.#emit({ event: 'audio', audio: Buffer.from(audio).toString('base64') });
+    };
+  }
+
   report(): CallReport {
     return {
       id: this.id,

@@ -31,7 +31,7 @@ export interface OpenUaCommand {
   readonly instance?: string;
   /** reg-id of the flow, used with `instance`. Default: 1. */
   readonly regId?: number;
-  /** Frequency of the tone to send: a multiple of 50 from 300 to 3400. */
+  /** Frequency of the tone to send: a multiple of 50 from 300 to 3400, or 0 for silence. */
   readonly hz?: number;
   /** Sends one RTP packet every this many 20 ms ticks; 0 sends none. Default: 1. */
   readonly rtpEvery?: number;
@@ -112,7 +112,7 @@ export type UaCommand =
   | { readonly do: 'forgetEnded' }
   /** `report` returns the call report, `invite` the received INVITE, and `reinvite` the final status. */
   | {
-      readonly do: 'answer' | 'hangUp' | 'reinvite' | 'reset' | 'report' | 'invite';
+      readonly do: 'answer' | 'hangUp' | 'reinvite' | 'reset' | 'report' | 'invite' | 'listen';
       readonly call: string;
     }
   /** Skips RTP sequence numbers over the next few packets; 65,536 make one rollover. */
@@ -137,8 +137,8 @@ export type UaCommand =
     }
   /** Sends DTMF digits of 100 ms each, three per second. Replies once all have been sent. */
   | { readonly do: 'press'; readonly call: string; readonly keys: string }
-  /** Sends mu-law audio, given in base64, instead of the tone. Replies at once. */
-  | { readonly do: 'say'; readonly call: string; readonly audio: string };
+  /** Sends mu-law audio, given in base64, instead of the tone. `say` replaces unsent audio and `stream` appends to it. */
+  | { readonly do: 'say' | 'stream'; readonly call: string; readonly audio: string };
 
 export interface Totals {
   readonly calls: number;
@@ -155,6 +155,8 @@ export type CallEvent =
   | { readonly event: 'over'; readonly status: number; readonly by: 'us' | 'them' }
   /** A DTMF digit from the peer. */
   | { readonly event: 'key'; readonly key: string }
+  /** After `listen`: the mu-law audio of one received packet, in base64. */
+  | { readonly event: 'audio'; readonly audio: string }
   /** Progress of a transfer that this user agent requested. */
   | { readonly event: 'referred'; readonly status: number }
   /** The target of a received REFER. */

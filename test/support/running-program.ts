@@ -22,7 +22,7 @@ export class RunningProgram {
   }
 
   /** Sends `signal` and waits for the program to exit when the test ends, even if the test fails. */
-  endWith(t: TestContext, signal: NodeJS.Signals): this {
+  endWith(t: Pick<TestContext, 'defer'>, signal: NodeJS.Signals): this {
     t.defer(async () => {
       this.child.kill(signal);
       await this.ended();

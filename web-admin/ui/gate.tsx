@@ -12,6 +12,7 @@ import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
 import { noteNewLogin } from './own-phone.ts';
 import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/platform/login/ui/login-page.tsx';
+import { openSession } from '../features/platform/login/ui/demo-login.tsx';
 import { showLogin } from '../features/platform/login/ui/use-log-out.ts';
 
 export interface GateProps {
@@ -109,7 +110,7 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
   const [round, setRound] = useState(0);
   useEffect(() => {
     let timer: number | undefined;
-    callApi('GET /api/session').then(
+    openSession().then(
       (found) => {
         setError(undefined);
         setSession(found);

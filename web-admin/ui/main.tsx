@@ -115,6 +115,11 @@ function Root(): ReactNode {
   );
 }
 
+// A link from the lab's demo page carries that page's language.
+const link = new URLSearchParams(window.location.search);
+if (link.has('demo') && link.has('lang'))
+  window.localStorage.setItem('wardline.language', link.get('lang') ?? '');
+
 installFeatures(Object.values(features));
 preloadPages();
 const root = document.querySelector('#root');

@@ -15,10 +15,12 @@ import { opsErrors } from '../../errors.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
-import { seedDemo, startDemoAgents } from '../demo/lab-demo.js';
+import { serveDemoPage, type DemoServer } from '../demo-page/demo-server.js';
+import { DemoSession } from '../demo-page/demo-session.js';
+import type { DemoFacts } from '../demo-page/protocol.js';
+import { seedDespitePowerCuts, startDemoAgents } from '../demo/lab-demo.js';
 import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
-import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
 import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
@@ -30,7 +32,7 @@ import { commandSocketOf, panelSocketOf, STATE_ROOT } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
 import { NO_IMPAIRMENT } from '../wan/impairment.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { prepareDemoSpeech } from '../traffic/demo-speech.js';
+import { prepareDemoSpeech, type DemoSpeech } from '../traffic/demo-speech.js';
 import { HospitalTraffic } from '../traffic/hospital-traffic.js';
 import { TextTraffic } from '../traffic/text-traffic.js';
 import { renderTraffic } from '../traffic/traffic-report.js';
@@ -67,9 +69,9 @@ const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
 const FED_PATIENTS = 20;
 const SAMPLE_PAGE_PORT = 8080;
+const DEMO_PAGE_PORT = 8088;
 const SINGLE_MODE_HINT =
   'one node, no failover and no DR: for those, start without --single on a machine, a VM or a container with --privileged';
-const IVR_NUMBER = '01065129100';
 
 /** Returns the host addresses that the panel listens on. Pure. */
 export function planPanelListen(args: StartArguments, port: number): readonly PanelListen[] {
@@ -114,6 +116,8 @@ class BoxStart {
   #panelUrls: readonly string[] = [];
   #firstCode: string | undefined;
   #commands: RpcServer | undefined;
+  #demoPage: DemoServer | undefined;
+  #history: DemoFacts['history'] = 'none';
   #isAttached = false;
   #traffic: HospitalTraffic | undefined;
   #texts: TextTraffic | undefined;
@@ -155,7 +159,7 @@ class BoxStart {
 
   /** Runs all start-up steps, then prints the status table. */
   async bringUp(): Promise<void> {
-    const { clock, args } = this.#options;
+    const { clock, args, projectRoot } = this.#options;
     if (args.attach !== undefined) await checkAttach(args.attach, this.#box.plan, clock);
     await this.#box.start((work) => this.#step(work));
     await this.#step(() => this.#findLeader());
@@ -173,9 +177,13 @@ class BoxStart {
     }
     await this.#step(() => this.#startHis());
     const chatStarted = this.#startChat();
-    await this.#openCommands();
-    await this.#step(() => this.#startTraffic());
+    const methods = await this.#openCommands();
+    const speech = await prepareDemoSpeech(`${projectRoot}/artefacts/prompts`, clock);
+    const traffic = this.#createTraffic(speech);
+    this.#traffic = traffic;
+    await this.#step(() => traffic.start());
     await this.#step(() => chatStarted);
+    await this.#openDemoPage(methods, traffic, speech);
     if (args.callsPerMinute > 0) {
       this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
       this.#texts.start();
@@ -183,7 +191,7 @@ class BoxStart {
     const status = await this.#firstStatus();
     this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
-    if (this.#traffic !== undefined) void this.#keepShowing(this.#traffic);
+    void this.#keepShowing(traffic);
     if (decideDemoLogin(args)) void this.#startDemo();
   }
 
@@ -205,6 +213,7 @@ class BoxStart {
     const startMs = clock.monotonicMs();
     this.#options.showLive([]);
     this.#stopDemo.abort();
+    this.#demoPage?.close();
     this.#texts?.stop();
     await this.#traffic?.stop();
     await this.#commands?.close();
@@ -309,21 +318,43 @@ class BoxStart {
     const { signal } = this.#stopDemo;
     startDemoAgents(this.#box, this.#options.clock, signal);
     this.#printEvent('demo data: adding samples and 90 days of history in the background');
+    this.#history = 'adding';
     try {
-      await seedDemo(this.#box, 'all', signal);
+      await seedDespitePowerCuts(this.#box, this.#options.clock, signal);
+      this.#history = 'complete';
       this.#printEvent('demo data: complete');
     } catch (error) {
+      this.#history = 'incomplete';
       this.#printEvent(
         `demo data: incomplete, so some pages stay empty until the next start: ${describeErrorChain(error)}`,
       );
     }
   }
 
-  async #startTraffic(): Promise<string> {
-    const { clock, site, args, projectRoot } = this.#options;
+  async #openDemoPage(methods: LabMethods, traffic: HospitalTraffic, speech: DemoSpeech): Promise<void> {
+    const { clock, args, projectRoot } = this.#options;
+    const session = new DemoSession({
+      box: this.#box,
+      methods: methods.all(),
+      softphones: traffic.getSoftphones(),
+      speech,
+      clock,
+      facts: () => ({
+        panelUrl: this.#panelUrls[0] ?? '',
+        hospitalUrl: this.#sampleUrl,
+        hasDemoLogin: decideDemoLogin(args),
+        history: this.#history,
+        seats: traffic.report().seats.map(({ extension, state }) => ({ extension, state })),
+      }),
+    });
+    this.#demoPage = await serveDemoPage(session, `${projectRoot}/artefacts/demo-page`, DEMO_PAGE_PORT);
+  }
+
+  #createTraffic(speech: DemoSpeech): HospitalTraffic {
+    const { clock, site, args } = this.#options;
     const pair = site.nodes.filter(({ location, role }) => location === 'site' && role === 'full');
     const drSite = site.nodes.filter(({ location, role }) => location === 'dr' && role === 'full');
-    this.#traffic = new HospitalTraffic({
+    return new HospitalTraffic({
       box: this.#box,
       settings: {
         callsPerMinute: args.callsPerMinute,
@@ -333,8 +364,7 @@ class BoxStart {
       },
       addresses: Object.fromEntries(pair.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
       drAddresses: Object.fromEntries(drSite.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
-      speech:
-        args.speech === undefined ? undefined : await prepareDemoSpeech(`${projectRoot}/artefacts/prompts`),
+      speech,
       hasGuests: args.attach !== undefined,
       clock,
       rng: systemRng(),
@@ -342,7 +372,6 @@ class BoxStart {
         this.#printEvent(message);
       },
     });
-    return this.#traffic.start();
   }
 
   async #keepShowing(traffic: HospitalTraffic): Promise<void> {
@@ -358,7 +387,7 @@ class BoxStart {
     }
   }
 
-  async #openCommands(): Promise<void> {
+  async #openCommands(): Promise<LabMethods> {
     const { boxId, clock, stop } = this.#options;
     const methods = new LabMethods({
       box: this.#box,
@@ -371,6 +400,7 @@ class BoxStart {
       stop: stop.ask,
     });
     this.#commands = await serveRpc(commandSocketOf(boxId), methods.all());
+    return methods;
   }
 
   /** Reads the one-time code for the first account from the panel log of the first node. */
@@ -403,7 +433,6 @@ class BoxStart {
   #renderHints(): string {
     const { boxId, args } = this.#options;
     const [url = ''] = this.#panelUrls;
-    const { family, given, phones, birthDate } = demoPatient(0);
     const rows = [
       ['panel', url],
       ...(decideDemoLogin(args)
@@ -412,16 +441,6 @@ class BoxStart {
       ...(this.#firstCode === undefined
         ? []
         : [['', `one-time code ${this.#firstCode} makes the first account`] as const]),
-      [
-        'chat',
-        this.#sampleUrl === undefined
-          ? 'not started'
-          : `${this.#sampleUrl} is a hospital page with the chat widget`,
-      ],
-      [
-        'IVR',
-        `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}#, ${birthDate} and the SMS code on the hospital page`,
-      ],
       ['HIS', 'npm run lab -- his hung        or: down, garbage, up, received'],
       [
         'speech',
@@ -437,7 +456,8 @@ class BoxStart {
       ['logs', `${this.#box.stateFolder}/a/log`],
     ] as const;
     const lines = rows.map(([what, how]) => `  ${what.padEnd(8)}${how}`);
-    return `${lines.join('\n')}\n\n  Ctrl-C takes everything down.\n`;
+    const start = `  Start here: ${this.#demoPage?.url ?? ''}  (call the hospital, cut the power, take the tour)`;
+    return `${lines.join('\n')}\n\n${start}\n\n  Ctrl-C takes everything down.\n`;
   }
 }
 

@@ -14,6 +14,7 @@ import type { DemoPart } from './parts.js';
 /** The nodes get the CPU first. */
 const NICENESS = 10;
 const RESTART_MS = 10_000;
+const POWER_CHECK_MS = 500;
 
 async function runOn(
   box: Box,
@@ -37,8 +38,39 @@ async function runOn(
  * Adds demo data through the first node. Idempotent.
  * @throws LAB_FAULT_FAILED with each part that is missing, LAB_NODE_OFF
  */
-export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all', signal?: AbortSignal): Promise<void> {
-  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', parts === 'all' ? [] : parts, signal);
+export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all'): Promise<void> {
+  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', parts === 'all' ? [] : parts);
+}
+
+/**
+ * Adds all demo data. A newcomer cuts the power long before that is done, so it continues on any on-premises node that is on.
+ * @throws LAB_FAULT_FAILED with each part that is missing
+ */
+export async function seedDespitePowerCuts(box: Box, clock: Clock, signal: AbortSignal): Promise<void> {
+  const nodes = box.site.nodes.filter(({ role, location }) => role === 'full' && location === 'site');
+  while (!signal.aborted) {
+    const node = nodes.find(({ id }) => box.isOn(id));
+    if (node !== undefined && (await seedWhileOn(box, node.id, clock, signal))) return;
+    await clock.sleep(RESTART_MS);
+  }
+}
+
+/** Returns false if the node lost its power first. */
+async function seedWhileOn(box: Box, nodeId: string, clock: Clock, stop: AbortSignal): Promise<boolean> {
+  const attempt = new AbortController();
+  const signal = AbortSignal.any([stop, attempt.signal]);
+  every(POWER_CHECK_MS, { clock, signal }, () => {
+    if (!box.isOn(nodeId)) attempt.abort();
+  });
+  try {
+    await runOn(box, nodeId, './seed-main.js', [], signal);
+    return true;
+  } catch (error) {
+    if (signal.aborted || !box.isOn(nodeId)) return false;
+    throw error;
+  } finally {
+    attempt.abort();
+  }
 }
 
 /** Has the simulated agents answer chats and SMS until `signal` is aborted. After a fault they move to the next node. */

@@ -1,34 +1,50 @@
-/** What the simulated callers say when speech recognition is enabled. They speak with the voice of the prompts. */
+/** Synthesises the demo's script once, with the voices of the prompts. All audio is mu-law at 8 kHz. */
+import type { Clock } from '#cluster/base/clock.js';
 import { decodeALaw, encodeMuLaw } from '#cluster/base/tone.js';
 import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
 import { Voice } from '#firmware-config/speech/voice.js';
 import { readChinese } from '../../prompts/dictionary.js';
+import { speakEachInEnglish } from '../../prompts/english.js';
+import { COUNTING, EXCHANGES, FAREWELL, GREETING, type Topic } from './demo-script.js';
 
-/** Audio for the softphone's `say` command. */
-export interface DemoSpeech {
-  readonly emergency: string;
-  readonly ordinary: readonly string[];
+/** Returns the audio of a text of the script, followed by a pause. */
+export type DemoSpeech = (text: string) => Buffer;
+
+/** Two tracks of equal length. Each party is silent while the other speaks. */
+export interface Dialogue {
+  readonly patient: Buffer;
+  readonly agent: Buffer;
 }
 
-const EMERGENCY = '我爸爸突然昏迷了，请快点来';
-const ORDINARY = [
-  '你好，我想预约明天上午的门诊',
-  '孩子发烧三天了，应该怎么办',
-  '请问我的检查报告出来了没有',
-  '我想问一下这个药的副作用',
-  '我没有胸痛，就是有点咳嗽',
-  '我妈妈现在呼吸困难',
-];
-/** 600 ms, which separate the sentence from the caller's test tone. */
-const PAUSE = Buffer.alloc(4800, encodeMuLaw(0));
+export const BYTES_PER_MS = 8;
+/** Long enough for speech recognition to end the sentence. */
+const PAUSE = Buffer.alloc(600 * BYTES_PER_MS, encodeMuLaw(0));
+
+export function silenceDuring(audio: Buffer): Buffer {
+  return Buffer.alloc(audio.length, encodeMuLaw(0));
+}
 
 /** @param prompts The folder of the built-in prompts. */
-export async function prepareDemoSpeech(prompts: string): Promise<DemoSpeech> {
-  const voice = await Voice.load(prompts);
-  const speak = async (text: string): Promise<string> => {
-    const aLaw = voice.speak(await readChinese(text))?.subarray(HEAD_BYTES) ?? [];
-    const muLaw = Uint8Array.from(aLaw, (byte) => encodeMuLaw(decodeALaw(byte)));
-    return Buffer.concat([PAUSE, muLaw, PAUSE]).toString('base64');
-  };
-  return { emergency: await speak(EMERGENCY), ordinary: await Promise.all(ORDINARY.map(speak)) };
+export async function prepareDemoSpeech(prompts: string, clock: Clock): Promise<DemoSpeech> {
+  const exchanges = Object.values(EXCHANGES).flatMap(({ patient, agent }) => [patient, agent]);
+  const lines = [GREETING, FAREWELL, COUNTING, ...exchanges];
+  const english = lines.map(({ en }) => en);
+  const [voice, clips] = await Promise.all([Voice.load(prompts), speakEachInEnglish(english, clock)]);
+  for (const { zh } of lines) {
+    const aLaw = voice.speak(await readChinese(zh))?.subarray(HEAD_BYTES) ?? [];
+    clips.set(zh, new Int16Array(aLaw).map(decodeALaw));
+  }
+  const audio = new Map<string, Buffer>();
+  for (const [text, samples] of clips)
+    audio.set(text, Buffer.concat([new Uint8Array(samples.map(encodeMuLaw)), PAUSE]));
+  return (text) => audio.get(text) ?? PAUSE;
+}
+
+/** Returns a whole conversation in Chinese. */
+export function planDialogue(speech: DemoSpeech, topic: Topic): Dialogue {
+  const { patient, agent } = EXCHANGES[topic];
+  const turns = [GREETING, patient, agent, FAREWELL].map(({ zh }) => speech(zh));
+  const trackFrom = (firstTurn: number): Buffer =>
+    Buffer.concat(turns.map((audio, turn) => (turn % 2 === firstTurn ? audio : silenceDuring(audio))));
+  return { agent: trackFrom(0), patient: trackFrom(1) };
 }

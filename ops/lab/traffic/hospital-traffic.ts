@@ -11,7 +11,8 @@ import { getSpace, lanOf } from '../box-plan.js';
 import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../ua-farm.js';
-import type { DemoSpeech } from './demo-speech.js';
+import { TOPICS } from './demo-script.js';
+import { BYTES_PER_MS, planDialogue, type DemoSpeech, type Dialogue } from './demo-speech.js';
 import { answerMobiles } from './demo-surge.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
@@ -21,6 +22,9 @@ interface Caller {
   readonly id: string;
   readonly sinceMs: number;
   talkingSinceMs: number | undefined;
+  readonly dialogue: Dialogue | undefined;
+  /** The phone's call that has been given the agent's part of the dialogue. */
+  agentLeg?: string;
   isTransferAsked: boolean;
   /** How many entries the caller has made in the IVR, and when the next is due. */
   entriesMade: number;
@@ -32,6 +36,13 @@ interface LongCall {
   readonly hangUp: () => Promise<void>;
 }
 
+export interface Softphones {
+  readonly phones: UaFarm;
+  readonly trunk: UaFarm;
+  /** The user agent in `trunk` that serves the main trunk. */
+  readonly carrier: string;
+}
+
 export interface TrafficOptions {
   readonly box: Box;
   readonly settings: TrafficSettings;
@@ -41,7 +52,7 @@ export interface TrafficOptions {
   readonly drAddresses: Readonly<Record<string, string>>;
   /** Whether phones on an external LAN may register. */
   readonly hasGuests: boolean;
-  /** If set, each caller says a sentence to the agent. */
+  /** If set, callers and agents hold a short conversation instead of sending test tones. */
   readonly speech?: DemoSpeech | undefined;
   readonly clock: Clock;
   readonly rng: Rng;
@@ -72,6 +83,17 @@ const LAST_SIMULATED_EXTENSION = 8004;
  * Extensions left free for external phones while simulated calls run. They belong to reception, which is always open.
  */
 const GUESTS = ['8005', '8006'];
+
+const ORDINARY_TOPICS = TOPICS.filter((topic) => topic !== 'emergency');
+
+/** Returns the newest of the phones' calls that has received audio from a caller's number. */
+export function findAgentLeg(calls: readonly CallReport[], number: string): CallReport | undefined {
+  return calls
+    .filter(
+      ({ caller, progress, audio }) => caller.endsWith(number) && progress === 'up' && audio.received > 0,
+    )
+    .sort((one, other) => (other.times.up ?? 0) - (one.times.up ?? 0))[0];
+}
 
 export class HospitalTraffic {
   readonly #options: TrafficOptions;
@@ -109,7 +131,7 @@ export class HospitalTraffic {
         agent: `carrier-${node}`,
         address: `${lanOf(box.site)}.${String(CARRIER_HOST)}`,
         port: SIP_PORT + index * 10,
-        hz: CARRIER_HZ,
+        hz: this.#hasTones ? CARRIER_HZ : 0,
         // An emergency call from the hospital keeps ringing at the carrier until a seat answers it.
         policy: { kind: 'return', prefix: HOSPITAL_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
         server: { address, port: SIP_PORT },
@@ -131,6 +153,19 @@ export class HospitalTraffic {
 
   get #hasCallers(): boolean {
     return this.#options.settings.callsPerMinute > 0;
+  }
+
+  /** An external phone takes no part in a dialogue, so it would hear nothing without the tones. */
+  get #hasTones(): boolean {
+    return this.#options.speech === undefined || this.#options.hasGuests;
+  }
+
+  /** @throws Error before `start`. */
+  getSoftphones(): Softphones {
+    if (this.#phones === undefined || this.#trunk === undefined)
+      throw new Error('the traffic has not started');
+    const [node = ''] = this.#options.settings.nodes;
+    return { phones: this.#phones, trunk: this.#trunk, carrier: `carrier-${node}` };
   }
 
   #isStaffed(extension: string): boolean {
@@ -189,7 +224,7 @@ export class HospitalTraffic {
       address: `${lanOf(box.site)}.${String(PHONES_FIRST_HOST + index)}`,
       server: { address: server, port: SIP_PORT },
       fallbacks: this.#fallbacksOf(server),
-      hz: PHONE_HZ_BASE + index * 100,
+      hz: this.#hasTones ? PHONE_HZ_BASE + index * 100 : 0,
       isSecure: extension === '8012',
       policy: { kind: 'answer', afterMs: rng.integer(ANSWER_MS.min, ANSWER_MS.max) },
     });
@@ -233,9 +268,13 @@ export class HospitalTraffic {
   async #placeCall(plan: PlannedCall): Promise<void> {
     const id = await this.#trunk?.call(`carrier-${plan.node}`, plan.dialled, plan.number);
     if (id === undefined) return;
-    const sinceMs = this.#options.clock.monotonicMs();
+    const { clock, speech, rng } = this.#options;
+    const sinceMs = clock.monotonicMs();
+    const dialogue =
+      speech && planDialogue(speech, plan.isEmergency ? 'emergency' : rng.pick(ORDINARY_TOPICS));
     this.#callers.set(id, {
-      plan,
+      plan: dialogue === undefined ? plan : { ...plan, talkMs: dialogue.patient.length / BYTES_PER_MS },
+      dialogue,
       id,
       sinceMs,
       talkingSinceMs: undefined,
@@ -248,21 +287,24 @@ export class HospitalTraffic {
   async #poll(): Promise<void> {
     const ended = (await this.#trunk?.takeEnded()) ?? [];
     for (const report of ended) this.#options.onCallEnded?.(report);
+    await this.#phones?.command({ do: 'forgetEnded' });
+    const legs = (await this.#phones?.allCalls()) ?? [];
     for (const report of [...ended, ...((await this.#trunk?.allCalls()) ?? [])]) {
       const caller = this.#callers.get(report.id);
-      if (caller !== undefined) await this.#advanceCaller(caller, report);
+      if (caller === undefined) continue;
+      await this.#converse(caller, report, findAgentLeg(legs, caller.plan.number));
+      await this.#advanceCaller(caller, report);
     }
-    await this.#phones?.command({ do: 'forgetEnded' });
-    await this.#endSilentCalls();
+    await this.#endSilentCalls(legs);
     await this.#completeWrapUps();
   }
 
   /** Hangs up the phones' calls that have lost their media, such as those of a site that lost power. */
-  async #endSilentCalls(): Promise<void> {
+  async #endSilentCalls(legs: readonly CallReport[]): Promise<void> {
     const nowMs = this.#options.clock.monotonicMs();
     const before = this.#heard;
     this.#heard = new Map();
-    for (const { id, progress, isHeld, audio } of (await this.#phones?.allCalls()) ?? []) {
+    for (const { id, progress, isHeld, audio } of legs) {
       if (progress !== 'up' || isHeld) continue;
       const known = before.get(id);
       const sinceMs = known?.received === audio.received ? known.sinceMs : nowMs;
@@ -271,19 +313,37 @@ export class HospitalTraffic {
     }
   }
 
-  async #advanceCaller(caller: Caller, { progress, times, audio, endedBy }: CallReport): Promise<void> {
+  /** Notices that an agent has answered, and gives both parties their lines. */
+  async #converse(
+    caller: Caller,
+    { progress, times, audio }: CallReport,
+    leg: CallReport | undefined,
+  ): Promise<void> {
+    const { plan, id, dialogue } = caller;
+    const nowMs = this.#options.clock.monotonicMs();
+    if (caller.talkingSinceMs === undefined) {
+      // Prompts vary in frequency, whereas a phone sends one constant tone.
+      const firstAudio = this.#hasTones
+        ? audio.heard.find(({ hz }, index) => hz > PHONE_HZ_BASE && audio.heard[index + 1]?.hz === hz)
+        : leg?.audio.heard[0];
+      if (firstAudio === undefined) return;
+      const waitMs = firstAudio.atMs - (times.invite ?? firstAudio.atMs);
+      caller.talkingSinceMs = nowMs;
+      this.#waitsMs.push(waitMs);
+      if (plan.isEmergency) this.#emergencyWaitsMs.push(waitMs);
+    }
+    if (dialogue === undefined || progress !== 'up' || leg === undefined || leg.id === caller.agentLeg)
+      return;
+    caller.agentLeg = leg.id;
+    // After a transfer, the colleague continues the dialogue.
+    const spoken = Math.round(nowMs - caller.talkingSinceMs) * BYTES_PER_MS;
+    await this.#trunk?.say(id, dialogue.patient.subarray(spoken));
+    await this.#phones?.say(leg.id, dialogue.agent.subarray(spoken));
+  }
+
+  async #advanceCaller(caller: Caller, { progress, endedBy }: CallReport): Promise<void> {
     const { plan, id, sinceMs } = caller;
     const nowMs = this.#options.clock.monotonicMs();
-    // Prompts vary in frequency, whereas a phone sends one constant tone.
-    const agentTone = audio.heard.find(
-      ({ hz }, index) => hz > PHONE_HZ_BASE && audio.heard[index + 1]?.hz === hz,
-    );
-    if (caller.talkingSinceMs === undefined && agentTone !== undefined) {
-      caller.talkingSinceMs = nowMs;
-      this.#waitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
-      if (plan.isEmergency) this.#emergencyWaitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
-      if (progress === 'up') await this.#speak(caller);
-    }
     if (progress === 'over') {
       this.#callers.delete(id);
       // The IVR may end a call on purpose, for example after booking a callback.
@@ -297,13 +357,6 @@ export class HospitalTraffic {
     } else if (nowMs - talkingSinceMs > plan.talkMs) await this.#hangUp(caller, 'ended');
     else if (plan.isTransferred && !caller.isTransferAsked && nowMs - talkingSinceMs > plan.talkMs / 2)
       await this.#transfer(caller);
-  }
-
-  async #speak({ id, plan }: Caller): Promise<void> {
-    const { speech, rng } = this.#options;
-    if (speech === undefined) return;
-    const audio = plan.isEmergency ? speech.emergency : rng.pick(speech.ordinary);
-    await this.#trunk?.command({ do: 'say', call: id, audio });
   }
 
   async #useIvr(caller: Caller, nowMs: number): Promise<void> {

@@ -9,7 +9,7 @@ import { descendants } from '#ops/lab/machine/process-tree.js';
 import { run } from '#ops/lab/shell.js';
 import { STATE_ROOT, stateFolderOf } from '#ops/lab/state-folder.js';
 import { clock } from '#test/support/box/test-box.js';
-import { RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
+import { isSpeech, RecordingClient } from '#test/support/panel/recording-client.js';
 import { PrivateClone } from '#test/support/private-clone.js';
 import type { RunningProgram } from '#test/support/running-program.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -18,7 +18,6 @@ import { notYet, waitFor } from '#test/support/wait.js';
 const BOX = `h${String(process.pid)}`;
 const START = `npm start -- --box ${BOX} --calls 20`;
 const SINGLE_MODE = /no failover and no DR: .*--privileged/;
-const CALLER_HZ = 900;
 const STEP_MS = 120_000;
 
 const shell = (script: string): Promise<string> => run(['sh', '-c', script], { clock, deadlineMs: STEP_MS });
@@ -36,6 +35,8 @@ async function untilReady(start: RunningProgram): Promise<void> {
 async function assertServes(start: RunningProgram): Promise<void> {
   const address = /panel: https:\/\/([\d.:]+)/.exec(start.output)?.[1] ?? '';
   assert.match(await shell(`curl -sSfk https://${address}/`), /<script type="module"/);
+  const demoPage = /Start here: (\S+)/.exec(start.output)?.[1] ?? '';
+  assert.match(await shell(`curl -sSf ${demoPage}`), /<script type="module"/);
   await start.shows(/(answered|emergency) +[1-9]/, STEP_MS);
   const { configs } = machineLayout(`${stateFolderOf(BOX)}/a`);
   const { site } = JSON.parse(await readFile(configs, 'utf8')) as MachineConfigs;
@@ -52,7 +53,7 @@ async function assertServes(start: RunningProgram): Promise<void> {
     async () => (await panel.search()).at(-1) ?? notYet('no recording'),
     { deadlineMs: STEP_MS, intervalMs: 1000 },
   );
-  assert.ok(tonesOf((await panel.listen(callId)).caller).includes(CALLER_HZ), 'the caller can be heard');
+  assert.ok(isSpeech((await panel.listen(callId)).caller), 'the caller can be heard');
 }
 
 async function assertAllEnd(start: RunningProgram, stop: () => unknown): Promise<void> {

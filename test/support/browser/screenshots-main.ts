@@ -1,142 +1,140 @@
 /**
- * Takes screenshots of every page of a running demo hospital: `node dist/test/support/browser/screenshots-main.js`.
- * They are written to artefacts/screenshots for manual review. `--docs` also updates the screenshots in the documentation.
- *
- * Further arguments restrict the run to the named pages and display variants, for example `wall zh-dark`.
+ * Renews the pictures in docs/panel: `node dist/test/support/browser/screenshots-main.js [PART...]`. It starts the demo
+ * and captures the named `PARTS` in that order, by default all, in both languages. With `--from-tests` it
+ * instead takes over the pictures that the browser tests have left in artefacts/panel-shots.
  */
-import { copyFile, mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import process from 'node:process';
+import type { Page } from 'playwright-core';
+import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { systemRng } from '#cluster/base/rng.js';
-import type { Box } from '#ops/lab/box.js';
-import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
-import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../box/test-box.js';
+import { run } from '#ops/lab/shell.js';
 import { projectRoot } from '../project-files.js';
-import { waitFor } from '../wait.js';
-import { PanelBrowser, readFirstCode } from './panel-browser.js';
-import { wardline } from '../backup/backup-commands.js';
-import { Person } from '../panel/person.js';
+import { openDemoBrowser, reachAgent, startDemo } from './demo-browser.js';
+import { recordPowerCut } from './record-power-cut.js';
 
-const FOLDER = join(projectRoot, 'artefacts/screenshots');
-const PAGES = [
-  'overview',
-  'wall',
-  'calls',
-  'seat',
-  'agents',
-  'nodes',
-  'drills',
-  'backups',
-  'routing',
-  'flows',
-  'phones',
-  'trunks',
-  'prompts',
-  'approvals',
-  'accounts',
-  'settings',
-  'emergency',
-];
-/** Pages with a chart, which loads after the page itself. */
-const WITH_CHART = ['overview', 'wall', 'emergency'];
-/** Display variants: language, theme and viewport (a laptop or a wall screen). */
-const VARIANTS = [
-  { name: 'zh-dark', language: 'zh', theme: 'dark', width: 1366, height: 768 },
-  { name: 'en-dark', language: 'en', theme: 'dark', width: 1366, height: 768 },
-  { name: 'en-light', language: 'en', theme: 'light', width: 1280, height: 720 },
-  { name: 'zh-dark-4k', language: 'zh', theme: 'dark', width: 3840, height: 2160 },
-  { name: 'en-light-4k', language: 'en', theme: 'light', width: 3840, height: 2160 },
-] as const;
-/** The screenshots used in the README and docs/administrator/panel.md. */
-const DOCS_PAGES = ['wall', 'overview', 'nodes'];
-/** Screenshot timeout. A 4K screenshot is slow on a machine that is also handling calls. */
-const SCREENSHOT_TIMEOUT_MS = 120_000;
-/** How long traffic runs first, so that there are waiting, ringing and connected calls and the chart has data. */
-const TRAFFIC_MS = 50_000;
-/** The demo hospital receives one emergency call per minute. */
-const EMERGENCY_TIMEOUT_MS = 90_000;
+const CONVERT = '/usr/bin/convert';
+const DOCS = `${projectRoot}/docs/panel`;
+const ORIGINALS = `${projectRoot}/artefacts/screenshots`;
+const TEST_SHOTS = `${projectRoot}/artefacts/panel-shots`;
+/** Each language with the suffix of its files. */
+const LANGUAGES = Object.entries({ en: '', zh: '.zh-CN' });
+/** A picture is named after its route. */
+const PAGES = ['nodes', 'routing', 'phrases', 'overview', 'wall'];
+/** Stores only what changes between frames. */
+const GIF = ['+dither', '-layers', 'OptimizeFrame', '-layers', 'OptimizeTransparency', '-loop', '0'];
+const WITH_CHART = ['overview', 'wall'];
+/** Lets a page start its requests, so that its placeholders can be waited for. */
+const SETTLE_MS = 1000;
+const SAME_TEST_MS = 60_000;
+const SLOW_STEP_MS = 300_000;
 
-/** Links the screenshot account to an agent so that the seat page has content. */
-async function seatAtPhone(box: Box): Promise<void> {
-  const { agents } = await box.requestCallControl('a', 'directory');
-  const { id, name, departments, skills, language } = agents[1]!;
-  const agent = { id, name, departments, skills, language, account: 'li.na' };
-  await box.requestCallControl('a', 'changeStaff', {
-    change: { kind: 'putAgent', agent },
-    by: 'screenshots',
-  });
+const clock = new RealClock();
+const names = process.argv.slice(2);
+const cleanUps: (() => unknown)[] = [];
+
+type Demo = Awaited<ReturnType<typeof startDemo>>;
+
+async function convert(args: readonly string[], file: string): Promise<void> {
+  await run([CONVERT, ...args, `${DOCS}/${file}`], { clock, deadlineMs: SLOW_STEP_MS });
+  process.stdout.write(`docs/panel/${file}\n`);
 }
 
-/** Returns the items named on the command line, or all items if none is named. */
-function choose<T>(all: readonly T[], isNamed: (one: T) => boolean): readonly T[] {
-  const named = all.filter(isNamed);
-  return named.length > 0 ? named : all;
+/** A palette reduces a screenshot to a third of its size. */
+function publish(folder: string, file: string): Promise<void> {
+  return convert([`${folder}/${file}`, '+dither', '-colors', '255', '-strip'], file);
 }
 
-/**
- * Saves a screenshot of one page.
- * @param page A route, or `emergency` for the overview while an emergency call is waiting.
- */
-async function shoot(browser: PanelBrowser, page: string, display: string): Promise<void> {
-  await browser.goTo(page === 'emergency' ? 'overview' : page);
-  if (WITH_CHART.includes(page)) await browser.page.locator('.chart canvas').waitFor();
-  if (page === 'emergency')
-    await browser.page.locator('.emergency-waits').waitFor({ timeout: EMERGENCY_TIMEOUT_MS });
-  const path = join(FOLDER, `${page}-${display}.png`);
-  await browser.page.screenshot({ path, timeout: SCREENSHOT_TIMEOUT_MS });
+async function shoot(page: Page, route: string, file: string): Promise<void> {
+  await page.evaluate(`location.hash = '/${route}'`);
+  await clock.sleep(SETTLE_MS);
+  await page
+    .locator(WITH_CHART.includes(route) ? '.chart canvas' : 'h1')
+    .first()
+    .waitFor();
+  await page.locator('.ant-skeleton, .ant-spin-spinning').first().waitFor({ state: 'detached' });
+  await page.screenshot({ path: `${ORIGINALS}/${file}` });
+  await publish(ORIGINALS, file);
 }
 
-async function main(args: readonly string[]): Promise<void> {
-  const pages = choose(PAGES, (page) => args.includes(page));
-  const variants = choose(VARIANTS, ({ name }) => args.includes(name));
-  const { box } = makeTestBox({ isAllDay: true });
-  await mkdir(FOLDER, { recursive: true });
-  const traffic = new HospitalTraffic({
-    box,
-    clock,
-    addresses: SERVICE_ADDRESSES,
-    drAddresses: {},
-    hasGuests: false,
-    rng: systemRng(),
-    settings: { callsPerMinute: 30, talkMsMean: 14_000, nodes: Object.keys(SERVICE_ADDRESSES) },
-    report: (message) => process.stdout.write(`${message}\n`),
-  });
-  let browser: PanelBrowser | undefined;
-  try {
-    await box.start();
-    await waitFor('all nodes are in sync', () => isEverythingInSync(box), { deadlineMs: 60_000 });
-    await traffic.start();
-    browser = await PanelBrowser.open(box);
-    await browser.page.goto(`https://${SERVICE_ADDRESSES.a}:8443/`);
-    await browser.createFirstAccount(await readFirstCode(box, 'a'));
-    await browser.page.locator('.queue').first().waitFor();
-    // Without a second founder, every page would show the set-up warning.
-    const { codes } = JSON.parse(await wardline(box, 'a', 'account', 'founders', '--json')) as {
-      codes: [string];
-    };
-    await Person.inLab(box, () => SERVICE_ADDRESSES.a, 'wang.lei').found(codes[0]);
-    await seatAtPhone(box);
-    for (const display of variants) {
-      await browser.setDisplay(display);
-      // Switching the display variant reloads the page, which restarts its chart.
-      if (display === variants[0]) await clock.sleep(TRAFFIC_MS);
-      for (const page of pages) await shoot(browser, page, display.name);
-    }
-    if (args.includes('--docs'))
-      for (const page of DOCS_PAGES.filter((one) => pages.includes(one))) {
-        const target = join(projectRoot, 'docs/panel', page);
-        await copyFile(join(FOLDER, `${page}-en-dark.png`), `${target}.png`);
-        await copyFile(join(FOLDER, `${page}-zh-dark.png`), `${target}.zh-CN.png`);
-      }
-  } finally {
-    await browser?.close();
-    await traffic.stop();
-    await box.stop();
+async function logIn(page: Page, { panelUrl }: Demo, language: string): Promise<void> {
+  await page.goto(`${panelUrl}?demo=dutyManager&lang=${language}`);
+  await page.locator('.menu').waitFor();
+}
+
+async function restorePower(page: Page): Promise<void> {
+  await page.click('.node[data-state=off] button');
+  await page.locator('.node[data-state=serving]').nth(1).waitFor({ timeout: SLOW_STEP_MS });
+}
+
+async function capturePages(page: Page, demo: Demo): Promise<void> {
+  for (const [language, suffix] of LANGUAGES) {
+    await logIn(page, demo, language);
+    for (const route of PAGES) await shoot(page, route, `${route}${suffix}.png`);
   }
 }
 
-main(process.argv.slice(2)).catch((error: unknown) => {
+async function capturePowerCut(page: Page, { url }: Demo): Promise<void> {
+  await page.goto(url);
+  for (const [, suffix] of LANGUAGES) {
+    await reachAgent(page);
+    const frames = await recordPowerCut(page, `${ORIGINALS}/power-cut${suffix}`);
+    await page.click('.hang-up');
+    await Promise.all([convert([...frames, ...GIF], `power-cut${suffix}.gif`), restorePower(page)]);
+    await page.click('.language');
+  }
+}
+
+async function captureDeadNode(page: Page, demo: Demo): Promise<void> {
+  await page.goto(demo.url);
+  await page.locator('.node .danger').first().click();
+  await page.locator('.node[data-state=off]').waitFor();
+  for (const [language, suffix] of LANGUAGES) {
+    await logIn(page, demo, language);
+    await shoot(page, 'overview', `node-dead${suffix}.png`);
+  }
+  await page.goto(demo.url);
+  await restorePower(page);
+}
+
+const PARTS = new Map([
+  ['pages', capturePages],
+  ['power-cut', capturePowerCut],
+  ['node-dead', captureDeadNode],
+]);
+
+async function captureDemo(): Promise<void> {
+  const known = [...PARTS.keys()];
+  if (names.some((name) => !PARTS.has(name)))
+    throw new Error(`Use --from-tests, or any of: ${known.join(', ')}`);
+  const scope = { defer: (cleanUp: () => unknown) => void cleanUps.unshift(cleanUp) };
+  const page = await openDemoBrowser(scope);
+  const viewport = page.viewportSize()!;
+  const demo = await startDemo(scope);
+  for (const name of names.length > 0 ? names : known) {
+    await page.setViewportSize(viewport);
+    await PARTS.get(name)!(page, demo);
+  }
+}
+
+/** Takes only pairs from one test, because console/panel.test.ts saves Chinese pages under some of the English names. */
+async function collectTestShots(): Promise<void> {
+  const captured = [...PAGES, 'node-dead'];
+  const timeOf = (file: string): number =>
+    statSync(`${TEST_SHOTS}/${file}`, { throwIfNoEntry: false })?.mtimeMs ?? NaN;
+  for (const name of new Set((await readdir(DOCS)).map((file) => file.split('.')[0]!))) {
+    const pair = [`${name}.png`, `${name}.zh-CN.png`] as const;
+    const isFromOneTest = Math.abs(timeOf(pair[0]) - timeOf(pair[1])) < SAME_TEST_MS;
+    if (isFromOneTest && !captured.includes(name)) for (const file of pair) await publish(TEST_SHOTS, file);
+  }
+}
+
+try {
+  if (!existsSync(CONVERT)) throw new Error('ImageMagick is missing: run apt-get install imagemagick');
+  await (names.includes('--from-tests') ? collectTestShots() : captureDemo());
+} catch (error) {
   process.stderr.write(`${describeErrorChain(error)}\n`);
   process.exitCode = 1;
-});
+}
+for (const cleanUp of cleanUps) await cleanUp();

@@ -36,6 +36,11 @@ export function tonesOf(samples: Int16Array): readonly number[] {
   );
 }
 
+/** Speech has many dominant frequencies, whereas silence or a test tone has one. */
+export function isSpeech(samples: Int16Array): boolean {
+  return new Set(tonesOf(samples)).size >= 8;
+}
+
 /** Returns the tone that fills most of a channel. */
 export function mainToneOf(samples: Int16Array): number | undefined {
   const tones = tonesOf(samples).filter((hz) => hz !== 0);

@@ -4,7 +4,7 @@ import type { zh } from './messages.zh.js';
 export const en: Record<keyof typeof zh, string> = {
   'membership.title': 'Add or replace a machine',
   'membership.unmanaged':
-    'This site was not installed with "wardline init", so machines cannot join it. The lab is such a site.',
+    'This site was not installed with "wardline init", so machines cannot join it. For a demo with more nodes, stop it and run "npm start -- --layout two-two-one" (not in single mode). To try joining, install the package on two machines: see docs/administrator/installation.md.',
   'membership.empty': 'Install the package on the new machine, then create a join token for it here.',
   'membership.invite': 'Create a join token',
   'membership.kind': 'Purpose of the machine',

@@ -1,7 +1,8 @@
 /** Chinese UI text for adding and replacing machines. */
 export const zh = {
   'membership.title': '添加或更换主机',
-  'membership.unmanaged': '本站点不是用“wardline init”安装的（例如实验环境），无法在此加入主机。',
+  'membership.unmanaged':
+    '本站点不是用“wardline init”安装的，无法在此加入主机。如需更多节点的演示，请停止后运行“npm start -- --layout two-two-one”（单节点模式除外）。如需体验加入主机，请在两台主机上安装软件包，见 docs/administrator/installation.zh-CN.md。',
   'membership.empty': '请先在新主机上安装软件包，再在此为其生成加入令牌。',
   'membership.invite': '生成加入令牌',
   'membership.kind': '主机用途',

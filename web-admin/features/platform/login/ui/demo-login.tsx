@@ -3,11 +3,12 @@ import { Button, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import type { SessionView } from '../api.ts';
-import type { DemoRole } from '#appliance/business/base/model/roles.ts';
+import { DEMO_ROLES, type DemoRole } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { KEY_HOLDER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { enrolBrowserKey } from '#web-admin/ui/browser-key.ts';
+import { noteNewLogin } from '#web-admin/ui/own-phone.ts';
 
 interface DemoLoginProps {
   readonly roles: readonly DemoRole[];
@@ -21,6 +22,20 @@ async function logInToDemo(role: DemoRole): Promise<SessionView> {
     // The login must work without a quorum. A page that needs the key offers to enrol it.
     await enrolBrowserKey(session.account.accountId, window.location.host).catch(() => undefined);
   return session;
+}
+
+/**
+ * Returns the session with which the panel opens. A link from the lab's demo page, `/?demo=ROLE`, logs in to that role's
+ * account first. A site without demo accounts refuses that, and the link then has no effect.
+ */
+export async function openSession(): Promise<SessionView> {
+  const { search, pathname, hash } = window.location;
+  const role = DEMO_ROLES.find((one) => one === new URLSearchParams(search).get('demo'));
+  if (role === undefined) return callApi('GET /api/session');
+  // A reload after logging out must not log in again.
+  window.history.replaceState(null, '', pathname + hash);
+  noteNewLogin();
+  return logInToDemo(role).catch(() => callApi('GET /api/session'));
 }
 
 export function DemoLogin({ roles, setSession }: DemoLoginProps): ReactNode {

@@ -1,0 +1,72 @@
+/**
+ * The WebSocket between the demo page and the lab. The page sends a `DemoCommand` as text, and the lab a `DemoState`
+ * whenever it changes. Binary messages carry 16-bit little-endian audio at 8 kHz: the microphone in one direction, and in
+ * the other one RTP packet, preceded by its arrival time as a 64-bit float.
+ */
+import { Type, type Static } from 'typebox';
+import { TOPICS } from '../traffic/demo-script.js';
+
+export const COMMANDS = {
+  call: Type.Object({
+    do: Type.Literal('call'),
+    number: Type.String({ pattern: '^[0-9]{3,15}$' }),
+    language: Type.Enum(['zh', 'en']),
+  }),
+  hangUp: Type.Object({ do: Type.Literal('hangUp') }),
+  press: Type.Object({ do: Type.Literal('press'), key: Type.String({ pattern: '^[0-9*#]$' }) }),
+  say: Type.Object({ do: Type.Literal('say'), topic: Type.Enum(TOPICS) }),
+  power: Type.Object({
+    do: Type.Literal('power'),
+    nodes: Type.Array(Type.String(), { minItems: 1, uniqueItems: true }),
+    isOn: Type.Boolean(),
+  }),
+  wan: Type.Object({ do: Type.Literal('wan'), isCut: Type.Boolean() }),
+};
+
+export type DemoCommand = Static<(typeof COMMANDS)[keyof typeof COMMANDS]>;
+
+export interface NodeView {
+  readonly id: string;
+  readonly isDr: boolean;
+  readonly state: 'serving' | 'standby' | 'starting' | 'noAnswer' | 'off';
+  readonly calls: number;
+  /** The service addresses that the node holds. */
+  readonly addresses: readonly string[];
+}
+
+/** The longest interval between two RTP packets at the patient's phone, around a power cut. */
+export interface AudioGap {
+  /** On the clock of the packets' arrival times. */
+  readonly fromMs: number;
+  readonly lengthMs: number;
+  readonly isFinal: boolean;
+}
+
+export interface CallView {
+  readonly stage: 'dialling' | 'menu' | 'queue' | 'agent' | 'interrupted' | 'ended' | 'refused' | 'lost';
+  readonly isOver: boolean;
+  readonly seconds: number;
+  /** The node that carries the call, and the extension that has answered it. */
+  readonly node: string | undefined;
+  readonly extension: string | undefined;
+  readonly gap: AudioGap | undefined;
+}
+
+/** What the page shows besides the site and the call. */
+export interface DemoFacts {
+  readonly panelUrl: string;
+  readonly hospitalUrl: string | undefined;
+  readonly hasDemoLogin: boolean;
+  readonly history: 'none' | 'adding' | 'complete' | 'incomplete';
+  readonly seats: readonly { readonly extension: string; readonly state: string }[];
+}
+
+export interface DemoState extends DemoFacts {
+  readonly patient: { readonly name: string; readonly number: string; readonly birthDate: string };
+  readonly nodes: readonly NodeView[];
+  readonly isWanCut: boolean;
+  /** The latest call from this page. */
+  readonly call: CallView | undefined;
+  /** Why this page's latest command failed. */
+  readonly problem: string | undefined;
+}

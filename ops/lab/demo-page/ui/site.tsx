@@ -1,0 +1,159 @@
+/** The live picture of the site, with its power switches. */
+import type { ReactNode } from 'react';
+import type { NodeView } from '../protocol.ts';
+import { Icon } from './icon.tsx';
+import { panelLink, send, type Demo } from './lab.ts';
+
+const isOff = ({ state }: NodeView): boolean => state === 'off';
+
+function PowerButton({ nodes, t }: Pick<Demo, 't'> & { readonly nodes: readonly NodeView[] }): ReactNode {
+  const areOff = nodes.every(isOff);
+  const [on, cut] = nodes.length === 1 ? [t.powerOn, t.cutPower] : [t.powerOnBoth, t.cutBoth];
+  return (
+    <button
+      className={areOff ? 'primary' : 'danger'}
+      disabled={nodes.some(({ state }) => state === 'starting')}
+      onClick={() => send({ do: 'power', nodes: nodes.map(({ id }) => id), isOn: areOff })}
+    >
+      <Icon name="power" />
+      {areOff ? on : cut}
+    </button>
+  );
+}
+
+function NodeCard({ node, state, t }: Demo & { readonly node: NodeView }): ReactNode {
+  const hasCall = state.call?.node === node.id;
+  return (
+    <div
+      className="node"
+      role="group"
+      aria-label={t.node(node.id)}
+      data-state={node.state}
+      data-yours={hasCall}
+    >
+      {hasCall && <span className="badge">{t.yourCall}</span>}
+      <h3>{t.node(node.id)}</h3>
+      <span className="node-state">{t.states[node.state]}</span>
+      <p className="count">
+        <strong>{node.calls}</strong> {t.calls(node.calls)}
+      </p>
+      <p className="addresses">
+        {node.addresses.map((address) => (
+          <code key={address}>{address}</code>
+        ))}
+      </p>
+      {(!node.isDr || isOff(node)) && <PowerButton nodes={[node]} t={t} />}
+    </div>
+  );
+}
+
+/** Draws a line from the middle of one edge to each node, and highlights that of the `active` node. */
+function Wires({
+  nodes,
+  active,
+}: {
+  readonly nodes: readonly NodeView[];
+  readonly active: string | undefined;
+}): ReactNode {
+  return (
+    <svg className="wires" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden>
+      {nodes.map(({ id, state }, index) => {
+        const x = ((index + 0.5) * 100) / nodes.length;
+        return (
+          <path key={id} d={`M50 0C50 8 ${x} 2 ${x} 10`} data-state={state} data-yours={id === active} />
+        );
+      })}
+    </svg>
+  );
+}
+
+function describeNextStep(demo: Demo, pair: readonly NodeView[]): ReactNode {
+  const { state, t } = demo;
+  const { call, nodes } = state;
+  if (pair.every(isOff)) {
+    if (!nodes.some((node) => node.state === 'standby')) return t.next.dark;
+    return (
+      <>
+        {t.next.promote}{' '}
+        <a href={panelLink(demo, 'dutyManager', 'promotion')} target="_blank">
+          {t.next.promoteLink}
+        </a>
+      </>
+    );
+  }
+  if (call === undefined || call.isOver) return state.isWanCut ? t.next.wan : t.next.call;
+  if (call.stage === 'menu') return t.next.menu(state.patient.birthDate);
+  if (call.stage === 'queue') return t.next.wait;
+  if (call.stage !== 'agent' || call.node === undefined) return t.stages[call.stage];
+  if (pair.length === 1) return t.next.single;
+  if (pair.some((node) => node.state === 'starting')) return t.states.starting;
+  return (pair.some(isOff) ? t.next.survived : t.next.cut)(t.node(call.node));
+}
+
+export function Site(demo: Demo): ReactNode {
+  const { state, t } = demo;
+  const { call, isWanCut } = state;
+  const pair = state.nodes.filter(({ isDr }) => !isDr);
+  const drNodes = state.nodes.filter(({ isDr }) => isDr);
+  const seats = state.seats.toSorted((one, other) => one.extension.localeCompare(other.extension));
+  return (
+    <section className="card site">
+      <div className="card-head">
+        <h2>{t.site}</h2>
+        {pair.length > 1 && <PowerButton nodes={pair} t={t} />}
+        {drNodes.length > 0 && (
+          <button
+            className={isWanCut ? 'primary' : 'danger'}
+            onClick={() => send({ do: 'wan', isCut: !isWanCut })}
+          >
+            {isWanCut ? t.restoreWan : t.cutWan}
+          </button>
+        )}
+      </div>
+      <p className="next" role="status">
+        <span>{describeNextStep(demo, pair)}</span>
+      </p>
+      <div className="picture">
+        <div className="premises">
+          <p className="carrier" data-yours={call?.node !== undefined}>
+            <Icon name="phone" />
+            {t.carrier}
+          </p>
+          <Wires nodes={pair} active={call?.node} />
+          <div className="pair">
+            {pair.map((node) => (
+              <NodeCard key={node.id} {...demo} node={node} />
+            ))}
+          </div>
+          <Wires nodes={pair} active={call?.stage === 'agent' ? call.node : undefined} />
+          <p className="seats">
+            {t.agents}
+            {seats.map(({ extension, state: seatState }) => (
+              <span
+                key={extension}
+                title={extension}
+                data-state={seatState}
+                data-yours={extension === call?.extension}
+              >
+                <Icon name="agent" />
+              </span>
+            ))}
+          </p>
+        </div>
+        {drNodes.length > 0 && (
+          <>
+            <p className="wan hint" data-cut={isWanCut}>
+              {t.wan}
+            </p>
+            <div className="dr">
+              <p className="hint">{t.drSite}</p>
+              {drNodes.map((node) => (
+                <NodeCard key={node.id} {...demo} node={node} />
+              ))}
+            </div>
+          </>
+        )}
+      </div>
+    </section>
+  );
+}

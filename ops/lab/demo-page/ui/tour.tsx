@@ -1,0 +1,96 @@
+/** The checklist of docs/tour.md, and the links to the demo accounts. */
+import { useEffect, useState, type ReactNode } from 'react';
+import { Icon } from './icon.tsx';
+import { panelLink, type Demo, type Role } from './lab.ts';
+
+interface Step {
+  readonly id: keyof Demo['t']['steps'];
+  readonly href?: string;
+}
+
+const STORAGE_KEY = 'wardline.tour';
+
+function listSteps(demo: Demo): readonly Step[] {
+  const { nodes, hospitalUrl } = demo.state;
+  const hasPair = nodes.filter(({ isDr }) => !isDr).length > 1;
+  const steps: readonly (Step | false)[] = [
+    { id: 'call' },
+    hasPair && { id: 'cut' },
+    { id: 'overview', href: panelLink(demo, 'dutyManager', 'overview') },
+    { id: 'seat', href: panelLink(demo, 'agent', 'seat') },
+    hospitalUrl !== undefined && { id: 'chat', href: `${hospitalUrl}?lang=${demo.language}` },
+    { id: 'recording', href: panelLink(demo, 'complianceOfficer', 'recordings') },
+    { id: 'approval', href: panelLink(demo, 'dutyManager', 'approvals') },
+    { id: 'drill', href: panelLink(demo, 'dutyManager', 'drills') },
+  ];
+  return steps.filter((step) => step !== false);
+}
+
+export function Tour(demo: Demo): ReactNode {
+  const { state, t } = demo;
+  const [done, setDone] = useState(() => localStorage.getItem(STORAGE_KEY)?.split(' ') ?? []);
+  const mark = (id: Step['id'], isDone = true): void =>
+    setDone((before) => [...before.filter((one) => one !== id), ...(isDone ? [id] : [])]);
+  const hasAgent = state.call?.stage === 'agent';
+  const hasSurvived = state.call?.gap?.isFinal === true;
+  useEffect(() => {
+    if (hasAgent) mark('call');
+    if (hasSurvived) mark('cut');
+  }, [hasAgent, hasSurvived]);
+  useEffect(() => localStorage.setItem(STORAGE_KEY, done.join(' ')), [done]);
+  const steps = listSteps(demo);
+  return (
+    <section className="card tour">
+      <div className="card-head">
+        <h2>{t.tour}</h2>
+        <span className="hint">
+          {steps.filter(({ id }) => done.includes(id)).length} / {steps.length}
+        </span>
+      </div>
+      <ol>
+        {steps.map(({ id, href }) => {
+          const [title, detail] = t.steps[id];
+          return (
+            <li key={id}>
+              <input
+                type="checkbox"
+                aria-label={title}
+                checked={done.includes(id)}
+                onChange={({ target }) => mark(id, target.checked)}
+              />
+              <div>
+                {href === undefined ? (
+                  title
+                ) : (
+                  <a href={href} target="_blank" onClick={() => mark(id)}>
+                    {title}
+                    <Icon name="link" />
+                  </a>
+                )}
+                <p className="hint">{detail}</p>
+              </div>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}
+
+export function Accounts(demo: Demo): ReactNode {
+  const { state, t } = demo;
+  if (!state.hasDemoLogin) return <p className="card hint">{t.noAccounts}</p>;
+  return (
+    <section className="card">
+      <h2>{t.accounts}</h2>
+      <p className="roles">
+        {(Object.keys(t.roles) as Role[]).map((role) => (
+          <a key={role} className="button" href={panelLink(demo, role)} target="_blank">
+            {t.roles[role]}
+          </a>
+        ))}
+      </p>
+      <p className="hint">{t.certificate}</p>
+    </section>
+  );
+}

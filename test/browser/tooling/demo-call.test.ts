@@ -1,0 +1,89 @@
+/** A newcomer's first five minutes, on the site that `npm start` runs. */
+import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { RealClock } from '#cluster/base/clock.js';
+import { machineLayout, type MachineConfigs } from '#ops/lab/machine/machine-layout.js';
+import { run } from '#ops/lab/shell.js';
+import { stateFolderOf } from '#ops/lab/state-folder.js';
+import { openDemoBrowser, reachAgent, startDemo, untilSound } from '#test/support/browser/demo-browser.js';
+import { isSpeech, RecordingClient } from '#test/support/panel/recording-client.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+
+const BOX = `p${String(process.pid)}`;
+/** The first simulated emergency call, ten seconds after the start. */
+const SIMULATED_CALLER = '13900000002';
+
+const clock = new RealClock();
+let demo: Awaited<ReturnType<typeof startDemo>>;
+let page: Page;
+
+spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
+  before(async (t) => {
+    page = await openDemoBrowser(t);
+    demo = await startDemo(t, '--box', BOX, '--calls', '1');
+    t.defer(() => process.stdout.write(demo.lab.output));
+    await page.goto(demo.url);
+  });
+
+  it('reaches an agent with a key, and still plays audio after the node has lost its power', async (t) => {
+    t.defer(() => page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/demo-call.png` }));
+    await reachAgent(page);
+    const carrying = page.locator('.node[data-yours=true]');
+    const name = (await carrying.getAttribute('aria-label'))!;
+
+    await carrying.getByRole('button', { name: 'Cut the power' }).click();
+
+    await demo.lab.shows(new RegExp(`${name} has lost its power`, 'i'));
+    assert.match(await page.locator('.gap strong').innerText(), /^[1-9]\d+ ms$/);
+    await untilSound(page);
+    assert.is.not(await carrying.getAttribute('aria-label'), name);
+    await page.getByText('You are still connected').waitFor();
+  });
+
+  it('opens the panel in the role and language of a link', async (t) => {
+    await page.getByRole('button', { name: 'Hang up' }).click();
+    const [panel] = await Promise.all([
+      page.context().waitForEvent('page'),
+      page.getByRole('link', { name: 'Request your recording' }).click(),
+    ]);
+    t.defer(() => panel.close());
+    await panel.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
+    assert.is(panel.url(), `${demo.panelUrl}#/recordings`);
+  });
+
+  it('powers the node on again', async () => {
+    await page.getByRole('button', { name: 'Power on' }).click();
+    await page.locator('.node[data-state=serving]').nth(1).waitFor();
+    assert.match(demo.lab.output, /is on again; every service address is on its home node/);
+  });
+
+  it('records speech from both parties of a simulated call', async () => {
+    const stateFolder = stateFolderOf(BOX);
+    const { configs } = machineLayout(`${stateFolder}/a`);
+    const { site } = JSON.parse(await readFile(configs, 'utf8')) as MachineConfigs;
+    const panel = await RecordingClient.open(
+      {
+        site,
+        stateFolder,
+        runIn: (_space, command) => run(['env', ...command], { clock, deadlineMs: 60_000 }),
+      },
+      new URL(demo.panelUrl).host,
+    );
+    const { callId } = await waitFor(
+      'the call has been recorded',
+      async () => (await panel.search({ number: SIMULATED_CALLER }))[0] ?? notYet('no recording'),
+      { deadlineMs: 30_000, intervalMs: 1000 },
+    );
+    const { caller, callee } = await panel.listen(callId);
+    assert.equal([isSpeech(caller), isSpeech(callee)], [true, true]);
+  });
+
+  it('cuts and restores the WAN', async () => {
+    await page.getByRole('button', { name: 'Cut the WAN' }).click();
+    await page.getByRole('button', { name: 'Restore the WAN' }).click();
+    await page.locator('.wan[data-cut=false]').waitFor();
+    assert.match(demo.lab.output, /wan to dr: cut/);
+  });
+});

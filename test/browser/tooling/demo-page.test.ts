@@ -1,0 +1,54 @@
+/** The demo page without a site. demo-call.test.ts runs it against a real one. */
+import type { Page } from 'playwright-core';
+import { openDemoBrowser, untilSound } from '#test/support/browser/demo-browser.js';
+import { openDemoScene } from '#test/support/browser/demo-scene.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
+
+let page: Page;
+
+const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
+const shoot = (name: string) =>
+  page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/demo-${name}.png` });
+
+spec('demo page', { deadlineMs: 90_000 }, (it, before) => {
+  before(async (t) => {
+    page = await openDemoBrowser(t);
+  });
+
+  it('plays a call, sends the microphone and offers promotion when both nodes are off', async (t) => {
+    const scene = await openDemoScene(t);
+    await page.goto(scene.url);
+    await click('Call');
+    await untilSound(page);
+    const hasHeard = async () => (await scene.agentLeg())!.audio.heard.some(({ hz }) => hz > 0);
+    assert.is(await hasHeard(), false);
+    await click('Microphone');
+    await waitFor('the agent hears the microphone', hasHeard, { deadlineMs: 20_000, intervalMs: 500 });
+    await click('Microphone');
+    await click('Cut the power');
+    await page.locator('.gap strong').waitFor();
+    await page.getByText('2 / 8').waitFor();
+    await shoot('cut');
+    await click('Hang up');
+    await click('Cut both');
+    const link = await page.getByText('promote the DR site').getAttribute('href');
+    assert.is(link, 'https://127.0.0.1:8443/?demo=dutyManager&lang=en#/promotion');
+    assert.equal(await findViolations(page), []);
+    await page.setViewportSize({ width: 390, height: 800 });
+    assert.is(await page.evaluate('document.documentElement.scrollWidth'), 390);
+  });
+
+  it('explains in Chinese that a single node has no failover', async (t) => {
+    const scene = await openDemoScene(t, 'single');
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.goto(scene.url);
+    await click('中文');
+    await click('呼叫');
+    await page.getByText('本站点只有一个节点').waitFor();
+    assert.equal(await page.locator('.site button').allInnerTexts(), ['切断电源']);
+    await shoot('single');
+  });
+});

@@ -1,0 +1,125 @@
+/** The demo page's server against real HTTP and WebSocket clients, and real softphones. */
+import { once } from 'node:events';
+import { request, type IncomingMessage, type RequestOptions } from 'node:http';
+import { WebSocket, type ClientOptions } from 'ws';
+import { GapMeter } from '#ops/lab/demo-page/gap-meter.js';
+import type { DemoState } from '#ops/lab/demo-page/protocol.js';
+import { openDemoScene, SPEECH_HZ, type DemoScene } from '#test/support/browser/demo-scene.js';
+import { assert, spec } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+
+let scene: DemoScene;
+
+async function statusOf(options: RequestOptions): Promise<number | undefined> {
+  const sent = request(scene.url, { ...options, agent: false }).end();
+  const [response] = (await once(sent, 'response')) as [IncomingMessage];
+  return response.resume().statusCode;
+}
+
+async function connect(options: ClientOptions = { origin: new URL(scene.url).origin }) {
+  const socket = new WebSocket(`${scene.url}socket`, options);
+  let state: DemoState | undefined;
+  socket.on('message', (data: Buffer, isBinary) => {
+    if (!isBinary) state = JSON.parse(data.toString()) as DemoState;
+  });
+  await once(socket, 'open');
+  return {
+    socket,
+    send: (command: object) => socket.send(JSON.stringify(command)),
+    until: (what: string, holds: (state: DemoState) => boolean) =>
+      waitFor(what, () => (state !== undefined && holds(state)) || notYet(state)),
+  };
+}
+
+const CALL = { do: 'call', number: '01065129000', language: 'en' };
+
+spec('demo page server', (it, before) => {
+  before(async (t) => {
+    scene = await openDemoScene(t);
+  });
+
+  it('serves only its own files, and only on loopback', async () => {
+    assert.is(await statusOf({}), 200);
+    assert.is(await statusOf({ headers: { host: 'localhost:9000' } }), 200);
+    assert.is(await statusOf({ method: 'POST' }), 405);
+    for (const path of [
+      '/../panel/index.html',
+      '/assets/../../programs/wardline.js',
+      '//',
+      '/%',
+      '/assets/x.js',
+    ])
+      assert.is(await statusOf({ path }), 404, path);
+    assert.match(String(await statusOf({ hostname: '127.0.0.2' }).catch(String)), /ECONNREFUSED/);
+  });
+
+  it('refuses other origins and host names on HTTP and WebSocket', async () => {
+    const refusalOf = (options: ClientOptions) => connect(options).then(() => 'accepted', String);
+    const origins = ['https://evil.example', 'null', 'http://127.0.0.1:1'].map((origin) => ({ origin }));
+    const hosts = ['evil.example', '127.0.0.1.evil.example', 'evil.localhost'];
+    for (const headers of [...origins, ...hosts.map((host) => ({ host, origin: `http://${host}` }))]) {
+      assert.is(await statusOf({ headers }), 403);
+      assert.match(await refusalOf({ headers }), /403/);
+    }
+    for (const host of hosts) assert.is(await statusOf({ headers: { host } }), 403);
+    assert.match(await refusalOf({}), /403/);
+  });
+
+  it('explains a bad command, disconnects after an oversized one, and keeps running', async () => {
+    const { socket, until } = await connect();
+    socket.send(Buffer.alloc(3));
+    for (const [text, problem] of [
+      ['null', /^do: .*Use one of/],
+      ['{', /JSON/],
+      ['{"do":"constructor"}', /^do: /],
+      [JSON.stringify({ ...CALL, number: 'sip:1@192.0.2.1' }), /^number: /],
+      ['{"do":"press","key":"x"}', /^key: /],
+      ['{"do":"press","key":"1"}', /no call/],
+      ['{"do":"say","topic":"__proto__"}', /^topic: /],
+      ['{"do":"power","nodes":["a","z"],"isOn":false}', /no node "z"/],
+      ['{"do":"wan","isCut":true}', /no WAN/],
+    ] as const) {
+      socket.send(text);
+      await until(text, (state) => problem.test(state.problem ?? ''));
+    }
+    socket.send(Buffer.alloc(100_000));
+    await once(socket, 'close');
+    assert.is(scene.off.size, 0);
+    assert.is(await statusOf({}), 200);
+  });
+
+  it('passes keys and sentences to the agent, and hangs up when the page closes', async () => {
+    const { socket, send, until } = await connect();
+    send(CALL);
+    await until('an agent answers', ({ call }) => call?.extension === '8005');
+    send({ do: 'press', key: '#' });
+    send({ do: 'say', topic: 'fever' });
+    await waitFor('the agent hears both', async () => {
+      const { audio } = (await scene.agentLeg())!;
+      return (audio.keys === '#' && audio.heard.some(({ hz }) => hz === SPEECH_HZ)) || notYet(audio);
+    });
+    socket.close();
+    await waitFor('the call ends', async () => (await scene.agentLeg())?.progress === 'over');
+  });
+
+  it('reports a rejected call', async () => {
+    await scene.phones.command({ do: 'policy', agent: '8005', policy: { kind: 'refuse', status: 503 } });
+    const { send, until } = await connect();
+    send(CALL);
+    await until('the call is refused', ({ call }) => call?.stage === 'refused');
+  });
+
+  it('reports a gap as final only after the power is off and audio has returned', () => {
+    const meter = new GapMeter(0);
+    const receive = (fromMs: number, toMs: number): void => {
+      for (let atMs = fromMs; atMs <= toMs; atMs += 20) meter.onPacket(atMs);
+    };
+    receive(20, 3000);
+    meter.onPowerOff();
+    receive(3020, 3100);
+    assert.is(meter.gap.isFinal, false);
+    receive(3400, 6000);
+    receive(9000, 9100);
+    assert.equal(meter.gap, { fromMs: 3100, lengthMs: 300, isFinal: true });
+  });
+});

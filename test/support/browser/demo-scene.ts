@@ -1,0 +1,64 @@
+/** The demo page's server without a site. Its nodes are fakes, and its carrier calls an agent's softphone directly. */
+import { RealClock } from '#cluster/base/clock.js';
+import type { Layout } from '#cluster/base/site-layout.js';
+import { toneFrame } from '#cluster/base/tone.js';
+import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { serveDemoPage } from '#ops/lab/demo-page/demo-server.js';
+import { DemoSession, type DemoSessionOptions } from '#ops/lab/demo-page/demo-session.js';
+import { UaFarm } from '#ops/lab/ua-farm.js';
+import { projectRoot } from '../project-files.js';
+import type { TestContext } from '../spec.js';
+
+/** Every line of the script is a second of this tone. */
+export const SPEECH_HZ = 700;
+
+const clock = new RealClock();
+
+function fakeBox(layout: Layout, farm: UaFarm, off: ReadonlySet<unknown>): DemoSessionOptions['box'] {
+  return {
+    site: exampleSite(layout),
+    isOn: (node: string) => !off.has(node),
+    ownership: async () => [],
+    networkFaults: () => ({ wans: [] }),
+    requestCallControl: async (node: string, method: string) => {
+      if (method === 'drStatus') return { isServing: false };
+      const calls = node === (off.has('a') ? 'b' : 'a') ? await farm.calls('8005') : [];
+      return calls
+        .filter(({ progress }) => progress === 'up')
+        .map(({ caller }) => ({ name: 'talking', caller: { number: caller }, openedWallMs: 0 }));
+    },
+  } as unknown as DemoSessionOptions['box'];
+}
+
+export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layout = 'pair+dr') {
+  const [phones, trunk] = await Promise.all([UaFarm.start(undefined, clock), UaFarm.start(undefined, clock)]);
+  t.defer(() => Promise.all([phones.stop(), trunk.stop()]));
+  const address = '127.0.0.1';
+  const policy = { kind: 'answer', afterMs: 0 } as const;
+  const server = await phones.open({ agent: '8005', address, hz: 0, policy, server: { address, port: 9 } });
+  await trunk.open({ agent: 'carrier', address, hz: 0, server });
+  const off = new Set<unknown>();
+  const session = new DemoSession({
+    box: fakeBox(layout, phones, off),
+    methods: {
+      kill: ({ node }) => off.add(node),
+      'power-on': ({ node }) => off.delete(node),
+      wan: () => Promise.reject(new Error('there is no WAN')),
+    },
+    softphones: { phones, trunk, carrier: 'carrier' },
+    speech: () => Buffer.alloc(8000, toneFrame(SPEECH_HZ, 'PCMU')),
+    clock,
+    facts: () => ({
+      panelUrl: 'https://127.0.0.1:8443/',
+      hospitalUrl: 'http://127.0.0.1:8080/',
+      hasDemoLogin: true,
+      history: 'adding',
+      seats: [{ extension: '8005', state: 'ready' }],
+    }),
+  });
+  const { url, close } = await serveDemoPage(session, `${projectRoot}/artefacts/demo-page`, 0);
+  t.defer(close);
+  return { url, phones, off, agentLeg: async () => (await phones.allCalls()).at(-1) };
+}
+
+export type DemoScene = Awaited<ReturnType<typeof openDemoScene>>;
