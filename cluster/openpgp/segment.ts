@@ -3,6 +3,7 @@
  * (RFC 9580). open-segment.ts reads segments.
  */
 import { createCipheriv, hkdfSync, randomBytes } from 'node:crypto';
+// oxlint-disable-next-line no-restricted-imports -- It yields to the event loop, and waits for no time.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { readKey, type Subkey } from 'openpgp';
 import type { KeyPacket } from '../contracts/recorder.js';

@@ -53,10 +53,12 @@ for (;;) {
   const answeredRequests = Atomics.exchange(requests, 0, 0);
   packets = 0;
   // The sockets are empty when a turn of the event loop reads nothing.
-  for (let before = -1; before < packets && packets < BATCH_PACKETS_MAX; await nextTurn()) before = packets;
+  for (let before = -1; before < packets && packets < BATCH_PACKETS_MAX;) {
+    before = packets;
+    await nextTurn();
+  }
   if (packets === 0 && answeredRequests === 0) continue;
   const message: RtpWorkerMessage = {
-    // oxlint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
     atNs: process.hrtime.bigint(),
     ...batch.take(),
     answeredRequests,
