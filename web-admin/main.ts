@@ -89,6 +89,7 @@ import { buildServer, type PanelOptions } from './server.js';
 import { ClusterCertificate } from './site-state/cluster-certificate.js';
 import { decideDataKeyAlarms } from './site-state/data-key-alarms.js';
 import { FileStatusSource } from './site-state/file-status-source.js';
+import { followRings } from './site-state/follow-rings.js';
 import { MachineMonitor } from './site-state/host-facts.js';
 import { HostMonitor } from './site-state/host-monitor.js';
 import { HttpsPeers } from './site-state/https-peers.js';
@@ -530,6 +531,18 @@ async function main(): Promise<void> {
     await panelOptions(parts, tls),
   );
   live.start();
+  for (const { id } of site.nodes.filter(
+    ({ role, location }) => role === 'full' && location === own.location,
+  ))
+    followRings(id, {
+      live,
+      wait: (known) =>
+        id === own.id
+          ? commands.ask('calls', 'waitForRing', known)
+          : peers.command(id, 'calls', 'waitForRing', known),
+      clock,
+      signal: stop.signal,
+    });
   audit.start();
   vaults.start();
   archives.start();

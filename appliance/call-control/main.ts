@@ -47,6 +47,7 @@ import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
+import { RingSignal } from './api/ring-signal.js';
 import { composeCallControl, type CallControlParts } from './compose.js';
 import type { CallControlOptions } from './wiring/parts.js';
 import { openMixer } from './conference/open-mixer.js';
@@ -290,7 +291,7 @@ function notifyReady(socket: string, clock: Clock, log: Log): ReturnType<typeof 
 /** Opens the admin socket and reports the process as ready. */
 async function serveAdminSocket(
   node: ApplianceConfigs['node'],
-  { clock, log, ...parts }: Omit<AdminParts, 'engine'> & ProcessContext,
+  { clock, log, ...parts }: Omit<AdminParts, 'engine' | 'rings'> & ProcessContext,
 ) {
   const path = sipEngineFiles(node).adminSocket;
   const request = socketClient<SipEngineContract>({
@@ -302,7 +303,8 @@ async function serveAdminSocket(
   const engine = new DialogSyncMonitor({ ask: () => request('status'), clock });
   engine.start();
   const socket = `${node.paths.run}/calls/admin.sock`;
-  const admin = await serveRpc(socket, adminMethods({ ...parts, engine, clock }), 0o660);
+  const rings = new RingSignal(parts.control.events, clock);
+  const admin = await serveRpc(socket, adminMethods({ ...parts, engine, rings, clock }), 0o660);
   return { admin, engine, notify: notifyReady(socket, clock, log) };
 }
 

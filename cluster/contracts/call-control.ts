@@ -101,6 +101,8 @@ export const CALL_CONTROL_CONTRACT = {
   queue: method({}).returns<readonly ControlEntry[]>(),
   /** The five results above in one response, because panels poll several times per second. */
   snapshot: method({}).returns<ControlSnapshot>(),
+  /** Returns a counter as soon as it differs from `rings`, or else after 8 s. It changes when a call rings a seat. */
+  waitForRing: method({ rings: integer(0) }).returns<{ readonly rings: number }>(),
   directory: method({}).returns<ControlDirectory>(),
 
   /** Runs a feature code as the seat's agent would dial it, e.g. `{command: 'login', numbers: ['1001', '4001']}`. */

@@ -1,10 +1,10 @@
 /**
  * Sends the site snapshot as server-sent events (HTML Living Standard, section 9.2). The snapshot is split into topics,
- * and each topic is sent in full when it changes. A client that reconnects, to this node or another, first gets all
+ * and each topic is sent when it changes. A client that reconnects, to this node or another, first gets all
  * topics, so no history has to be kept. A congested connection gets nothing until it has drained, and then only the
  * latest values, so slow clients use no extra memory.
  */
-import { jsonTextOf } from './json-text.js';
+import { compactTextOf, jsonTextOf } from '../site-state/json-text.js';
 import type { SiteSnapshot } from '../site-state/site-snapshot.js';
 
 export type Topic = Exclude<keyof SiteSnapshot, 'atWallMs'>;
@@ -46,28 +46,44 @@ export function streamsMaxOf(seats: number): number {
   return STREAMS_BESIDE_SEATS + 2 * seats;
 }
 
+/** Each list of nodes without the values that change at every poll. */
+const steadyNodes = new WeakMap<object, object>();
+
+/** Returns the JSON by which a change of the topic is detected. */
+function comparedTextOf(snapshot: SiteSnapshot, topic: Topic): string {
+  if (topic !== 'nodes') return textOf(snapshot[topic]);
+  const steady =
+    steadyNodes.get(snapshot.nodes) ??
+    snapshot.nodes.map((node) =>
+      node.state === 'fresh' ? { ...node, seenWallMs: 0, clockAheadMs: 0 } : node,
+    );
+  steadyNodes.set(snapshot.nodes, steady);
+  return jsonTextOf(steady);
+}
+
+function textOf(value: SiteSnapshot[Topic]): string {
+  return typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value ?? null);
+}
+
 /** The event stream of one client. */
 export class EventStream {
   readonly #writer: StreamWriter;
-  /** The JSON of each topic as last sent or about to be sent. */
-  readonly #known = new Map<Topic, string>();
-  readonly #dirty = new Set<Topic>();
+  readonly #isCompact: boolean;
+  /** What the client has. */
+  #sent: SiteSnapshot | undefined;
+  #latest: SiteSnapshot | undefined;
   #isFull = false;
   #number = 0;
   #missedHeartbeats = 0;
 
-  constructor(writer: StreamWriter) {
+  /** @param isCompact Whether unchanged calls and seats are sent as their previous index (`applyTopics`). */
+  constructor(writer: StreamWriter, isCompact = false) {
     this.#writer = writer;
+    this.#isCompact = isCompact;
   }
 
   send(snapshot: SiteSnapshot): void {
-    for (const topic of TOPICS) {
-      const value = snapshot[topic];
-      const text = typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value);
-      if (this.#known.get(topic) === text) continue;
-      this.#known.set(topic, text);
-      this.#dirty.add(topic);
-    }
+    this.#latest = snapshot;
     this.#flush(snapshot.atWallMs);
   }
 
@@ -89,11 +105,19 @@ export class EventStream {
   }
 
   #flush(atWallMs: number | undefined): void {
-    if (this.#isFull || this.#dirty.size === 0) return;
-    const parts = TOPICS.filter((topic) => this.#dirty.has(topic)).map(
-      (topic) => `${JSON.stringify(topic)}:${this.#known.get(topic) ?? 'null'}`,
+    const [sent, latest] = [this.#sent, this.#latest];
+    if (this.#isFull || latest === undefined) return;
+    this.#sent = latest;
+    const changed = TOPICS.filter((topic) =>
+      sent === undefined
+        ? latest[topic] !== undefined
+        : comparedTextOf(latest, topic) !== comparedTextOf(sent, topic),
     );
-    this.#dirty.clear();
+    if (changed.length === 0) return;
+    const parts = changed.map((topic) => {
+      const isCompact = this.#isCompact && sent !== undefined && (topic === 'calls' || topic === 'seats');
+      return `"${topic}":${isCompact ? compactTextOf(latest[topic], sent[topic]) : textOf(latest[topic])}`;
+    });
     this.#number += 1;
     const at = atWallMs === undefined ? [] : [`"atWallMs":${String(atWallMs)}`];
     const data = `{${[...at, ...parts].join(',')}}`;

@@ -3,36 +3,28 @@
  * each node gets one request at a time, with a deadline, and less often while no page is open.
  */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ControlSnapshot, ControlStatus } from '#cluster/contracts/call-control-status.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { callerScopeOf, isWallBoard, AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { isWallBoard } from '#appliance/business/base/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
-import { maskLiveCalls } from '../auth/model/mask-numbers.js';
+import { reuseIfEqual } from './json-text.js';
 import { WorkspacePresence } from './workspace-presence.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import { HelpRequests } from './help-requests.js';
 import { supervises } from '#appliance/business/base/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from '#appliance/business/base/directory.js';
-import { findOwnSeat } from './model/own-seat.js';
-import {
-  approvalsFor,
-  describeSite,
-  snapshotFor,
-  withoutStaff,
-  type SeenNode,
-} from './build-site-snapshot.js';
+import { approvalsFor, describeSite, withoutStaff, type SeenNode } from './build-site-snapshot.js';
 import type { MachineMonitor } from './host-facts.js';
 import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 import type { WatchedService } from './service-alarms.js';
 import type { SiteSnapshot } from './site-snapshot.js';
-import { mayMonitor, withoutListeners } from './model/call-guests.js';
+import { VisibleCalls } from './visible-calls.js';
 
 /** Client for the panels of the other nodes. */
 export interface PeersPort extends PeerCommandsPort {
@@ -83,6 +75,9 @@ export class LiveMonitor {
   readonly #listeners = new Set<(snapshot: SiteSnapshot) => void>();
   readonly #timers = new Map<string, Timer>();
   readonly #alarmSources: (() => readonly FeatureAlarm[])[] = [];
+  readonly #visibleCalls = new VisibleCalls();
+  /** The nodes that have changed since their current poll began. */
+  readonly #outdated = new Set<string>();
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #isStopped = false;
@@ -90,6 +85,7 @@ export class LiveMonitor {
   #cached: { readonly snapshot: SiteSnapshot; readonly atMs: number } | undefined;
   /** The seats of the last snapshot, which carry forward since when each phone has been unreachable. */
   #seats: SiteSnapshot['seats'] = [];
+  #calls: SiteSnapshot['calls'] = [];
 
   constructor(options: LiveMonitorOptions) {
     this.#options = options;
@@ -152,23 +148,18 @@ export class LiveMonitor {
       seatsBefore: this.#seats,
       services: this.#options.services(),
     });
-    this.#seats = snapshot.seats;
-    return { ...snapshot, helpRequests: this.helpRequests.visible };
+    if (this.#listeners.size === 0) [this.#seats, this.#calls] = [snapshot.seats, snapshot.calls];
+    else {
+      this.#seats = reuseIfEqual(snapshot.seats, this.#seats);
+      this.#calls = reuseIfEqual(snapshot.calls, this.#calls);
+    }
+    return { ...snapshot, seats: this.#seats, calls: this.#calls, helpRequests: this.helpRequests.visible };
   }
 
   /** Returns the part of the snapshot that an account may see, with phone numbers masked according to its roles. */
   snapshotOf(account: AccountRecord, snapshot = this.siteSnapshot()): SiteSnapshot {
-    // Require an agent role. Otherwise a user who manages agents could link the own account to a seat and see its
-    // callers.
-    const maySit = AGENT_ROLES.some((role) => account.roles.includes(role));
-    const seat = maySit ? findOwnSeat(this.#directory, snapshot, account.name) : undefined;
-    const inScope = snapshotFor(snapshot, callerScopeOf(account), this.#directory, seat?.seatId);
-    const masked = seesFullNumbers(account.roles)
-      ? inScope
-      : { ...inScope, calls: maskLiveCalls(inScope.calls, account.roles) };
-    const seen = mayMonitor(account.roles)
-      ? masked
-      : { ...masked, calls: masked.calls.map(withoutListeners) };
+    const calls = this.#visibleCalls.of(account, snapshot, this.#directory);
+    const seen = calls === snapshot.calls ? snapshot : { ...snapshot, calls };
     if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(snapshot, account);
     const { helpRequests: allRequests = [] } = snapshot;
@@ -187,7 +178,7 @@ export class LiveMonitor {
    */
   onChange(listener: (snapshot: SiteSnapshot) => void): () => void {
     this.#listeners.add(listener);
-    if (this.#listeners.size === 1) this.#pollNow();
+    if (this.#listeners.size === 1) for (const id of [...this.#timers.keys()]) this.pollNow(id);
     return () => this.#listeners.delete(listener);
   }
 
@@ -245,7 +236,8 @@ export class LiveMonitor {
   }
 
   async #pollLoop(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
-    await this.#poll(id, ask);
+    do await this.#poll(id, ask);
+    while (this.#outdated.delete(id));
     if (this.#isStopped) return;
     const delayMs = this.#listeners.size > 0 ? ACTIVE_POLL_INTERVAL_MS : IDLE_POLL_INTERVAL_MS;
     this.#timers.set(
@@ -292,14 +284,12 @@ export class LiveMonitor {
     for (const listener of this.#listeners) listener(snapshot);
   }
 
-  /** Runs the scheduled slow polls immediately, because a page has just connected. */
-  #pollNow(): void {
+  /** Polls a node immediately, or after the poll that is in progress. */
+  pollNow(id: string): void {
     const { node, peers } = this.#options;
-    const waiting = [...this.#timers];
-    this.#timers.clear();
-    for (const [id, timer] of waiting) {
-      timer.cancel();
+    this.#timers.get(id)?.cancel();
+    if (this.#timers.delete(id))
       void this.#pollLoop(id, id === node ? () => this.snapshot() : () => peers.snapshot(id));
-    }
+    else this.#outdated.add(id);
   }
 }

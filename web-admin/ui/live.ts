@@ -21,7 +21,7 @@ let pendingRender: number | undefined;
 
 const link = new PageLink({
   open: (onEvent) => {
-    const source = new EventSource('/api/stream');
+    const source = new EventSource('/api/stream?format=compact');
     for (const name of ['snapshot', 'heartbeat', 'over'] as const)
       source.addEventListener(name, (event: MessageEvent<string>) => {
         // Close the source, or the browser would reconnect automatically.

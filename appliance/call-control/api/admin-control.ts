@@ -6,6 +6,7 @@ import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
+import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { ConferenceCommands } from '../conference/conference-commands.js';
 import type { Conferences } from '../conference/conferences.js';
@@ -35,6 +36,7 @@ export interface AdminControl {
   readonly dialPlan: Pick<DialPlan, 'routing'>;
   readonly eligibility: Pick<AgentEligibility, 'barredFrom'>;
   readonly engine: Pick<EngineStatus, 'isConnected'>;
+  readonly events: CallEvents;
   readonly hasPartner: boolean;
   readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;
   readonly load: Pick<OverloadControl, 'isOverloaded'>;

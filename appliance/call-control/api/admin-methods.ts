@@ -26,6 +26,7 @@ import type { AdminControl } from './admin-control.js';
 import { conversationMethods } from './conversation-methods.js';
 import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.js';
 import { flowAlarms, flowMethods, type FlowParts } from './flow-methods.js';
+import type { RingSignal } from './ring-signal.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type SeatCommand } from '../routing/model/feature-codes.js';
@@ -48,6 +49,7 @@ export interface AdminParts extends DeviceParts, FlowParts {
   readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
   readonly siteRecovery: Pick<SiteRecovery, 'recovered'>;
+  readonly rings: RingSignal;
   readonly selfTest: Pick<SelfTest, 'findFault'>;
   readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
 }
@@ -357,6 +359,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     ...deviceMethods(parts),
     ...flowMethods(parts),
     ...conversationMethods(control, () => parts.clock.wallMs()),
+    waitForRing: async ({ rings }) => ({ rings: await parts.rings.wait(rings) }),
     commandSeat: (params) => commandSeat(control, params.seat, commandOf(params)),
     controlPhone: (params) => commandSeat(control, params.seat, phoneCommandOf(params)),
     addGuest: (params) => control.conferenceCommands.addGuest(params),

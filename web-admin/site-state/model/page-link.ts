@@ -60,6 +60,18 @@ const NOTHING: PageState = {
   isRefused: false,
 };
 
+/** Applies a `snapshot` event. In the compact format, a number stands for the call or seat that had this index before. */
+export function applyTopics(before: SiteSnapshot | undefined, part: Partial<SiteSnapshot>): SiteSnapshot {
+  const expand = <Row>(rows: readonly (Row | number)[], earlier: readonly Row[] = []) =>
+    rows.map((row) => (typeof row === 'number' ? earlier[row] : row));
+  return {
+    ...before,
+    ...part,
+    ...(part.calls && { calls: expand(part.calls, before?.calls) }),
+    ...(part.seats && { seats: expand(part.seats, before?.seats) }),
+  } as SiteSnapshot;
+}
+
 export class PageLink {
   readonly #options: PageLinkOptions;
   #state = NOTHING;
@@ -157,7 +169,7 @@ export class PageLink {
     const hasMoved = before !== undefined && part.node !== undefined && part.node !== before.node;
     if (hasMoved) this.#movedAtMs = this.#options.nowMs();
     this.#set({
-      snapshot: { ...before, ...part } as SiteSnapshot,
+      snapshot: applyTopics(before, part),
       ...this.#markAlive(part.atWallMs),
       ...(hasMoved ? { servedBefore: before.node } : {}),
     });

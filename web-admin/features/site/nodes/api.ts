@@ -28,6 +28,14 @@ export const SITE_API = {
   'GET /api/stream': {
     summary: 'Stream site snapshots (server-sent events)',
     access: LIVE_VIEWERS,
+    query: Type.Object(
+      {
+        format: Type.Optional(
+          Type.Enum(['full', 'compact'], { description: 'Choose one of the listed values.' }),
+        ),
+      },
+      strict,
+    ),
     response: Type.String(),
     produces: 'text/event-stream',
   },

@@ -8,7 +8,7 @@ import { isWallBoard, CONSOLE_ACTOR } from '#appliance/business/base/model/roles
 import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
 import type { Directory } from '#appliance/business/base/directory.js';
 import { EventStream, streamsMaxOf } from '#web-admin/http/event-stream.js';
-import { jsonTextOf } from '#web-admin/http/json-text.js';
+import { jsonTextOf } from '#web-admin/site-state/json-text.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 
@@ -22,6 +22,7 @@ const MISSED_HEARTBEATS_MAX = 15;
 /** The commands that another node's panel may send to this node. */
 const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
   calls: new Set<MethodName<Contracts['calls']>>([
+    'waitForRing',
     'trigger',
     'escalate',
     'dismissKeywordAlert',
@@ -87,7 +88,7 @@ class Streams {
   }
 
   /** Streams snapshots until the client disconnects or the session ends. */
-  serve(session: Session, reply: FastifyReply): FastifyReply {
+  serve(session: Session, reply: FastifyReply, isCompact: boolean): FastifyReply {
     const { live, clock, identity } = this.#parts;
     const { raw } = reply;
     // The client disconnected during authentication, so no further `close` event will fire.
@@ -97,7 +98,7 @@ class Streams {
     reply.hijack();
     raw.writeHead(200, { ...reply.getHeaders(), ...HEAD } as Record<string, string>);
     raw.write('retry: 1000\n\n');
-    const stream = new EventStream(raw);
+    const stream = new EventStream(raw, isCompact);
     const send = (snapshot: SiteSnapshot): void => {
       // The account's roles may have changed since the stream was opened.
       const account = identity.options.cache.findAccount(session.account.accountId);
@@ -153,9 +154,11 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
   const sendText = (reply: FastifyReply, value: object): FastifyReply =>
     reply.type('application/json; charset=utf-8').send(jsonTextOf(value));
   routes.add('GET /api/live', ({ session, reply }) => sendText(reply, live.snapshotOf(session.account)));
-  routes.add('GET /api/stream', ({ session, request, reply }) =>
+  routes.add('GET /api/stream', ({ session, query, request, reply }) =>
     // A HEAD request would otherwise never complete.
-    request.method === 'HEAD' ? reply.headers(HEAD).send() : streams.serve(session, reply),
+    request.method === 'HEAD'
+      ? reply.headers(HEAD).send()
+      : streams.serve(session, reply, query.format === 'compact'),
   );
   routes.add('GET /api/directory', ({ session, reply }) =>
     sendText(reply, directoryFor(session, live.directory)),
