@@ -2,6 +2,7 @@
 import type { InboxView, MessageView } from '#appliance/business/channels/inbox/schemas.js';
 import type { ContactView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
 import { openInboxScene } from '#test/support/panel/inbox-scene.js';
@@ -210,6 +211,45 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
       ...['callbackQueued', 'assigned', '马上联系您'],
     ]);
     assert.is((await first(`GET conversations/${id}`)).messages.at(-1)?.delivery, 'delivered');
+  });
+
+  it('refuses the former agent of a chat that another node has moved', async (t) => {
+    const { queueChat, dispatch, first, transcript } = await open(t);
+    await queueChat('c');
+    await dispatch(['1001']);
+    await store.execute([["UPDATE conversations SET agent = '1002'"]], 10_000);
+    assert.is((await first('GET conversations/c')).error?.code, 'CONVERSATION_NOT_FOUND');
+    const { error } = await first('POST conversations/c/messages', { messageId: 'm', text: '太晚了' });
+    assert.is(error?.code, 'CONVERSATION_CHANGED');
+    assert.not.ok((await transcript('c')).includes('太晚了'));
+  });
+
+  it("lists the last 30 days' calls of a number, in whichever form the carrier sent it", async (t) => {
+    const { queueChat, dispatch, first } = await open(t);
+    const daysAgo = {
+      '65120001': 1,
+      '01065120001': 2,
+      '+861065120001': 3,
+      '02165120001': 4,
+      '00861065120001': 31,
+    };
+    const sql = `INSERT INTO calls (call_id, generation, revision, direction, party_hash, opened_wall_ms) VALUES (?, 1, 1, 'inbound', ?, ?)`;
+    await store.execute(
+      Object.entries(daysAgo).map(([number, days]) => [
+        sql,
+        number,
+        partyHashes(dataKey, number)[0]!,
+        Date.now() - days * 1440 * MINUTE_MS,
+      ]),
+      10_000,
+    );
+    await queueChat('c', '你好', { phone: '+861065120001' });
+    await dispatch(['1001']);
+    const { earlier } = await first('GET calls/c/contacts');
+    assert.equal(
+      earlier.map(({ callId }) => callId),
+      ['65120001', '01065120001', '+861065120001'],
+    );
   });
 
   it("shows the verified patient's card, calls and texts, and opens a ticket from the chat", async (t) => {

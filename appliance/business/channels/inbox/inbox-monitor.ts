@@ -56,6 +56,11 @@ export class InboxMonitor {
     return this.#conversations.size > 0 || this.workspaces.all.length > 0;
   }
 
+  /** The result may lack the latest change, so it must not decide who reads a conversation. */
+  find(id: string): TrackedConversation | undefined {
+    return this.#conversations.get(id);
+  }
+
   limitOf(agentId: string): Revised<number> {
     return this.#limits.get(agentId) ?? { revision: 0, value: DEFAULT_LIMIT };
   }

@@ -10,6 +10,7 @@ export {
   inboxOf,
   listSupervised,
   readMessages,
+  readOwnMessages,
   saveLimit,
   sendReply,
   transferConversation,

@@ -4,7 +4,7 @@ import { maskNumber } from '#cluster/base/masks.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { Revised } from '../../base/department-settings.js';
-import type { Statement } from '#cluster/store/store-port.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
@@ -156,11 +156,34 @@ export async function getConversation(
   throw inboxErrors.CONVERSATION_NOT_FOUND();
 }
 
+/**
+ * Reads a conversation and its messages in one round trip.
+ * @throws CONVERSATION_NOT_FOUND unless the account handles or supervises the conversation.
+ */
+export async function readOwnMessages(
+  context: ServiceContext,
+  account: Actor,
+  id: string,
+): Promise<readonly MessageView[]> {
+  const [conversation, rows] = await Promise.all([
+    getConversation(context, account, id),
+    context.store.readLatest(selectMessages(id)),
+  ]);
+  return viewMessages(context, conversation, rows);
+}
+
 export async function readMessages(
+  context: ServiceContext,
+  conversation: Pick<Conversation, 'id' | 'channel'>,
+): Promise<readonly MessageView[]> {
+  return viewMessages(context, conversation, await context.store.readLatest(selectMessages(conversation.id)));
+}
+
+async function viewMessages(
   { store, dataKey }: ServiceContext,
   { id, channel }: Pick<Conversation, 'id' | 'channel'>,
+  rows: readonly Row[],
 ): Promise<readonly MessageView[]> {
-  const rows = await store.readLatest(selectMessages(id));
   const deliveries = channel === 'sms' ? await store.readLatest([DELIVERIES, id]) : [];
   const states = new Map(deliveries.map((row) => [row['id'], String(row['state'])]));
   return rows
@@ -178,12 +201,17 @@ export async function readMessages(
 
 /** An SMS is queued first, so that the gateway's rules can reject it. Both steps are safe to repeat. */
 export async function sendReply(
-  { monitor, business, store, dataKey, directory, clock }: InboxContext,
+  context: InboxContext,
   account: Actor,
-  { id, channel, state, agent, phone }: Conversation,
+  id: string,
   { messageId, text }: Pick<MessageView, 'messageId' | 'text'>,
 ): Promise<void> {
+  const { monitor, business, store, dataKey, directory, clock } = context;
   const author = findAgent(directory(), account.name)?.id ?? '';
+  const known = monitor.find(id);
+  // The write checks a chat's agent again, so the reply need not wait for a read.
+  const isOwnChat = known?.channel === 'chat' && known.state === 'active' && known.agent === author;
+  const { channel, state, agent, phone } = isOwnChat ? known : await getConversation(context, account, id);
   let storedId = `agent-${messageId}`;
   if (channel === 'sms') {
     if (state !== 'active' || agent !== author) throw inboxErrors.CONVERSATION_CHANGED();

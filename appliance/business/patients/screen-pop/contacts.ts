@@ -3,11 +3,10 @@ import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
-import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
-import { digitsOfNumber } from '../../base/model/directory-lookups.js';
+import { digitsOfNumber, normalisePhone } from '../../base/model/directory-lookups.js';
 import type { Actor } from '../../base/model/actor.js';
 import { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
 import { DRAFT_PREFIX } from './note-drafts.js';
@@ -26,10 +25,8 @@ interface NoteRow {
 }
 
 const CONTACTS_MAX = 5;
-/** A search by number reads every CDR of its period. Calls that are linked to the patient are found at any age. */
+/** A number may pass to another person. Calls that are linked to the patient are found at any age. */
 const BY_NUMBER_MS = 30 * 24 * 3_600_000;
-/** Numbers are matched by their ending, so a shorter one would find other callers. */
-const NUMBER_DIGITS_MIN = 7;
 
 const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, outbox_id)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
@@ -42,9 +39,10 @@ const CONTACTS = `SELECT call_id AS callId, 'call' AS channel, opened_wall_ms AS
   WHERE revision > 0 AND call_id <> ? AND call_id IN (
     SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
     UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED}
-    UNION SELECT value FROM json_each(?) WHERE NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = value))
+    UNION SELECT call_id FROM calls c INDEXED BY calls_party WHERE party_hash IN ${LISTED} AND party_hash IS NOT NULL
+      AND opened_wall_ms >= ? AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = c.call_id))
   ORDER BY opened_wall_ms DESC LIMIT ?`;
-/** The same for conversations. Those of a number are found at any age, because its hash is indexed. */
+/** The same for conversations. Those of a number are found at any age. */
 const CONVERSATIONS = `SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction, department, agent,
     NULLIF(disposition, '') AS disposition FROM conversations
   WHERE id <> ? AND id IN (
@@ -99,16 +97,10 @@ export async function saveNote(
   return { noteId, author: account.displayName, wallMs, text, delivery: entry?.state ?? 'noInterface' };
 }
 
-async function findCallsOfNumber(
-  context: ServiceContext,
-  records: CdrReadPort,
-  number: string,
-): Promise<readonly string[]> {
-  const digits = digitsOfNumber(context.directory(), number);
-  if (digits.length < NUMBER_DIGITS_MIN) return [];
-  const toWallMs = nowOf(context.clock);
-  const filter = { number: digits, fromWallMs: toWallMs - BY_NUMBER_MS, toWallMs, limit: 4 * CONTACTS_MAX };
-  return (await records.findCalls(filter)).map(({ callId }) => callId);
+/** A CDR has the number as the carrier sent it, and a local number may come with or without its area code. */
+function hashesOfNumber({ directory, dataKey }: ServiceContext, number: string): string {
+  const forms = [normalisePhone(directory(), number), digitsOfNumber(directory(), number)];
+  return JSON.stringify(forms.flatMap((form) => partyHashes(dataKey, form)));
 }
 
 /** Returns the other chats and SMS conversations of a contact's patient or number, newest first. */
@@ -130,17 +122,19 @@ export async function findEarlierConversations(
  */
 export async function findContacts(
   context: ServiceContext,
-  records: CdrReadPort,
   call: AgentCall,
   card: PatientCard | undefined,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
-  const { store, dataKey, accounts, business } = context;
+  const { store, dataKey, accounts, business, clock } = context;
   const { account, callId, conversation } = call;
   // A chat has no number until its patient has entered a one-time code.
   const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
   const refs = refsOf(card);
-  const ofNumber = JSON.stringify(await findCallsOfNumber(context, records, number));
-  const calls = await store.readReplica<Contact>([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);
+  const ofNumber = [hashesOfNumber(context, number), nowOf(clock) - BY_NUMBER_MS];
+  const [calls, conversations] = await Promise.all([
+    store.readReplica<Contact>([CONTACTS, callId, refs, refs, ...ofNumber, CONTACTS_MAX]),
+    findEarlierConversations(context, call, card),
+  ]);
   const callIds = JSON.stringify([callId, ...calls.map((one) => one.callId)]);
   const notes = await store.readReplica<NoteRow>([NOTES, callIds, refs, callId, account.accountId]);
   const hasOwnNotes = notes.some((row) => row.call_id === callId && row.outbox_id !== null);
@@ -162,7 +156,7 @@ export async function findContacts(
       }))
       .filter(({ text }) => text !== '');
   const earlierCalls = calls.map((one) => ({ ...one, notes: notesOf(one.callId) }));
-  const earlier = [...earlierCalls, ...(await findEarlierConversations(context, call, card))];
+  const earlier = [...earlierCalls, ...conversations];
   return { notes: notesOf(callId), earlier: earlier.toSorted((a, b) => b.wallMs - a.wallMs) };
 }
 

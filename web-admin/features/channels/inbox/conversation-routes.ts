@@ -6,6 +6,7 @@ import {
   getConversation,
   inboxErrors,
   readMessages,
+  readOwnMessages,
   reportFalseAlarm,
   sendReply,
   transferConversation,
@@ -26,13 +27,13 @@ export function addConversationRoutes(routes: RouteRegistry, parts: RouteParts, 
   /** A page reads a conversation again after every message, so only a session's first read is audited. */
   const viewed = new Set<string>();
   routes.add('GET /api/conversations/:conversationId', async ({ params, session }) => {
-    const conversation = await open(session, params);
-    const view = `${session.claims.sessionId} ${conversation.id}`;
-    if (!viewed.has(view))
-      audit(session.account.accountId, 'conversationViewed', conversation.id, 'done', {});
+    const { conversationId } = params;
+    const messages = await readOwnMessages(context, session.account, conversationId);
+    const view = `${session.claims.sessionId} ${conversationId}`;
+    if (!viewed.has(view)) audit(session.account.accountId, 'conversationViewed', conversationId, 'done', {});
     if (viewed.size >= VIEWS_REMEMBERED_MAX) viewed.clear();
     viewed.add(view);
-    return { messages: await readMessages(context, conversation) };
+    return { messages };
   });
   routes.add('GET /api/calls/:callId/contacts/:conversationId', async ({ params, session: { account } }) => {
     const call = await getServedCall(parts, account, params.callId);
@@ -44,7 +45,7 @@ export function addConversationRoutes(routes: RouteRegistry, parts: RouteParts, 
     return { messages: await readMessages(context, { id: contact.callId, channel: contact.channel }) };
   });
   routes.add('POST /api/conversations/:conversationId/messages', async ({ params, body, session }) => {
-    await sendReply(context, session.account, await open(session, params), body);
+    await sendReply(context, session.account, params.conversationId, body);
     return { done: true };
   });
   routes.add('POST /api/conversations/:conversationId/transfer', async ({ params, body, session }) => {

@@ -123,7 +123,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
     await getHistory(parts, session, contactId);
     const call = await findCurrentCall(parts, account);
     const card = call && (await patients.find(call)).selected;
-    const served = call && (await findContacts(parts.context, parts.records, call, card));
+    const served = call && (await findContacts(parts.context, call, card));
     const inWorkspace = served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
     const found = await listCallNotes(parts.context, account, contactId, inWorkspace);
     if (found.notes.length > 0) identity.audit(account.accountId, 'callNotesViewed', contactId, 'done', {});
@@ -132,7 +132,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
     const { selected } = await patients.find(call);
-    const contacts = await findContacts(parts.context, parts.records, call, selected);
+    const contacts = await findContacts(parts.context, call, selected);
     if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
       identity.audit(
         account.accountId,

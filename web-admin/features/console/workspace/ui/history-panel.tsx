@@ -72,11 +72,12 @@ function EarlierContact({
   );
 }
 
-function History({ callId, patientRef }: Contact): ReactNode {
+function History({ callId, patientRef, isIdentifying }: Contact): ReactNode {
   const t = useTexts();
   const query = useApi('GET /api/calls/:callId/contacts', {
     params: { callId },
     queryKey: ['contacts', callId, patientRef],
+    enabled: !isIdentifying,
     refetchInterval: ({ state: { status, data } }) =>
       (status === 'error' || data?.notes.some(({ delivery }) => UNDELIVERED.includes(delivery)) === true) &&
       POLL_MS,

@@ -12,11 +12,15 @@ export interface Contact {
   readonly phase: 'ringing' | 'talking' | 'wrapUp';
   /** The patient whose card is shown. */
   readonly patientRef: string | undefined;
+  /** True until the first request for the card has ended. What depends on the patient would be read twice before that. */
+  readonly isIdentifying: boolean;
 }
 
+type ServedCall = Pick<Contact, 'callId' | 'phase'>;
+
 /** Returns the call with an external party that the seat is serving (`findServedCall`), or undefined if there is none. */
-export function useServedCall(): Omit<Contact, 'patientRef'> | undefined {
-  return useSeatPart((seat, { calls }): Omit<Contact, 'patientRef'> | undefined => {
+export function useServedCall(): ServedCall | undefined {
+  return useSeatPart((seat, { calls }): ServedCall | undefined => {
     const call = findServedCall(calls, seat);
     if (call === undefined) return undefined;
     if (!call.isAnswered) return { callId: call.callId, phase: 'ringing' };
@@ -45,5 +49,12 @@ export function useContact(): Contact | undefined {
     subscribe,
     () => client.getQueryData<PopView>(['pop', served?.callId])?.card?.patient.ref,
   );
-  return useMemo(() => served && { ...served, patientRef }, [served, patientRef]);
+  const isIdentifying = useSyncExternalStore(subscribe, () => {
+    const pop = client.getQueryState(['pop', served?.callId]);
+    return pop === undefined || pop.dataUpdateCount + pop.errorUpdateCount === 0;
+  });
+  return useMemo(
+    () => served && { ...served, patientRef, isIdentifying },
+    [served, patientRef, isIdentifying],
+  );
 }

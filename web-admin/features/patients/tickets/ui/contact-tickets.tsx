@@ -29,7 +29,7 @@ export function ContactTickets(): ReactNode {
   const { data, error } = useApi('GET /api/calls/:callId/tickets', {
     params: { callId: contact?.callId ?? '' },
     queryKey: ['tickets', 'caller', contact?.callId, contact?.patientRef],
-    enabled: contact !== undefined,
+    enabled: contact?.isIdentifying === false,
   });
   const department = data?.department ?? account.departments[0];
   const openForm = (): void => {
