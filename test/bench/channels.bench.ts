@@ -1,5 +1,7 @@
-/** Measures SMS, chat and automated calls. */
-import { measureChatDelivery, withChatSite } from './channels/chat-delivery.js';
+/** Measures SMS and automated calls. */
+import { withBenchBox } from '#test/support/box/bench-box.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
+import { RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { measureEmergencyRing } from './channels/emergency-ring.js';
 import { measureSmsBroadcast } from './channels/sms-broadcast.js';
 import type { Metrics } from './figures.js';
@@ -7,10 +9,6 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'channels';
 export const metrics: Metrics = {
-  chatDeliveryMs: {
-    unit: 'ms',
-    help: 'time from sending a chat message until the other side has it, with 200 open chats',
-  },
   smsPerSecond: {
     unit: 'messages/s',
     help: 'messages that the SMS centre has received over SMPP since the approval of a broadcast, with receipts',
@@ -28,10 +26,9 @@ export const metrics: Metrics = {
 export const trials = { full: 1, quick: 1 };
 
 export async function run(context: BenchContext): Promise<void> {
-  await withChatSite(async (box, phones) => {
-    await measureChatDelivery(context, box, phones);
-    // This part comes last because it kills a node.
-    if (!context.signal.aborted) await measureSmsBroadcast(context, box);
+  await withBenchBox(largeHospital(2, 1), (box) => measureSmsBroadcast(context, box), {
+    hasDemoLogin: true,
+    site: RELAXED_TIMERS,
   });
   if (!context.signal.aborted) await measureEmergencyRing(context);
 }

@@ -1,5 +1,5 @@
 /**
- * Fills the patient index with a bulk load in the panel, then measures the rate of the HL7 feed, the screen pop, and
+ * Fills the patient index with a bulk load in the panel, then measures the rate of the HL7 feed, and
  * call setup while the HIS is hung.
  */
 import { writeFile } from 'node:fs/promises';
@@ -7,14 +7,12 @@ import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { LabHis } from '#ops/lab/his/lab-his.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
-import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
+import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital } from '#test/support/box/bench-hospital.js';
-import { rings } from '#test/support/box/call-lab.js';
-import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
+import { largeHospital } from '#test/support/box/large-hospital.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
 import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
@@ -26,10 +24,6 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'his';
 export const metrics: Metrics = {
-  screenPopMs: {
-    unit: 'ms',
-    help: "time from the INVITE at a seat until the agent's page shows the patient",
-  },
   hl7PerSecond: {
     unit: 'messages/s',
     help: 'new patients stored and acknowledged one after the other on one connection, with a full index',
@@ -47,8 +41,7 @@ export const metrics: Metrics = {
     help: 'memory of the largest business process, during the load and after each phase',
   },
 };
-/** Number of screen pops. */
-export const trials = { full: 40, quick: 10 };
+export const trials = { full: 1, quick: 1 };
 export const deadlineMs = 60 * 60_000;
 
 const FULL = { patients: 200_000, batches: 10, callSeconds: 40 };
@@ -137,40 +130,6 @@ async function measureFeed(context: BenchContext, { box, his }: Site): Promise<v
   await register('hl7UpdatesPerSecond', 0, SERIAL_BATCH);
 }
 
-/** The demo agent's seat must be the only one that is staffed. The browser shares the host's clock. */
-async function measurePop(context: BenchContext, { box, phones, trunk }: Site): Promise<void> {
-  const browser = await PanelBrowser.open(box);
-  const { page } = browser;
-  try {
-    await logIn(browser, 'agent');
-    await browser.goTo('seat');
-    // The first call loads the page's code, and is not counted.
-    for (let trial = 0; trial <= context.trials && !context.signal.aborted; trial += 1) {
-      const [number = ''] = demoPatient(1 + trial * 100).phones;
-      const shown = page.evaluate<number>(`new Promise((resolve) => {
-        new MutationObserver((_, observer) => {
-          if (document.querySelector('.patient-card') === null) return;
-          observer.disconnect();
-          requestAnimationFrame(() => resolve(Date.now()));
-        }).observe(document.body, { childList: true, subtree: true });
-      })`);
-      shown.catch(() => undefined);
-      const call = await trunk.call('carrier-a', '01065129000', number);
-      await page.locator('.patient-card').waitFor();
-      const shownWallMs = await shown;
-      const { times } = await waitFor('the seat rings', async () => (await phones.allCalls()).find(rings));
-      const sinceMs = (await phones.nowMs()) - (times.invite ?? 0);
-      if (trial > 0) context.add('screenPopMs', shownWallMs - (clock.wallMs() - sinceMs));
-      await trunk.command({ do: 'hangUp', call });
-      await page.locator('.patient-card').waitFor({ state: 'detached' });
-      // Let the page become idle, as it is between real calls.
-      await clock.sleep(500);
-    }
-  } finally {
-    await browser.close();
-  }
-}
-
 /**
  * Each call is accompanied by the lookup that an agent's page makes.
  * @param firstPatient Must differ between runs, so that no lookup is answered from a cache.
@@ -200,21 +159,14 @@ async function measureRing(
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  const { routing, telephony: staffed } = largeHospital(SEATS, 1);
-  // The only staffed seat would otherwise be reserved for emergency calls.
-  const telephony = { ...staffed, dispatch: { ...staffed.dispatch, reserve: 0 } };
   const use = async (box: Box, phones: UaFarm, trunk: UaFarm): Promise<void> => {
     const site = { box, phones, trunk, his: new LabHis(box, clock) };
-    const [first, ...others] = largeSeats(SEATS);
     try {
       await site.his.start();
       await measureBulkLoad(context, site);
       await measureFeed(context, site);
       await openCarriers(trunk);
-      if (first !== undefined) await staffSeat(phones, first, { policy: { kind: 'ring' } });
-      await measurePop(context, site);
-      await phones.command({ do: 'policy', agent: '8001', policy: { kind: 'answer', afterMs: 0 } });
-      for (const seat of others) await staffSeat(phones, seat);
+      await staffSeats(phones, SEATS);
       await measureRing(context, site, 'ringDelayMs', 0);
       await site.his.ask('setMode', { mode: 'hung' });
       await measureRing(context, site, 'ringDelayWithHungHisMs', 1000);
@@ -224,7 +176,7 @@ export async function run(context: BenchContext): Promise<void> {
     }
   };
   // Filling the index saturates a small machine, which must not cause a failover.
-  await withBenchBox({ routing, telephony: linkDemoAgent(telephony) }, use, {
+  await withBenchBox(largeHospital(SEATS, 1), use, {
     hasDemoLogin: true,
     site: RELAXED_TIMERS,
   });

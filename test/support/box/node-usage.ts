@@ -57,5 +57,5 @@ export function readPssMiB(namespace: string): Readonly<Record<string, number>> 
 function nameOf(words: string): string {
   if (words.includes('machine-main.js')) return 'supervisor';
   const program = /programs\/([a-z-]+)\.js/.exec(words)?.[1];
-  return program ?? /asterisk(?=\0)|rtpengine|redis|rqlited|keepalived/.exec(words)?.[0] ?? 'other';
+  return program ?? /asterisk(?=\0)|rtpengine|redis|rqlited|keepalived|chromium/.exec(words)?.[0] ?? 'other';
 }

@@ -126,6 +126,16 @@ export function talkingCallerScenario(talkMs: number): string {
 `.replaceAll('sip:phone@', 'sip:[field1]@');
 }
 
+/** Like `talkingCallerScenario`, but waits for the milliseconds in field 2 first, and talks for those in field 3. */
+export function scheduledCallerScenario(): string {
+  const pause = (field: string): string =>
+    `<nop><action><assignstr assign_to="text" value="[${field}]"/><todouble assign_to="ms" variable="text"/></action></nop>
+<pause variable="ms"/>`;
+  return talkingCallerScenario(0)
+    .replace('<nop>', `${pause('field2')}\n<nop>`)
+    .replace('<pause milliseconds="0"/>', pause('field3'));
+}
+
 /** Logs the caller's mobile number and the time of the INVITE, rings, and answers. Run it with `-rtp_echo`. */
 export function agentScenario(ringMs: number): string {
   const findCaller = '<ereg regexp="139[0-9]{8}" search_in="hdr" header="From:" assign_to="caller"/>';

@@ -1,0 +1,84 @@
+/** Prepares the site for the simulated users, and runs their process (users-main.ts). */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { getSpace, sourceAddressOf } from '#ops/lab/box-plan.js';
+import type { Box } from '#ops/lab/box.js';
+import { diesWithParent, inNamespace, run, withHighPriority } from '#ops/lab/shell.js';
+import { largeSeats } from '#test/support/box/large-hospital.js';
+import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { accountOf, AGENTS } from './plan.js';
+import type { Sample } from './samples.js';
+
+export interface UsersOptions extends Pick<Box['site'], 'ports' | 'timeZone'> {
+  readonly agents: readonly { readonly agentId: string; readonly token: string }[];
+  /** The users take them in turn. */
+  readonly addresses: readonly string[];
+}
+
+const SET_UP_MS = 120_000;
+
+const programOf = (name: string): string[] => [
+  process.execPath,
+  fileURLToPath(new URL(name, import.meta.url)),
+];
+
+async function addAccounts(box: Box): Promise<UsersOptions['agents']> {
+  const agentIds = largeSeats(AGENTS).map(({ agent }) => agent);
+  const command = [
+    ...programOf('accounts-main.js'),
+    `${box.stateFolder}/a`,
+    await box.rootOf('a'),
+    ...agentIds.map(accountOf),
+  ];
+  const printed = await run(inNamespace(getSpace(box.plan, 'a').namespace, command), {
+    clock,
+    deadlineMs: SET_UP_MS,
+  });
+  return (JSON.parse(printed) as string[]).map((token, index) => ({ agentId: agentIds[index] ?? '', token }));
+}
+
+async function enableChat(box: Box): Promise<void> {
+  const { settings, version } = await box.requestBusiness('a', 'chatSettings');
+  const trustedProxies = [sourceAddressOf(box.plan, 'his')];
+  await box.requestBusiness('a', 'putChatSettings', {
+    settings: { ...settings, isEnabled: true, publicUrl: 'https://chat.hospital.example', trustedProxies },
+    version,
+    by: 'bench',
+  });
+}
+
+/**
+ * Resolves once every chat has an agent, for which the agents must be ready. The process runs until `stop` is aborted.
+ * @returns The function that starts the traffic, and measures for a given time after `RAMP_MS`.
+ */
+export async function startUsers(
+  box: Box,
+  stop: AbortSignal,
+): Promise<(measuredMs: number) => Promise<readonly Sample[]>> {
+  const { ports, timeZone } = box.site;
+  await enableChat(box);
+  const options: UsersOptions = {
+    agents: await addAccounts(box),
+    addresses: Object.values(SERVICE_ADDRESSES),
+    ports,
+    timeZone,
+  };
+  const command = diesWithParent(withHighPriority([...programOf('users-main.js'), JSON.stringify(options)]));
+  const [file, ...words] = inNamespace(getSpace(box.plan, 'his').namespace, command);
+  const child = spawn(file, words, {
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    detached: true,
+    signal: stop,
+  });
+  const ended = once(child, 'exit').then(() => Promise.reject(new Error('the simulated users have crashed')));
+  const tooLate = clock
+    .sleep(SET_UP_MS, stop)
+    .then(() => Promise.reject(new Error('not every chat has reached an agent')));
+  await Promise.race([once(child, 'message'), ended, tooLate]);
+  return async (measuredMs) => {
+    child.send(measuredMs);
+    const [samples] = (await Promise.race([once(child, 'message'), ended])) as [readonly Sample[]];
+    return samples;
+  };
+}
