@@ -339,6 +339,7 @@ class BoxStart {
       softphones: traffic.getSoftphones(),
       speech,
       clock,
+      sendDoubtfulReports: () => this.#his.ask('feedDoubtful'),
       facts: () => ({
         panelUrl: this.#panelUrls[0] ?? '',
         hospitalUrl: this.#sampleUrl,

@@ -16,6 +16,7 @@ import { SiteWatch, type SiteWatchOptions } from './site-watch.js';
 export interface DemoSessionOptions extends SiteWatchOptions {
   readonly softphones: Softphones;
   readonly speech: DemoSpeech;
+  readonly sendDoubtfulReports: () => Promise<unknown>;
   readonly facts: () => DemoFacts;
 }
 
@@ -80,6 +81,7 @@ export class DemoSession {
   #watching: AbortController | undefined;
   /** The patient has one phone, so a call from another page ends this one. */
   #call: PatientCall | undefined;
+  #reports: DemoState['reports'] = 'unsent';
 
   constructor(options: DemoSessionOptions) {
     this.#options = options;
@@ -118,6 +120,7 @@ export class DemoSession {
       patient: PATIENT,
       nodes: this.#site.nodes(),
       isWanCut: this.#site.isWanCut,
+      reports: this.#reports,
       call: viewer.call?.view(),
       problem: viewer.problem,
     } satisfies DemoState);
@@ -153,6 +156,8 @@ export class DemoSession {
         return this.#setPower(command.nodes, command.isOn);
       case 'wan':
         return this.#site.setWan(command.isCut);
+      case 'sendReports':
+        return this.#sendReports();
       case 'hangUp':
         viewer.call?.end();
     }
@@ -174,6 +179,18 @@ export class DemoSession {
     });
     viewer.call = this.#call;
     return this.#call.dial(number);
+  }
+
+  async #sendReports(): Promise<void> {
+    if (this.#reports !== 'unsent') return;
+    this.#reports = 'sending';
+    try {
+      await this.#options.sendDoubtfulReports();
+      this.#reports = 'held';
+    } catch (error) {
+      this.#reports = 'unsent';
+      throw error;
+    }
   }
 
   async #setPower(wanted: readonly string[], isOn: boolean): Promise<void> {

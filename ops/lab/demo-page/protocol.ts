@@ -20,6 +20,7 @@ export const COMMANDS = {
     nodes: Type.Array(Type.String(), { minItems: 1, uniqueItems: true }),
     isOn: Type.Boolean(),
   }),
+  sendReports: Type.Object({ do: Type.Literal('sendReports') }),
   wan: Type.Object({ do: Type.Literal('wan'), isCut: Type.Boolean() }),
 };
 
@@ -65,6 +66,8 @@ export interface DemoState extends DemoFacts {
   readonly patient: { readonly name: string; readonly number: string; readonly birthDate: string };
   readonly nodes: readonly NodeView[];
   readonly isWanCut: boolean;
+  /** The two reports for the HIS review list, which a demo sends once. */
+  readonly reports: 'unsent' | 'sending' | 'held';
   /** The latest call from this page. */
   readonly call: CallView | undefined;
   /** Why this page's latest command failed. */

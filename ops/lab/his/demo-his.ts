@@ -120,9 +120,14 @@ export class DemoHis implements Handlers<DemoHisContract> {
   };
 
   readonly feedIrregular = async (): Promise<null> => {
-    const { accepted, held } = irregularMessages(this.#now());
-    for (const message of accepted) await this.#send(message);
-    for (const message of held) await this.#send(message, this.#feed, 'AE');
+    for (const message of irregularMessages(this.#now()).accepted) await this.#send(message);
+    return null;
+  };
+
+  readonly feedDoubtful = async (): Promise<null> => {
+    // The reports are held only if the site has the two cards that they contradict.
+    await this.feed({ patients: 2 });
+    for (const message of irregularMessages(this.#now()).held) await this.#send(message, this.#feed, 'AE');
     return null;
   };
 

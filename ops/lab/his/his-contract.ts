@@ -25,8 +25,10 @@ export const DEMO_HIS_CONTRACT = {
   received: method({}).returns<readonly ReceivedMessage[]>(),
   /** Sends everything about the first patients to the site, and returns when it is acknowledged. */
   feed: method({ patients: integer(0) }).returns<null>(),
-  /** After `feed`, sends amended results, a death, unusable values and two messages for the review list. */
+  /** After `feed`, sends amended results, a death and unusable values. */
   feedIrregular: method({}).returns<null>(),
+  /** Sends two reports whose patient is in doubt. The site holds them for review, and raises an alarm. */
+  feedDoubtful: method({}).returns<null>(),
   /** Registers a range of patients with ADT messages over several connections at once. */
   register: method({ from: integer(0), count: integer(0), connections: integer(1) }).returns<null>(),
   /** Sends one message to the site, and returns MSA-1 and the explanation. */

@@ -13,15 +13,13 @@ import { assert, spec } from '#test/support/spec.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 
 const FOLDER = join(projectRoot, 'artefacts/demo-pages');
-/** The demo deliberately leaves two sample reports in the HIS review list. */
-const SAMPLE_ALARM = 'business.hisReview';
 
 spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
   let page: Page;
   let tour: PageTour;
   /** Another session, because some roles do not see all alarms. */
   let observer: APIRequestContext;
-  const known = new Set([SAMPLE_ALARM]);
+  const known = new Set<string>();
 
   async function findNewAlarms(): Promise<readonly string[]> {
     const { alarms } = (await (await observer.get('api/live')).json()) as SiteSnapshot;
@@ -62,7 +60,7 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
     tour = new PageTour(page, FOLDER);
   });
 
-  it('starts with no alarm other than its sample', async () => {
+  it('starts with no alarm', async () => {
     await logInObserver();
     for (const alarm of await findNewAlarms()) tour.report(`alarm ${alarm}`);
     assert.equal(tour.takeProblems(), []);

@@ -102,6 +102,25 @@ spec('demo page server', (it, before) => {
     await waitFor('the call ends', async () => (await scene.agentLeg())?.progress === 'over');
   });
 
+  it('sends the doubtful reports on request, once, and offers them again after a failure', async () => {
+    const { send, until } = await connect();
+    scene.his.isUp = false;
+    send({ do: 'sendReports' });
+    await until(
+      'it fails',
+      ({ reports, problem = '' }) => reports === 'unsent' && problem.includes('no HIS'),
+    );
+    scene.his.isUp = true;
+    send({ do: 'sendReports' });
+    send({ do: 'sendReports' });
+    send({ do: 'press', key: '1' });
+    await until(
+      'all three are done',
+      ({ reports, problem = '' }) => reports === 'held' && problem.includes('no call'),
+    );
+    assert.is(scene.his.feeds, 1);
+  });
+
   it('reports a rejected call', async () => {
     await scene.phones.command({ do: 'policy', agent: '8005', policy: { kind: 'refuse', status: 503 } });
     const { send, until } = await connect();

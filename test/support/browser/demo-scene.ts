@@ -38,6 +38,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   const server = await phones.open({ agent: '8005', address, hz: 0, policy, server: { address, port: 9 } });
   await trunk.open({ agent: 'carrier', address, hz: 0, server });
   const off = new Set<unknown>();
+  const his = { isUp: true, feeds: 0 };
   const session = new DemoSession({
     box: fakeBox(layout, phones, off),
     methods: {
@@ -48,6 +49,10 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
     softphones: { phones, trunk, carrier: 'carrier' },
     speech: () => Buffer.alloc(8000, toneFrame(SPEECH_HZ, 'PCMU')),
     clock,
+    sendDoubtfulReports: async () => {
+      if (!his.isUp) throw new Error('there is no HIS');
+      his.feeds += 1;
+    },
     facts: () => ({
       panelUrl: 'https://127.0.0.1:8443/',
       hospitalUrl: 'http://127.0.0.1:8080/',
@@ -58,7 +63,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   });
   const { url, close } = await serveDemoPage(session, `${projectRoot}/artefacts/demo-page`, 0);
   t.defer(close);
-  return { url, phones, off, agentLeg: async () => (await phones.allCalls()).at(-1) };
+  return { url, phones, off, his, agentLeg: async () => (await phones.allCalls()).at(-1) };
 }
 
 export type DemoScene = Awaited<ReturnType<typeof openDemoScene>>;

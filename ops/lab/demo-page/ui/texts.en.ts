@@ -81,6 +81,11 @@ export const en = {
     approval: ['Approve the request', 'Then return to the recording and play it.'],
     drill: ['Run a drill', 'A health check leaves a signed report.'],
   },
+  reports: {
+    unsent: 'Send two mismatched lab reports',
+    sending: 'Sending…',
+    held: 'Both held: open the review list',
+  },
   accounts: 'Open the panel as',
   roles: {
     dutyManager: 'Duty manager',

@@ -81,6 +81,11 @@ export const zh: typeof en = {
     approval: ['审批申请', '然后回到录音页播放。'],
     drill: ['发起演练', '健康检查会生成带签名的报告。'],
   },
+  reports: {
+    unsent: '发送两份身份存疑的检验报告',
+    sending: '发送中…',
+    held: '均已拦截：查看待核对消息',
+  },
   accounts: '选择角色进入管理面板',
   roles: {
     dutyManager: '值班主任',

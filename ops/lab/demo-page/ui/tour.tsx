@@ -1,7 +1,7 @@
 /** The checklist of docs/tour.md, and the links to the demo accounts. */
 import { useEffect, useState, type ReactNode } from 'react';
 import { Icon } from './icon.tsx';
-import { panelLink, type Demo, type Role } from './lab.ts';
+import { panelLink, send, type Demo, type Role } from './lab.ts';
 
 interface Step {
   readonly id: keyof Demo['t']['steps'];
@@ -24,6 +24,29 @@ function listSteps(demo: Demo): readonly Step[] {
     { id: 'drill', href: panelLink(demo, 'dutyManager', 'drills') },
   ];
   return steps.filter((step) => step !== false);
+}
+
+/** These are sent only on request, because they raise a site alarm. */
+function DoubtfulReports(demo: Demo): ReactNode {
+  const { state, t } = demo;
+  return (
+    <p className="roles">
+      {state.reports === 'held' ? (
+        <a
+          className="button"
+          href={panelLink(demo, 'complianceOfficer', 'interfaces/review')}
+          target="_blank"
+        >
+          {t.reports.held}
+          <Icon name="link" />
+        </a>
+      ) : (
+        <button disabled={state.reports === 'sending'} onClick={() => send({ do: 'sendReports' })}>
+          {t.reports[state.reports]}
+        </button>
+      )}
+    </p>
+  );
 }
 
 export function Tour(demo: Demo): ReactNode {
@@ -73,6 +96,7 @@ export function Tour(demo: Demo): ReactNode {
           );
         })}
       </ol>
+      <DoubtfulReports {...demo} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 /** Page for the interfaces to hospital systems, their outbox and their message log. */
 import { Badge, Tabs } from 'antd';
 import type { ReactNode } from 'react';
+import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
@@ -16,6 +17,7 @@ import { ReviewList } from './review-list.tsx';
 export default function InterfacesPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
+  const linked = useRoute('/interfaces/:tab')[1]?.tab;
   const list = useApi('GET /api/his/interfaces', { refetchInterval: REFRESH_MS });
   const { data: nodes = [] } = useApi('GET /api/his/status', { refetchInterval: REFRESH_MS });
   const reviews = useApi('GET /api/his/reviews', { refetchInterval: REFRESH_MS });
@@ -28,6 +30,7 @@ export default function InterfacesPage(): ReactNode {
         {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
       </p>
       <Tabs
+        defaultActiveKey={linked ?? 'list'}
         items={[
           {
             key: 'list',
