@@ -1,9 +1,12 @@
+import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { assertRejects } from '#test/support/assert.js';
 import { CARRIER_HZ } from '#test/support/box/call-lab.js';
 import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
 import { EMERGENCY_NUMBER, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
+import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
 
 interface Accesses {
   readonly accesses: readonly { readonly actor: string }[];
@@ -18,6 +21,23 @@ function listeners(panel: RecordingClient, callId: string, count: number): Promi
       const found = await panel.call<Accesses>('complianceOfficer', `audit/accesses/${callId}`);
       const isProven = found.report?.isComplete === true && found.accesses.length === count;
       return isProven ? found.accesses.map(({ actor }) => actor) : notYet(found);
+    },
+    { deadlineMs: 30_000, intervalMs: 300 },
+  );
+}
+
+/** Searches the contact history for the latest contact of a number, until its end has reached the replica. */
+function untilInHistory(panel: RecordingClient, number: string): Promise<ContactSummary> {
+  const search = { from: Date.now() - DAY_MS, to: Date.now() + DAY_MS, number, limit: 1 };
+  return waitFor(
+    `the contact history has the ended call of ${number}`,
+    async () => {
+      const { contacts } = await panel.call<{ contacts: ContactSummary[] }>(
+        'complianceOfficer',
+        'contacts/search',
+        search,
+      );
+      return contacts.find(({ endReason }) => endReason !== null) ?? notYet(contacts);
     },
     { deadlineMs: 30_000, intervalMs: 300 },
   );
@@ -41,4 +61,14 @@ story('a recorded call is played only with a grant, and the audit log proves who
   const { caller, callee } = channelsOf(body);
   assert.equal([mainToneOf(caller), mainToneOf(callee)], [CARRIER_HZ, phone.hz]);
   assert.equal(await listeners(panel, callId, 1), ['demo-complianceOfficer']);
+
+  // The contact page asks for the recording of an ended, recorded contact under the contact's ID.
+  const { contactId } = await untilInHistory(panel, '13800130601');
+  const contact = await panel.call<ContactSummary>('complianceOfficer', `contacts/${contactId}`);
+  assert.equal([contact.contactId, contact.channel, contact.isRecorded], [callId, 'call', true]);
+  const { recording } = await panel.call<{ recording: RecordingView }>(
+    'complianceOfficer',
+    `recordings/${contactId}`,
+  );
+  assert.equal([recording.callId, recording.access], [callId, 'approved']);
 });
