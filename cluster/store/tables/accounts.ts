@@ -14,6 +14,9 @@ function expireApproval(row: Row, nowWallMs: number): Row {
   return { ...row, json: JSON.stringify({ ...approval, expiresWallMs }) };
 }
 
+/** An indexed expression. It tolerates a damaged row, which would otherwise stop the migration. */
+export const APPROVAL_KIND = "CASE WHEN json_valid(json) THEN json_extract(json, '$.kind') END";
+
 export const ACCOUNTS_TABLES = defineTables({
   migrations: {
     2: [
@@ -37,6 +40,7 @@ export const ACCOUNTS_TABLES = defineTables({
 )`,
       'CREATE INDEX approvals_requested ON approvals (requested_wall_ms)',
     ],
+    48: [`CREATE INDEX approvals_kind ON approvals (${APPROVAL_KIND})`],
   },
   tables: {
     accounts: {

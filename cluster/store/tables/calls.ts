@@ -8,6 +8,9 @@ export const IN_CLEAR = {
   callbacks: "substr(number, 1, 4) <> 'enc:'",
 } as const;
 
+const isUnhandled = (step: string): string => `${step}.kind = 'voicemailStarted'
+  AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = ${step}.call_id AND kind = 'voicemailHandled')`;
+
 export const CALLS_TABLES = defineTables({
   migrations: {
     1: [
@@ -105,6 +108,18 @@ export const CALLS_TABLES = defineTables({
       "CREATE INDEX call_steps_voicemail ON call_steps (wall_ms) WHERE kind = 'voicemailStarted'",
       'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
     ],
+    46: [
+      // Triggers maintain this index, so it also follows a restore, a failback and the nodes of an older release.
+      'CREATE TABLE open_voicemails (call_id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID',
+      `INSERT OR IGNORE INTO open_voicemails
+  SELECT call_id FROM call_steps message INDEXED BY call_steps_voicemail WHERE ${isUnhandled('message')}`,
+      `CREATE TRIGGER voicemail_left AFTER INSERT ON call_steps WHEN ${isUnhandled('NEW')}
+  BEGIN INSERT INTO open_voicemails VALUES (NEW.call_id) ON CONFLICT DO NOTHING; END`,
+      `CREATE TRIGGER voicemail_handled AFTER INSERT ON call_steps WHEN NEW.kind = 'voicemailHandled'
+  BEGIN DELETE FROM open_voicemails WHERE call_id = NEW.call_id; END`,
+      `CREATE TRIGGER voicemail_deleted AFTER DELETE ON call_steps WHEN OLD.kind = 'voicemailStarted'
+  BEGIN DELETE FROM open_voicemails WHERE call_id = OLD.call_id; END`,
+    ],
   },
   tables: {
     calls: {
@@ -124,6 +139,12 @@ export const CALLS_TABLES = defineTables({
       merge: { order: 302, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['call_steps.number'],
+    },
+    open_voicemails: {
+      retention: { custom: 'Until the message is handled or its CDR is deleted.' },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
     },
     trigger_log: {
       retention: 'withCall',

@@ -87,6 +87,11 @@ export const TICKETS_TABLES = defineTables({
       AND department IN (SELECT value FROM json_each(accounts.json, '$.departments'))
       AND EXISTS (SELECT 1 FROM json_each(accounts.json, '$.roles') WHERE value IN ('agent', 'supervisor', 'dutyManager')))`,
     ],
+    47: [
+      `CREATE INDEX tickets_unclosed ON tickets
+  (status, created_wall_ms, department, type, priority, assignee, response_due_wall_ms, resolution_due_wall_ms)
+  WHERE status <> 'closed'`,
+    ],
   },
   tables: {
     tickets: {

@@ -47,7 +47,8 @@ function conditionsOf(filter: TicketFilter, scope: CallerScope, nowWallMs: numbe
   for (const column of ['number', 'type', 'priority', 'department'] as const)
     if (filter[column] !== undefined) conditions.push([`${column} = ?`, filter[column]]);
   if (filter.assignee !== undefined) conditions.push(["COALESCE(assignee, '') = ?", filter.assignee]);
-  if (filter.isOverdue === true) conditions.push([`${DUE} <= ?`, Math.floor(nowWallMs)]);
+  if (filter.isOverdue === true)
+    conditions.push([`status IN ('open', 'inProgress') AND ${DUE} <= ?`, Math.floor(nowWallMs)]);
   return conditions;
 }
 
@@ -63,7 +64,11 @@ export function planSearch(
 ): { readonly page: Statement; readonly total: Statement } {
   const { order = 'newest', offset = 0, limit = PAGE_SIZE } = filter;
   const conditions = [...conditionsOf(filter, scope, nowWallMs), ...(match === undefined ? [] : [match])];
-  const from = `FROM tickets ${match === undefined && filter.number === undefined ? 'INDEXED BY tickets_list' : ''}
+  // Closed tickets accumulate, so a list without them has a partial index, whose condition the query must repeat.
+  const isUnclosed = filter.isOverdue === true || filter.statuses?.includes('closed') === false;
+  if (isUnclosed) conditions.push(["status <> 'closed'"]);
+  const index = isUnclosed ? 'tickets_unclosed' : 'tickets_list';
+  const from = `FROM tickets ${match === undefined && filter.number === undefined ? `INDEXED BY ${index}` : ''}
     WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`;
   const values = conditions.flatMap(([, ...own]) => own);
   const orderBy = `ORDER BY ${ORDERS[order]}`;

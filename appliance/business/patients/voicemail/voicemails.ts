@@ -1,6 +1,7 @@
 /**
- * Voicemail has no table of its own. A message is the CDR step `voicemailStarted` of its call, and handling it adds the
- * step `voicemailHandled`, so retention, backups and the DR site treat both like the rest of the call.
+ * A message is the CDR step `voicemailStarted` of its call, and handling it adds the
+ * step `voicemailHandled`, so retention, backups and the DR site treat both like the rest of the call. The table
+ * `open_voicemails` is only an index of these steps.
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
@@ -43,7 +44,8 @@ const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS depart
   WHERE message.kind = 'voicemailStarted' AND (?1 IS NULL OR ${DEPARTMENT} IN (SELECT value FROM json_each(?1)))`;
 
 const LISTS = {
-  open: 'handled.call_id IS NULL ORDER BY message.wall_ms LIMIT 500',
+  // The plus sign stops SQLite from walking the time index of all messages.
+  open: 'message.call_id IN open_voicemails ORDER BY +message.wall_ms LIMIT 500',
   handled: 'handled.call_id IS NOT NULL ORDER BY message.wall_ms DESC LIMIT 100',
 } as const;
 

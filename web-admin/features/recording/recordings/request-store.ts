@@ -2,6 +2,7 @@
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { APPROVAL_KIND } from '#cluster/store/tables/accounts.js';
 import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
 import type { Query } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -15,7 +16,7 @@ async function readRecords(seals: Seals, statement: Statement): Promise<readonly
 }
 
 export function readBreakGlassRecords(seals: Seals): Promise<readonly ApprovalRecord[]> {
-  const sql = "SELECT * FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
+  const sql = `SELECT * FROM approvals WHERE ${APPROVAL_KIND} IN (?, ?, ?)`;
   return readRecords(seals, [sql, KINDS.breakGlass, KINDS.recordBreakGlass, KINDS.review]);
 }
 
