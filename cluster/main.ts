@@ -329,13 +329,20 @@ function openReadiness(
 }
 
 /** @param live Connection to this node's own Redis. */
-function openHealthMonitor(context: NodeContext, live: RedisConnection): HealthMonitor {
+function openHealthMonitor(
+  context: NodeContext,
+  live: RedisConnection,
+  replicas: ReplicaMonitor,
+): HealthMonitor {
   const { site, node, own, clock } = context;
   const store = openStoreNode(own, { site, login: storeLogin(node, 'node'), clock });
   const hasPartner = findPartner(site, own.id) !== undefined;
   const probes: DaemonProbe[] = [
     redisOwnProbe(live),
-    rqliteProbe(store),
+    rqliteProbe({
+      raftStatus: (deadlineMs) => replicas.share({ id: own.id, store }, deadlineMs),
+      isReady: (deadlineMs) => store.isReady(deadlineMs),
+    }),
     rtpengineProbe(site.ports.rtpengineHttp),
     listenerProbe('sip-engine', { host: LOOPBACK, port: site.ports.control }),
     listenerProbe('calls', { path: `${node.paths.run}/calls/admin.sock` }),
@@ -562,13 +569,14 @@ async function main(): Promise<void> {
   const ownership = await openOwnership(context, readiness, siteRole, majority);
   late.ownership = ownership;
   const live = openRedis(context, configs.site.ports.redisOwn);
-  const health = openHealthMonitor(context, live);
+  const replicas = startReplicaMonitor(context);
+  const health = openHealthMonitor(context, live, replicas);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
   const monitors: Monitors = {
     health,
     majority,
     voters: openVoterMonitor(context),
-    replicas: startReplicaMonitor(context),
+    replicas,
     ownership,
     siteRole,
     handOver,

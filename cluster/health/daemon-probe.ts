@@ -47,7 +47,7 @@ export async function probeDaemon(probe: DaemonProbe, clock: Clock): Promise<Dae
  * Probes rqlite. A node counts as up only once it has caught up with its leader, because a lagging node responds like
  * any other.
  */
-export function rqliteProbe(store: RqliteClient): DaemonProbe {
+export function rqliteProbe(store: Pick<RqliteClient, 'raftStatus' | 'isReady'>): DaemonProbe {
   return {
     name: 'rqlited',
     ask: async () => {

@@ -29,6 +29,8 @@ export class ReplicaMonitor {
   #leaderAskedMs: number | undefined;
   /** The start of the first poll that each store has missed since its last answer. */
   readonly #missedMs = new Map<string, number>();
+  /** When each store last answered a request of `share`. */
+  readonly #sharedMs = new Map<string, number>();
 
   constructor(replicas: readonly WatchedReplica[], clock: Clock) {
     this.#replicas = replicas;
@@ -75,9 +77,25 @@ export class ReplicaMonitor {
       every(POLL_INTERVAL_MS, { clock: this.#clock, startsNow: true }, () => this.#poll(replica));
   }
 
+  /**
+   * Reads a store's status for another caller, and uses the answer in place of the next poll. A status costs rqlited 2 ms.
+   * @throws The store's error, which does not count as a missed poll because the deadline is the caller's.
+   */
+  async share({ id, store }: WatchedReplica, deadlineMs: number): Promise<RaftStatus> {
+    const askedMs = this.#clock.monotonicMs();
+    const status = await store.raftStatus(deadlineMs);
+    this.#sharedMs.set(id, this.#clock.monotonicMs());
+    this.#record(id, status, askedMs);
+    return status;
+  }
+
   async #poll({ id, store }: WatchedReplica): Promise<void> {
     const askedMs = this.#clock.monotonicMs();
-    const status = await store.raftStatus(DEADLINE_MS).catch(() => undefined);
+    if (askedMs - (this.#sharedMs.get(id) ?? -Infinity) < POLL_INTERVAL_MS) return;
+    this.#record(id, await store.raftStatus(DEADLINE_MS).catch(() => undefined), askedMs);
+  }
+
+  #record(id: string, status: RaftStatus | undefined, askedMs: number): void {
     const atMs = this.#clock.monotonicMs();
     if (status !== undefined) this.#answers.set(id, { ...status, atMs });
     if (status !== undefined) this.#missedMs.delete(id);

@@ -1,6 +1,6 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { ReplicaMonitor } from '#cluster/health/replica-monitor.js';
-import { assert, spec } from '#test/support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 spec('the replica monitor', (it) => {
   it('measures lag from the oldest missing entry, also while a replica is away, and the RPO of a loss', async () => {
@@ -56,5 +56,32 @@ spec('the replica monitor', (it) => {
     await clock.advance(1000);
     assert.is(monitor.measureLoss('d', ['a'])?.rpoMs, 1000, 'a write after the last poll may be missing');
     assert.is(monitor.measureLoss('d', ['b']), undefined);
+  });
+
+  it("uses the health probe's answers in place of its polls, and polls again when the probe fails", async () => {
+    const clock = new FakeClock();
+    const deadlines: number[] = [];
+    let isUp = true;
+    const raftStatus = async (deadlineMs: number) => {
+      deadlines.push(deadlineMs);
+      if (!isUp) throw new Error('no answer');
+      return { nodeId: 'a', state: 'Leader', term: 1, leaderId: 'a', appliedIndex: deadlines.length };
+    };
+    const replica = { id: 'a', store: { raftStatus } };
+    const monitor = new ReplicaMonitor([replica], clock);
+    monitor.start();
+    await clock.advance(300);
+    for (const index of [2, 3, 4]) {
+      assert.is((await monitor.share(replica, 500)).appliedIndex, index);
+      await clock.advance(1000);
+      assert.is(monitor.last[0]?.appliedIndex, index);
+    }
+    isUp = false;
+    await assertRejects(monitor.share(replica, 500), /no answer/);
+    await clock.advance(2999);
+    assert.equal(deadlines, [2000, 500, 500, 500, 500, 2000, 2000, 2000]);
+    assert.is(monitor.last[0]?.isResponding, true);
+    await clock.advance(1);
+    assert.is(monitor.last[0]?.isResponding, false, '4 s after the last answer');
   });
 });
