@@ -1,5 +1,6 @@
 /** A small HTTP request to one of the site's own daemons. Requests to other systems go through cluster/outbound. */
-import { request, type RequestOptions } from 'node:http';
+import { request, type Agent, type RequestOptions } from 'node:http';
+import type { Socket } from 'node:net';
 import type { Clock } from './clock.js';
 
 interface HttpRequest extends RequestOptions {
@@ -32,5 +33,12 @@ export function requestHttp(clock: Clock, options: HttpRequest): Promise<{ statu
       fail(new Error(`no answer within ${String(deadlineMs)} ms`));
     });
     outgoing.on('error', fail).end(body);
+  });
+}
+
+/** Overrides an agent's idle timeout for connections within this machine, which cannot be cut off unnoticed. */
+export function keepLocalConnections(agent: Agent, idleMs: number): void {
+  agent.on('free', (socket: Socket) => {
+    if (socket.localAddress === socket.remoteAddress) socket.setTimeout(idleMs);
   });
 }

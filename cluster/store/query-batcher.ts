@@ -57,9 +57,12 @@ export class QueryBatcher {
 
   async #run(batch: readonly WaitingQuery[], level: ReadLevel, deadlineMs: number): Promise<void> {
     try {
-      const statements = batch.map(({ statement }) => statement);
-      const results = await this.#send(statements, level, deadlineMs);
-      for (const [index, { resolve }] of batch.entries()) resolve(results[index] ?? []);
+      // Equal queries run once. For example, the read of every sealed table starts with the same query.
+      const keys = batch.map(({ statement }) => JSON.stringify(statement));
+      const distinct = new Map(batch.map(({ statement }, index) => [keys[index], statement]));
+      const results = await this.#send([...distinct.values()], level, deadlineMs);
+      const rows = new Map([...distinct.keys()].map((key, index) => [key, results[index]]));
+      for (const [index, { resolve }] of batch.entries()) resolve(rows.get(keys[index]) ?? []);
     } catch (error) {
       const isOutage =
         isOperatingError(error, 'STORE_UNAVAILABLE') || isOperatingError(error, 'STORE_NO_LEADER');

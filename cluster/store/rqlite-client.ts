@@ -12,7 +12,7 @@ import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
 import { waitAtMost, type Clock } from '../base/clock.js';
 import { fieldsOf, type Fields } from '../base/json.js';
-import { requestHttp } from '../base/request-http.js';
+import { keepLocalConnections, requestHttp } from '../base/request-http.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { QueryBatcher } from './query-batcher.js';
@@ -65,6 +65,8 @@ const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not curren
 const STATEMENT_CHARACTERS_MAX = 100;
 /** rqlited never closes an idle connection, but a firewall on the way may forget it. */
 const IDLE_MS = 30_000;
+/** Many jobs read at once each minute (changes.ts), and would otherwise repeat their TLS handshakes every time. */
+const LOCAL_IDLE_MS = 90_000;
 
 /** Truncates a statement to a length that still identifies it. */
 function shortened(sql: string): string {
@@ -208,6 +210,7 @@ export class RqliteClient implements StorePort {
         timeout: IDLE_MS,
         noDelay: true,
       });
+      keepLocalConnections(httpsAgent, LOCAL_IDLE_MS);
       const authentication = { username, password };
       this.#connection = {
         client: new DataApiClient(`https://${address}`, { authentication, httpsAgent }),

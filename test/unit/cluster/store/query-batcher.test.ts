@@ -48,4 +48,22 @@ spec('query batching', (it) => {
     assert.equal(requests, ['a,wrong', 'a', 'wrong', 'b,down']);
     assert.equal(results, ['a', 'failed', 'failed', 'failed']);
   });
+
+  it('runs equal queries of a batch once, and tells parameters apart', async () => {
+    const sent: unknown[] = [];
+    const batcher = new QueryBatcher((statements) => {
+      sent.push(...statements.map(([, value]) => value));
+      return Promise.resolve(statements.map(([, value]) => [{ value }]));
+    });
+    const values = [1, 1, '1', 2, 1];
+    const results = await Promise.all(
+      values.map((value) => batcher.query(['SELECT ?', value], 'none', 2000)),
+    );
+    assert.equal(
+      results,
+      values.map((value) => [{ value }]),
+    );
+    await batcher.query(['SELECT ?', 1], 'none', 2000);
+    assert.equal(sent, [1, '1', 2, 1]);
+  });
 });
