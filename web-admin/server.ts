@@ -49,6 +49,8 @@ export interface PanelOptions {
 /** Default body limit. Validation reports every invalid field, so a body with very many would tie up the panel. */
 const BODY_BYTES_MAX = 32 * 1024;
 const REQUEST_TIMEOUT_MS = 10_000;
+/** Outlasts the usual pause between two clicks. A page drops its idle connections when the node fails (page-link.ts). */
+const KEEP_ALIVE_MS = 30_000;
 /**
  * Rate limit per known browser, or else per client address. It is high because many users may share an address, and
  * only stops runaway clients.
@@ -89,6 +91,7 @@ function makeHttpServer(tls: PanelOptions['tls'], listener: RequestListener): Se
   const server =
     tls === undefined ? createServer(listener) : createTlsServer({ ...tls, minVersion: 'TLSv1.2' }, listener);
   server.requestTimeout = REQUEST_TIMEOUT_MS;
+  server.keepAliveTimeout = KEEP_ALIVE_MS;
   return server;
 }
 

@@ -14,6 +14,19 @@ const BACKGROUND_ROUTES = new Set(['wall', 'seat', 'supervisor']);
 const PAUSE_FACTOR = 2;
 const PAUSE_MS_MAX = 3000;
 
+/** A browser has at most six connections to a host, and the stream uses one. */
+const IDLE_CONNECTIONS_MAX = 5;
+const PROBE_TIMEOUT_MS = 1000;
+
+/** A page cannot close a connection, but the browser closes one whose request is aborted. */
+function dropIdleConnections(): void {
+  const signal = AbortSignal.timeout(PROBE_TIMEOUT_MS);
+  for (let count = 0; count < IDLE_CONNECTIONS_MAX; count += 1)
+    fetch('/healthz', { cache: 'no-store', signal })
+      .then((response) => response.text())
+      .catch(() => undefined);
+}
+
 const listeners = new Set<() => void>();
 let watch: number | undefined;
 let pausedUntilMs = 0;
@@ -37,6 +50,7 @@ const link = new PageLink({
       },
     };
   },
+  dropIdleConnections,
   nowMs: () => Date.now(),
   isSeen: () => !document.hidden || BACKGROUND_ROUTES.has(window.location.hash.replace(/^#\/?/, '')),
   onChange: renderWhenFree,

@@ -126,12 +126,13 @@ spec('panel HTTP server', (it) => {
     assert.equal(logged, []);
   });
 
-  it('knows the local address on which a request arrived', async (t) => {
+  it('knows the local address on which a request arrived, and keeps the connection', async (t) => {
     const { server } = await openPanel();
     t.defer(() => server.close());
     await server.listen({ host: '127.0.0.1', port: 0 });
     const { port } = server.server.address() as AddressInfo;
     const answer = await fetch(`http://127.0.0.1:${String(port)}/api/status`);
+    assert.is(answer.headers.get('keep-alive'), 'timeout=30');
     const { light, homeNodeId } = (await answer.json()) as { light: string; homeNodeId: string };
     assert.is(light, 'home');
     assert.is(homeNodeId, 'a');

@@ -37,6 +37,8 @@ export interface PageStream {
 
 export interface PageLinkOptions {
   readonly open: (onEvent: (event: StreamEvent, data: string) => void) => PageStream;
+  /** Called when the link is lost. Each idle connection to a dead node would otherwise waste one attempt to reopen. */
+  readonly dropIdleConnections: () => void;
   /** The browser's wall clock. */
   readonly nowMs: () => number;
   readonly isSeen: () => boolean;
@@ -130,7 +132,10 @@ export class PageLink {
     // Use the absolute difference, so that setting the clock back cannot make an old event look recent.
     const isSilent = Math.abs(nowMs - this.#heardAtMs) > SILENCE_TIMEOUT_MS;
     const openMs = Math.abs(nowMs - this.#openedAtMs);
-    if (isSilent && this.#state.link !== 'lost') this.#set({ link: 'lost' });
+    if (isSilent && this.#state.link !== 'lost') {
+      this.#options.dropIdleConnections();
+      this.#set({ link: 'lost' });
+    }
     if (stream.isRefused && !this.#state.isRefused && openMs > REOPEN_MS) this.#set({ isRefused: true });
     else if (isSilent && openMs > SILENCE_TIMEOUT_MS) this.#open();
   }

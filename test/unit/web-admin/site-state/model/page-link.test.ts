@@ -28,11 +28,16 @@ class Desk {
   nowMs = START;
   isSeen = true;
   readonly streams: FakeStream[] = [];
+  /** The number of streams opened before each drop of the idle connections. */
+  readonly drops: number[] = [];
   readonly link = new PageLink({
     open: (hear) => {
       const stream = new FakeStream(hear);
       this.streams.push(stream);
       return stream;
+    },
+    dropIdleConnections: () => {
+      this.drops.push(this.streams.length);
     },
     nowMs: () => this.nowMs,
     isSeen: () => this.isSeen,
@@ -162,5 +167,17 @@ spec('hidden page', (it) => {
     assert.equal([desk.open, desk.link.state.link], [1, 'opening']);
     desk.show('a');
     assert.is(desk.link.state.link, 'open');
+  });
+
+  it('drops idle connections once per loss, before it reopens the stream', () => {
+    const desk = new Desk();
+    desk.show('a');
+    desk.wait(3000);
+    assert.equal(desk.drops, []);
+    desk.wait(5000);
+    assert.equal(desk.drops, [1]);
+    desk.show('b');
+    desk.wait(3500);
+    assert.equal(desk.drops, [1, 3]);
   });
 });
