@@ -278,6 +278,8 @@ export interface ControlSnapshot {
   readonly status: ControlStatus;
   readonly calls: readonly ControlCall[];
   readonly seats: readonly ControlSeat[];
+  /** A hash of the seats (known-seats.ts). Absent in older releases. */
+  readonly seatsRevision?: string;
   readonly trunks: readonly ControlTrunk[];
   readonly queue: readonly ControlEntry[];
 }

@@ -100,7 +100,7 @@ export const CALL_CONTROL_CONTRACT = {
   /** The queue entries in the order in which they are served. */
   queue: method({}).returns<readonly ControlEntry[]>(),
   /** The five results above in one response, because panels poll several times per second. */
-  snapshot: method({}).returns<ControlSnapshot>(),
+  snapshot: method({ knownSeats: optional(string) }).returns<ControlSnapshot>(),
   /** Returns a counter as soon as it differs from `rings`, or else after 8 s. It changes when a call rings a seat. */
   waitForRing: method({ rings: integer(0) }).returns<{ readonly rings: number }>(),
   directory: method({}).returns<ControlDirectory>(),

@@ -7,9 +7,12 @@ import { Agent, request, type AgentOptions, type RequestOptions } from 'node:htt
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
+import { RealClock } from '#cluster/base/clock.js';
 import { OperatingError } from '#cluster/base/errors.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import { createClient } from '#cluster/base/contract.js';
+import type { ControlSnapshot } from '#cluster/contracts/call-control-status.js';
+import { restoreKnownSeats } from '#cluster/contracts/known-seats.js';
 import { panelErrors } from '../errors.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
@@ -28,6 +31,8 @@ const SNAPSHOT_TIMEOUT_MS = 1000;
 const COMMAND_TIMEOUT_MS = 12_000;
 const AUDIT_TIMEOUT_MS = 5000;
 const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
+/** A network deadline passes in real time. */
+const DEADLINE_CLOCK = new RealClock();
 
 interface PeerRequest {
   readonly nodeId: string;
@@ -86,19 +91,27 @@ class PinnedAgent extends Agent {
 export class HttpsPeers implements PeersPort, PeerRequests {
   readonly #options: HttpsPeersOptions;
   readonly #agents = new Map<string, { readonly certificate: string; readonly agent: Agent }>();
+  /** The last state of each node's call control, keyed by node ID. */
+  readonly #controls = new Map<string, ControlSnapshot>();
 
   constructor(options: HttpsPeersOptions) {
     this.#options = options;
   }
 
   async snapshot(nodeId: string): Promise<NodeSnapshot> {
-    const path = '/api/peer/snapshot';
-    return (await this.request({
+    const known = this.#controls.get(nodeId);
+    const query = known?.seatsRevision === undefined ? '' : `?knownSeats=${known.seatsRevision}`;
+    const path = `/api/peer/snapshot${query}`;
+    const snapshot = (await this.request({
       nodeId,
       method: 'GET',
       path,
       timeoutMs: SNAPSHOT_TIMEOUT_MS,
     })) as NodeSnapshot;
+    if (snapshot.control == null) return snapshot;
+    const control = restoreKnownSeats(snapshot.control, known);
+    this.#controls.set(nodeId, control);
+    return { ...snapshot, control };
   }
 
   readonly command: PeersPort['command'] = (nodeId, service, method, ...args) => {
@@ -162,6 +175,7 @@ export class HttpsPeers implements PeersPort, PeerRequests {
             : panelErrors.PANEL_NODE_UNAVAILABLE({ node: peerRequest.nodeId, problem: error.message }, error),
         );
       };
+      const deadline = new AbortController();
       const outgoing = request(
         {
           host,
@@ -169,7 +183,7 @@ export class HttpsPeers implements PeersPort, PeerRequests {
           path: peerRequest.path,
           method: peerRequest.method,
           agent,
-          signal: AbortSignal.timeout(peerRequest.timeoutMs),
+          signal: deadline.signal,
           headers: {
             authorization: `Bearer ${token}`,
             'x-wardline': '1',
@@ -197,6 +211,13 @@ export class HttpsPeers implements PeersPort, PeerRequests {
           });
         },
       );
+      // Unlike AbortSignal.timeout, this timer does not wake the process after the answer.
+      const timer = DEADLINE_CLOCK.schedule(peerRequest.timeoutMs, () => {
+        deadline.abort();
+      });
+      outgoing.on('close', () => {
+        timer.cancel();
+      });
       outgoing.on('error', fail);
       outgoing.end(text);
     });

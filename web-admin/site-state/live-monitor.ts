@@ -7,6 +7,7 @@ import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ControlSnapshot, ControlStatus } from '#cluster/contracts/call-control-status.js';
+import { omitKnownSeats, restoreKnownSeats } from '#cluster/contracts/known-seats.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { isWallBoard } from '#appliance/business/base/model/roles.js';
@@ -78,6 +79,8 @@ export class LiveMonitor {
   readonly #visibleCalls = new VisibleCalls();
   /** The nodes that have changed since their current poll began. */
   readonly #outdated = new Set<string>();
+  /** The last answer of this node's call control. */
+  #control: ControlSnapshot | undefined;
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #isStopped = false;
@@ -182,8 +185,11 @@ export class LiveMonitor {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Returns the snapshot of this node only. Never rejects. */
-  async snapshot(): Promise<NodeSnapshot> {
+  /**
+   * Returns the snapshot of this node only. Never rejects.
+   * @param knownSeats The revision of the seats that another panel has already.
+   */
+  async snapshot(knownSeats?: string): Promise<NodeSnapshot> {
     const { node, status, cache, prompts, machine, clock } = this.#options;
     const [report, control] = await Promise.all([status.read(), this.#findControl()]);
     const { approvals, revocations } = cache;
@@ -191,7 +197,7 @@ export class LiveMonitor {
       nodeId: node,
       atWallMs: clock.wallMs(),
       report,
-      control,
+      control: control && omitKnownSeats(control, knownSeats),
       approvals,
       revocations,
       promptsAwaited: prompts.awaited,
@@ -205,7 +211,10 @@ export class LiveMonitor {
   async #findControl(): Promise<ControlSnapshot | null> {
     const { commands, clock } = this.#options;
     try {
-      const snapshot = await commands.ask('calls', 'snapshot');
+      const known = this.#control;
+      const params = known?.seatsRevision === undefined ? {} : { knownSeats: known.seatsRevision };
+      const snapshot = restoreKnownSeats(await commands.ask('calls', 'snapshot', params), known);
+      this.#control = snapshot;
       if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
       return snapshot;
     } catch {

@@ -6,6 +6,7 @@ import {
   type CallControlContract,
   type StaffChangeRequest,
 } from '#cluster/contracts/call-control.js';
+import { describeSeats } from '#cluster/contracts/known-seats.js';
 import type { ControlDirectory } from '#cluster/contracts/call-control-config.js';
 import type {
   ControlCall,
@@ -336,10 +337,10 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
     trunks: () => trunksOf(control),
     queue: () => control.queue.waiting,
   };
-  const snapshot = () => ({
+  const snapshot = ({ knownSeats }: Params<'snapshot'>) => ({
     status: methods.status(),
     calls: methods.calls(),
-    seats: methods.seats(),
+    ...describeSeats(methods.seats(), knownSeats),
     trunks: methods.trunks(),
     queue: methods.queue(),
   });

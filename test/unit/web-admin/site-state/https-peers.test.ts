@@ -76,4 +76,35 @@ spec('HttpsPeers', (it) => {
     await assertRejects(peers.snapshot('b'), isUnavailable);
     assert.is(asked, 0);
   });
+
+  it('gives up on a response that stalls', async (t) => {
+    const own = makeHospitalCertificate(makeFolder(t), 2);
+    const peers = await openPeers(t, own, own.cert, (_, response) => response.write('{'));
+    await assertRejects(
+      peers.request({ nodeId: 'b', method: 'GET', path: '/', timeoutMs: 100 }),
+      isUnavailable,
+    );
+  });
+
+  it('fills in unchanged seats, and follows a peer that returns to release 1.0', async (t) => {
+    const own = makeHospitalCertificate(makeFolder(t), 2);
+    const seats = [{ seatId: 's1' }];
+    const answers = [
+      { seats, seatsRevision: 'x' },
+      { seats: [], seatsRevision: 'x' },
+      null,
+      { seats: [], seatsRevision: 'x' },
+      { seats: [], seatsRevision: 'y' },
+      { seats },
+      { seats: [] },
+    ];
+    const named: unknown[] = [];
+    const peers = await openPeers(t, own, own.cert, ({ url = '' }, response) => {
+      named.push(url.split('?knownSeats=')[1]);
+      response.end(JSON.stringify({ control: answers.shift() }));
+    });
+    for (const expected of [seats, seats, undefined, seats, [], seats, []])
+      assert.equal((await peers.snapshot('b')).control?.seats, expected);
+    assert.equal(named, [undefined, 'x', 'x', 'x', 'x', 'y', undefined]);
+  });
 });

@@ -76,6 +76,7 @@ export const SITE_API = {
   'GET /api/peer/snapshot': {
     summary: "Get this node's snapshot (node to node)",
     access: 'peer',
+    query: Type.Object({ knownSeats: Type.Optional(Type.String({ maxLength: 64 })) }),
     response: opaqueObject<NodeSnapshot>(),
     isPassThrough: true,
   },

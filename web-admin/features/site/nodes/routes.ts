@@ -163,7 +163,7 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/directory', ({ session, reply }) =>
     sendText(reply, directoryFor(session, live.directory)),
   );
-  routes.add('GET /api/peer/snapshot', () => live.snapshot());
+  routes.add('GET /api/peer/snapshot', ({ query }) => live.snapshot(query.knownSeats));
   routes.add('POST /api/peer/command', async ({ body }) => {
     const service = body.service;
     if (!PEER_COMMANDS[service].has(body.method))
