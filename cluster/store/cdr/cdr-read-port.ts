@@ -24,8 +24,8 @@ export interface CallFilter {
    * internal phone.
    */
   readonly department?: string | null;
-  /** The external party's whole number. Unlike `number`, it is indexed, so the period may be of any length. */
-  readonly party?: string;
+  /** The forms of the external party's whole number. Unlike `number`, it is indexed, so the period may be of any length. */
+  readonly party?: readonly string[];
   readonly callIds?: readonly string[];
   readonly agent?: string;
   readonly handlers?: CallHandlers;

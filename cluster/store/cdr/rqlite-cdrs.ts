@@ -47,12 +47,13 @@ function oneOf(column: string, values: readonly string[]): Condition {
 function conditionsOf(filter: CallFilter, dataKey: DataKeyPort): readonly Condition[] {
   const { fromWallMs, toWallMs, number, department, handlers, isEmergency, isOpen, before } = filter;
   const { party, callIds, agent } = filter;
+  const hashes = party?.flatMap((form) => partyHashes(dataKey, form));
   return [
     IS_CALL,
     ['opened_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs],
     ...(number === undefined ? [] : [endingIn(dataKey, number)]),
     ...(department === undefined ? [] : [ofDepartment(department)]),
-    ...(party === undefined ? [] : [oneOf('party_hash', partyHashes(dataKey, party))]),
+    ...(hashes === undefined ? [] : [oneOf('party_hash', hashes)]),
     ...(callIds === undefined ? [] : [oneOf('call_id', callIds)]),
     ...(agent === undefined ? [] : [['agent = ?', agent] as const]),
     ...(handlers === undefined ? [] : [handledBy(handlers)]),

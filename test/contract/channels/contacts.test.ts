@@ -4,7 +4,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
-import { planContacts } from '#test/support/panel/contact-records.js';
+import { planCall, planContacts } from '#test/support/panel/contact-records.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -105,6 +105,20 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
     assert.not.match(await explain(), /SCAN (call|conversation)/);
   });
 
+  const addCalls = (numbers: Readonly<Record<string, string>>): Promise<void> => {
+    const wallMs = Math.floor(panel.clock.wallMs()) - 2 * DAY_MS;
+    const calls = Object.entries(numbers).flatMap(([id, number]) =>
+      planCall(id, number, 'reception', wallMs),
+    );
+    return store.execute(calls, DEADLINE_MS);
+  };
+
+  it('are related whether or not the carrier sent the area code', async () => {
+    await addCalls({ local: '65120001', national: '01065120001' });
+    assert.is(idsOf(await agent<Found>('GET', 'contacts/local/related')), 'national');
+    assert.is(idsOf(await agent<Found>('GET', 'contacts/national/related')), 'local');
+  });
+
   it('show a rating only to the supervisors of its department', async () => {
     const read = (user: User) => user<{ response: { score: number } | null }>('GET', 'contacts/call/survey');
     assert.is((await read(supervisor)).response?.score, 4);
@@ -142,5 +156,15 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
       [await count(supervisor, 'call'), await count(supervisor, 'old'), await count(outsider, 'call')],
       [1, 0, 0],
     );
+  });
+
+  it('of a mobile are not shown for a landline with the same last ten digits', async () => {
+    await addCalls({ landline: '053800130901', mobile: '13800130901' });
+    const site = await prepareScreenPop(panel);
+    const caller = { kind: 'trunk', trunkId: 't', number: '+8653800130901' };
+    await site.show([callOf('next', { ...talkingAt('8001'), caller })]);
+    const { earlier } = await agent<{ earlier: { callId: string }[] }>('GET', 'calls/next/contacts');
+    const related = idsOf(await manager<Found>('GET', 'contacts/landline/related'));
+    assert.equal([earlier.map(({ callId }) => callId), related], [['landline'], '']);
   });
 });

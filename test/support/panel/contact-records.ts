@@ -10,7 +10,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { dataKey } from '../store/test-data-key.js';
 import { FAMILY_NUMBER } from './screen-pop-site.js';
 
-function planCall(id: string, number: string, department: string, wallMs: number): Statement[] {
+export function planCall(id: string, number: string, department: string, wallMs: number): Statement[] {
   const { caller, dialled, number_hashes: hashes } = encryptCallNumbers(dataKey, number, '+861065129000');
   const sql = `INSERT INTO calls (call_id, generation, revision, direction, caller, dialled, number_hashes, party_hash,
       department, agent, opened_wall_ms, answered_wall_ms, ended_wall_ms, waited_ms, talked_ms, end_reason)

@@ -60,3 +60,19 @@ export function digitsOfNumber({ numberPlan }: Directory, typed: string): string
   const number = plainText(typed);
   return numberPlan === undefined ? number : commonDigits(number, numberPlan);
 }
+
+/** A CDR has the number as the carrier sent it, and a local number may come with or without its area code. */
+export function formsOfNumber(directory: Directory, number: string): readonly string[] {
+  return [normalisePhone(directory, number), digitsOfNumber(directory, number)];
+}
+
+/**
+ * Confirms a match of `partyHashes`, which covers only the last ten digits. The landline 0531 8234 5678 shares those with
+ * the mobile 131 8234 5678.
+ */
+export function isSameNumber(directory: Directory, one: string, other: string): boolean {
+  const digitsOf = (number: string): string => normalisePhone(directory, number).replace(/^0+|\D/g, '');
+  const [left, right] = [digitsOf(one), digitsOf(other)];
+  // Without a number plan, one of them may lack the country code.
+  return left.endsWith(right) || right.endsWith(left);
+}

@@ -8,7 +8,7 @@ import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
-import { normalisePhone } from '../../base/model/directory-lookups.js';
+import { formsOfNumber, isSameNumber, normalisePhone } from '../../base/model/directory-lookups.js';
 import { SUPERVISOR_ROLES } from '../../base/model/supervised.js';
 import {
   findVisibleCall,
@@ -96,6 +96,9 @@ function newestOf(contacts: readonly ContactSummary[], limit: number): readonly 
     .sort((a, b) => b.openedWallMs - a.openedWallMs || (a.contactId < b.contactId ? 1 : -1))
     .slice(0, limit);
 }
+
+const partyOf = ({ direction, caller, dialled }: ContactSummary): string =>
+  direction === 'inbound' ? caller : dialled;
 
 const isSupervisor = ({ roles }: Actor): boolean => SUPERVISOR_ROLES.some((role) => roles.includes(role));
 
@@ -195,9 +198,9 @@ export async function listRelatedContacts(
   id: string,
 ): Promise<readonly ContactSummary[]> {
   const { context } = sources;
-  const { direction, caller, dialled } = await getUnmasked(sources, actor, id);
-  if (direction === 'internal') return [];
-  const party = direction === 'inbound' ? caller : dialled;
+  const contact = await getUnmasked(sources, actor, id);
+  if (contact.direction === 'internal') return [];
+  const party = partyOf(contact);
   const linked = isSupervisor(actor)
     ? await context.store.readReplica<{ id: string }>([OF_SAME_PATIENT, id])
     : [];
@@ -205,7 +208,7 @@ export async function listRelatedContacts(
   const limit = RELATED_MAX + 1;
   const always = { fromWallMs: 0, toWallMs: Number.MAX_SAFE_INTEGER, limit };
   const lists = await Promise.all([
-    findCalls(sources, actor, { ...always, party }),
+    findCalls(sources, actor, { ...always, party: formsOfNumber(context.directory(), party) }),
     findConversations(context, actor, [ofNumber(context, party)], limit),
     ...(callIds.length === 0
       ? []
@@ -214,6 +217,11 @@ export async function listRelatedContacts(
           findConversations(context, actor, [[`id IN ${LISTED}`, JSON.stringify(callIds)]], limit),
         ]),
   ]);
-  const others = lists.flat().filter(({ contactId }) => contactId !== id);
+  const others = lists
+    .flat()
+    .filter(({ contactId }) => contactId !== id)
+    .filter(
+      (one) => callIds.includes(one.contactId) || isSameNumber(context.directory(), party, partyOf(one)),
+    );
   return newestOf(others, RELATED_MAX).map((one) => maskFor(actor, one));
 }

@@ -2,17 +2,20 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
-import { digitsOfNumber, normalisePhone } from '../../base/model/directory-lookups.js';
+import { formsOfNumber, isSameNumber } from '../../base/model/directory-lookups.js';
 import type { Actor } from '../../base/model/actor.js';
 import { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
 import { DRAFT_PREFIX } from './note-drafts.js';
 import type { ContactView, NoteView } from './schemas.js';
 
 type Contact = Omit<ContactView, 'notes'>;
+
+/** `party` is the encrypted number of a contact that was found only by the hash of that number. */
+type ContactRow = Contact & { readonly party: string | null };
 
 interface NoteRow {
   readonly note_id: string;
@@ -34,20 +37,22 @@ const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author,
 const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND (patient_ref = '' OR patient_ref IN ${LISTED})
   AND NOT (is_open = 1 AND call_id = ? AND author = ?) ORDER BY wall_ms`;
 /** Calls that are linked to the patient or have a note about the patient, and those of the number with no other patient. */
-const CONTACTS = `SELECT call_id AS callId, 'call' AS channel, opened_wall_ms AS wallMs, direction, department, agent,
-    disposition FROM calls
+const CONTACTS = `WITH linked AS (SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED})
+  SELECT call_id AS callId, 'call' AS channel, opened_wall_ms AS wallMs, direction, department, agent, disposition,
+    iif(call_id IN linked, NULL, iif(direction = 'inbound', caller, dialled)) AS party FROM calls
   WHERE revision > 0 AND call_id <> ? AND call_id IN (
-    SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
-    UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED}
+    SELECT call_id FROM linked
     UNION SELECT call_id FROM calls c INDEXED BY calls_party WHERE party_hash IN ${LISTED} AND party_hash IS NOT NULL
       AND opened_wall_ms >= ? AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = c.call_id))
   ORDER BY opened_wall_ms DESC LIMIT ?`;
 /** The same for conversations. Those of a number are found at any age. */
-const CONVERSATIONS = `SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction, department, agent,
-    NULLIF(disposition, '') AS disposition FROM conversations
+const CONVERSATIONS = `WITH linked AS (SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED})
+  SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction, department, agent,
+    NULLIF(disposition, '') AS disposition, iif(id IN linked, NULL, phone) AS party FROM conversations
   WHERE id <> ? AND id IN (
-    SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
-    UNION SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    SELECT id FROM linked
     UNION SELECT id FROM conversations c WHERE phone_hash IN ${LISTED} AND patient_ref IS NULL
       AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = c.id))
   ORDER BY created_wall_ms DESC LIMIT ?`;
@@ -97,22 +102,34 @@ export async function saveNote(
   return { noteId, author: account.displayName, wallMs, text, delivery: entry?.state ?? 'noInterface' };
 }
 
-/** A CDR has the number as the carrier sent it, and a local number may come with or without its area code. */
 function hashesOfNumber({ directory, dataKey }: ServiceContext, number: string): string {
-  const forms = [normalisePhone(directory(), number), digitsOfNumber(directory(), number)];
-  return JSON.stringify(forms.flatMap((form) => partyHashes(dataKey, form)));
+  return JSON.stringify(formsOfNumber(directory(), number).flatMap((form) => partyHashes(dataKey, form)));
+}
+
+/** Leaves out the contacts of another number that has the same hash as one of `numbers`. */
+async function readContacts(
+  { store, dataKey, directory }: ServiceContext,
+  statement: Statement,
+  numbers: readonly string[],
+): Promise<readonly Contact[]> {
+  return (await store.readReplica<ContactRow>(statement)).flatMap(({ party, ...contact }) => {
+    if (party === null) return contact;
+    const callField = contact.direction === 'inbound' ? 'calls.caller' : 'calls.dialled';
+    const found = showNumber(dataKey, contact.channel === 'call' ? callField : 'conversations.phone', party);
+    return numbers.some((number) => isSameNumber(directory(), number, found)) ? contact : [];
+  });
 }
 
 /** Returns the other chats and SMS conversations of a contact's patient or number, newest first. */
 export async function findEarlierConversations(
-  { store, dataKey }: ServiceContext,
+  context: ServiceContext,
   { callId, number }: AgentCall,
   card: PatientCard | undefined,
 ): Promise<readonly ContactView[]> {
   const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
-  const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(dataKey, one)));
-  const statement: Statement = [CONVERSATIONS, callId, refsOf(card), refsOf(card), hashes, CONTACTS_MAX];
-  return (await store.readReplica<Contact>(statement)).map((one) => ({ ...one, notes: [] }));
+  const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(context.dataKey, one)));
+  const statement: Statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CONTACTS_MAX];
+  return (await readContacts(context, statement, numbers)).map((one) => ({ ...one, notes: [] }));
 }
 
 /**
@@ -132,7 +149,7 @@ export async function findContacts(
   const refs = refsOf(card);
   const ofNumber = [hashesOfNumber(context, number), nowOf(clock) - BY_NUMBER_MS];
   const [calls, conversations] = await Promise.all([
-    store.readReplica<Contact>([CONTACTS, callId, refs, refs, ...ofNumber, CONTACTS_MAX]),
+    readContacts(context, [CONTACTS, refs, refs, callId, ...ofNumber, CONTACTS_MAX], [number]),
     findEarlierConversations(context, call, card),
   ]);
   const callIds = JSON.stringify([callId, ...calls.map((one) => one.callId)]);
