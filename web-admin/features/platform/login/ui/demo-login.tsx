@@ -34,8 +34,11 @@ export async function openSession(): Promise<SessionView> {
   if (role === undefined) return callApi('GET /api/session');
   // A reload after logging out must not log in again.
   window.history.replaceState(null, '', pathname + hash);
+  const session = await logInToDemo(role).catch(() => undefined);
+  if (session === undefined) return callApi('GET /api/session');
+  // This also logs an agent in at the desk's phone, which a link to a real site must not do.
   noteNewLogin();
-  return logInToDemo(role).catch(() => callApi('GET /api/session'));
+  return session;
 }
 
 export function DemoLogin({ roles, setSession }: DemoLoginProps): ReactNode {
