@@ -231,7 +231,8 @@ export class HttpsPeers implements PeersPort, PeerRequests {
     known?.agent.destroy();
     const agent = new PinnedAgent(certificate, {
       keepAlive: true,
-      maxSockets: 4,
+      // follow-rings.ts keeps one of them busy.
+      maxSockets: 5,
       timeout: COMMAND_TIMEOUT_MS,
     });
     this.#agents.set(nodeId, { certificate, agent });
