@@ -36,7 +36,8 @@ function withoutNullUnions(schema: Schema): Schema {
   const { anyOf = [], items, properties } = schema;
   const [first, second] = anyOf;
   if (anyOf.length === 2 && first !== undefined && first.anyOf === undefined && second?.type === 'null')
-    return { ...withoutNullUnions(first), nullable: true };
+    // Ajv rejects `nullable` without a type. Such a value, an enumeration for example, is written as it is.
+    return first.type === undefined ? first : { ...withoutNullUnions(first), nullable: true };
   if (items !== undefined && !Array.isArray(items)) return { ...schema, items: withoutNullUnions(items) };
   if (properties === undefined) return schema;
   const fields = Object.entries(properties).map(([name, field]) => [name, withoutNullUnions(field)] as const);

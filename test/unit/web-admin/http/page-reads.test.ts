@@ -22,6 +22,16 @@ spec('reads of a page', { deadlineMs: 30_000 }, (it) => {
     assert.equal(levels, ['weak', 'none']);
   });
 
+  it('may have an enumeration that may be null beside another union', () => {
+    const schema = Type.Object({
+      state: nullable(Type.Enum(['on'])),
+      value: Type.Union([Type.Number(), Type.String()]),
+    });
+    const serialize = lazySerializer({ schema, method: 'GET', url: '/' });
+    for (const state of ['on', null])
+      assert.equal(JSON.parse(serialize({ state, value: 1 })), { state, value: 1 });
+  });
+
   it('keep null, and omit undeclared fields of a value that may be null', () => {
     const schema = Type.Array(
       nullable(Type.Object({ count: nullable(Type.Integer()), tags: nullable(Type.Array(Type.String())) })),
