@@ -204,8 +204,9 @@ async function main(): Promise<void> {
     },
   });
   const wake = startTicks(clock, async () => {
+    const readAtMs = clock.monotonicMs();
     await rtp.read();
-    capture.tick();
+    capture.tick(readAtMs);
     transcripts.tick();
     replica.tick();
     sender.tick();
@@ -220,10 +221,12 @@ async function main(): Promise<void> {
         wake();
         return capture.sync(params);
       },
-      stored: async ({ callIds, silenceMsMax }) => {
-        const measure = async (callId: string) =>
-          [callId, coveredMsOf(await archive.readManifests(callId).catch(() => []), silenceMsMax)] as const;
-        return { storedMs: Object.fromEntries(await Promise.all(callIds.map(measure))) };
+      stored: async ({ calls, silenceMsMax }) => {
+        const measured = calls.map(async ({ callId, fromGeneration }) => {
+          const parts = await archive.readManifests(callId).catch(() => []);
+          return [callId, coveredMsOf(parts, silenceMsMax, fromGeneration)] as const;
+        });
+        return { storedMs: Object.fromEntries(await Promise.all(measured)) };
       },
       addLine: (params) => {
         transcripts.add(params);

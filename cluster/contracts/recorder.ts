@@ -97,7 +97,10 @@ export const RECORDER_CONTRACT = {
     ended: array(object({ callId: text(64), reason: oneOf('ended', 'released') })),
   }).returns<{ readonly segmentAgesMs: Readonly<Record<string, number>> }>(),
   /** Returns how much of each call is on this node's disk. A shorter silence than `silenceMsMax` counts as stored. */
-  stored: method({ callIds: array(text(64)), silenceMsMax: integer(0) }).returns<{
+  stored: method({
+    calls: array(object({ callId: text(64), fromGeneration: integer(0) })),
+    silenceMsMax: integer(0),
+  }).returns<{
     readonly storedMs: Readonly<Record<string, number>>;
   }>(),
   /** Adds a line to the call's stored transcript. Call control sends only what was said while the call was recorded. */

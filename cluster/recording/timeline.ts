@@ -96,8 +96,12 @@ export function stitchParts(parts: readonly PartManifest[]): Timeline {
 }
 
 /** Returns the length of a recording's audio, including the shorter stretches in which neither party sent any. */
-export function coveredMsOf(parts: readonly PartManifest[], silenceMsMax: number): number {
-  const { spans, gaps } = stitchParts(parts);
+export function coveredMsOf(
+  parts: readonly PartManifest[],
+  silenceMsMax: number,
+  fromGeneration: number,
+): number {
+  const { spans, gaps } = stitchParts(parts.filter(({ generation }) => generation >= fromGeneration));
   const silences = gaps.filter(({ reason, durationMs }) => reason === 'noAudio' && durationMs < silenceMsMax);
   return [...spans, ...silences].reduce((sum, { durationMs }) => sum + durationMs, 0);
 }

@@ -259,7 +259,7 @@ export class CallRecording {
     this.#notices.cancel(callId);
     this.#heldBack.delete(callId);
     this.#described.delete(callId);
-    this.#check.onLeft(callId);
+    this.#check.onLeft(callId, recording?.generation ?? 0);
     if (recording?.retentionClass !== undefined) this.#link.onLeft(callId, reason);
   }
 }

@@ -25,6 +25,8 @@ interface RecordingCheckOptions {
 
 interface UnconfirmedCall {
   readonly callId: string;
+  /** Audio from before a takeover must not make up for what is missing after it. */
+  readonly fromGeneration: number;
   /** How much audio the recording should have. */
   readonly dueMs: number;
   readonly leftAtMs: number;
@@ -56,13 +58,21 @@ export class RecordingCheck {
     this.#running.set(callId, { dueMs: dueMs + nowMs - sinceMs, sinceMs: isDue ? nowMs : undefined });
   }
 
-  onLeft(callId: string): void {
+  onLeft(callId: string, generation: number): void {
     this.update(callId, false);
     const dueMs = this.#running.get(callId)?.dueMs ?? 0;
     this.#running.delete(callId);
-    if (dueMs < DUE_MS_MIN) return;
+    // An adopted call has a recording already, so only a longer gap counts.
+    if (dueMs < (generation === 0 ? DUE_MS_MIN : MISSING_AFTER_MS)) return;
     const leftAtMs = this.#options.clock.monotonicMs();
-    this.#unconfirmed.add({ callId, dueMs, leftAtMs, checkAtMs: leftAtMs, isMissing: false });
+    this.#unconfirmed.add({
+      callId,
+      fromGeneration: generation,
+      dueMs,
+      leftAtMs,
+      checkAtMs: leftAtMs,
+      isMissing: false,
+    });
     const [oldest] = this.#unconfirmed;
     if (oldest !== undefined && this.#unconfirmed.size > UNCONFIRMED_MAX) this.#unconfirmed.delete(oldest);
     this.#schedule();
@@ -82,7 +92,10 @@ export class RecordingCheck {
     const due = [...this.#unconfirmed].filter(({ checkAtMs }) => checkAtMs <= clock.monotonicMs());
     while (due.length > 0) {
       const calls = due.splice(0, CALLS_PER_REQUEST);
-      const request = { callIds: calls.map(({ callId }) => callId), silenceMsMax: MISSING_AFTER_MS };
+      const request = {
+        calls: calls.map(({ callId, fromGeneration }) => ({ callId, fromGeneration })),
+        silenceMsMax: MISSING_AFTER_MS,
+      };
       // A recorder that does not answer confirms nothing.
       const reply = await client('stored', request).catch(() => undefined);
       for (const call of calls) this.#judge(call, reply?.storedMs[call.callId] ?? 0);

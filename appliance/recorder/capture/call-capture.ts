@@ -76,6 +76,11 @@ export class CallCapture {
     return [...this.#streams.keys()];
   }
 
+  /** False if audio from before a source was listed could be from a pause, or from a conversation before a voicemail. */
+  get acceptsEarlyAudio(): boolean {
+    return this.#pauses === 0 && this.generation === 0 && this.#call.mailbox === undefined;
+  }
+
   /** When the newest segment reached the disk, on the monotonic clock. */
   get storedAtMs(): number | undefined {
     return this.#part.storedAtMs() ?? this.#storedAtMs;
@@ -120,14 +125,17 @@ export class CallCapture {
   }
 
   /** Seals the segments that are complete. */
-  tick(): void {
+  tick(readAtMs: number): void {
     let heldSinceMs = Infinity;
     for (const { placer } of this.#streams.values()) {
       this.#release(placer, false);
       heldSinceMs = Math.min(heldSinceMs, placer.heldSinceMs);
     }
     const { caller, callee } = this.#latestMs;
-    const untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
+    const untilMs = Math.max(
+      Math.min(caller, callee) - REORDER_MS,
+      readAtMs + this.#offsetMs - SILENT_PARTY_MS,
+    );
     this.#part.add(this.#buffer.cut(Math.min(untilMs, heldSinceMs - SILENT_PARTY_MS)));
   }
 

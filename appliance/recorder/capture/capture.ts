@@ -8,6 +8,7 @@ import {
   type CallUpdate,
   type CaptureContext,
 } from './call-capture.js';
+import { EarlyAudio } from './early-audio.js';
 import type { EndReason } from './part-sealer.js';
 import type { Sender } from './rtp-batch.js';
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
@@ -35,6 +36,9 @@ export class Capture {
   readonly #calls = new Map<string, CallCapture>();
   readonly #sources = new Map<string, CallCapture>();
   readonly #closedAtMs = new Map<string, number>();
+  readonly #early = new EarlyAudio();
+  /** Before the first list, an unknown source may belong to a call that was paused before this process started. */
+  #hasSynced = false;
   #lastUpdates: CallUpdate[] = [];
 
   constructor(context: CaptureContext, partner: PartnerCalls) {
@@ -52,6 +56,7 @@ export class Capture {
 
   sync({ calls, ended }: ParamsOf<RecorderContract['sync']>): ResultOf<RecorderContract['sync']> {
     const nowMs = this.#context.clock.monotonicMs();
+    this.#hasSynced = true;
     for (const { callId, reason } of ended) {
       const call = this.#calls.get(callId);
       if (reason === 'ended') this.#close(callId, reason);
@@ -67,19 +72,25 @@ export class Capture {
   /** @param ageMs How long ago the end of the audio arrived. */
   receive(audio: RtpAudio, sender: Sender, ageMs = 0): void {
     const source = sourceOf(sender);
-    (this.#sources.get(source) ?? this.#takeOver(source))?.receive(source, audio, ageMs);
+    const call = this.#sources.get(source) ?? this.#takeOver(source);
+    if (call !== undefined)
+      call.receive(source, call.acceptsEarlyAudio ? this.#early.prependTo(source, audio) : audio, ageMs);
+    else if (this.#hasSynced) this.#early.keep(source, audio, this.#context.clock.monotonicMs());
   }
 
-  /** Seals complete segments and closes the calls that are over. Call it about every 100 ms. */
-  tick(): void {
-    const nowMs = this.#context.clock.monotonicMs();
+  /**
+   * Seals complete segments and closes the calls that are over. Call it about every 100 ms.
+   * @param readAtMs The monotonic time up to which all packets have been received. After a stall, later ones still wait.
+   */
+  tick(readAtMs: number): void {
+    this.#early.expire(readAtMs);
     for (const call of this.#calls.values()) {
-      const reason = this.#findEndReason(call, nowMs);
-      if (reason === undefined) call.tick();
+      const reason = this.#findEndReason(call, readAtMs);
+      if (reason === undefined) call.tick(readAtMs);
       else this.#close(call.callId, reason);
     }
     for (const [callId, atMs] of this.#closedAtMs)
-      if (nowMs - atMs > CLOSED_MS) this.#closedAtMs.delete(callId);
+      if (readAtMs - atMs > CLOSED_MS) this.#closedAtMs.delete(callId);
   }
 
   /** Returns what has changed since the previous call, for the mirror. The audio is kept until then. */

@@ -49,7 +49,8 @@ spec('a recorder that cannot keep up', { deadlineMs: 60_000 }, (it) => {
     const callIds = (await placing).flat().map(({ callId }) => callId);
     await recorder.shows(/audio was lost/);
     await waitFor('every call is closed', async () => (await site.listCalls('a')).size === callIds.length);
-    const { storedMs } = await site.ask('stored', { callIds: [...callIds, 'unknown'], silenceMsMax: 1000 });
+    const calls = [...callIds, 'unknown'].map((callId) => ({ callId, fromGeneration: 0 }));
+    const { storedMs } = await site.ask('stored', { calls, silenceMsMax: 1000 });
     assert.is(storedMs['unknown'], 0);
     for (const callId of callIds)
       assert.ok(storedMs[callId]! > 3000 && storedMs[callId]! < 9000, String(storedMs[callId]));

@@ -97,7 +97,9 @@ export const noopRecorder: RecorderAccess = {
   client: createClient<RecorderContract>((name, params) => {
     if (name === 'stored')
       return Promise.resolve({
-        storedMs: Object.fromEntries((params['callIds'] as string[]).map((id) => [id, Infinity])),
+        storedMs: Object.fromEntries(
+          (params['calls'] as { callId: string }[]).map(({ callId }) => [callId, Infinity]),
+        ),
       });
     const calls = params['calls'] as readonly RecordedCall[];
     return Promise.resolve({ segmentAgesMs: Object.fromEntries(calls.map(({ callId }) => [callId, 0])) });

@@ -46,7 +46,9 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
       return Promise.resolve(recorder.lines.push((params['line'] as TranscriptLine).text));
     if (name === 'stored')
       return Promise.resolve({
-        storedMs: Object.fromEntries((params['callIds'] as string[]).map((id) => [id, recorder.storedMs])),
+        storedMs: Object.fromEntries(
+          (params['calls'] as { callId: string }[]).map(({ callId }) => [callId, recorder.storedMs]),
+        ),
       });
     recorder.calls = params['calls'] as readonly RecordedCall[];
     recorder.ended.push(...(params['ended'] as readonly unknown[]));

@@ -1,3 +1,4 @@
+import { RecordingCheck } from '#appliance/call-control/recording/recording-check.js';
 import { AudioBuffer } from '#appliance/recorder/capture/audio-buffer.js';
 import { BatchWriter, readBatch } from '#appliance/recorder/capture/rtp-batch.js';
 import { findRtpAudio } from '#cluster/base/rtp-packet.js';
@@ -5,8 +6,10 @@ import { MIRROR_CONTRACT, type MirrorContract } from '#appliance/recorder/mirror
 import { MirrorSender } from '#appliance/recorder/mirror/mirror-sender.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { encodeALaw, findTone, toneFrame } from '#cluster/base/tone.js';
-import { createClient, implement } from '#cluster/base/contract.js';
-import type { RecordedCall } from '#cluster/contracts/recorder.js';
+import { createClient, implement, type ParamsOf } from '#cluster/base/contract.js';
+import { openLog } from '#cluster/base/log.js';
+import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
+import { coveredMsOf } from '#cluster/recording/timeline.js';
 import { rtpDatagram } from '#test/support/recording/rtp-datagram.js';
 import {
   listen,
@@ -113,7 +116,7 @@ class Pair {
       if (nowMs % 1000 === 0)
         this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
       for (const [{ capture, replica }, sender] of this.running) {
-        capture.tick();
+        capture.tick(nowMs);
         replica.tick();
         sender.tick();
       }
@@ -222,6 +225,54 @@ spec('recording capture', (it) => {
     assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
   });
 
+  it('loses nothing when the main thread stalls between reading the sockets and its tick', async () => {
+    const pair = await startCall(1480);
+    // The sockets are read between the two parties' packets.
+    pair.callee.mode = 'delayed';
+    await pair.run(20);
+    const { capture } = pair.a;
+    const readAtMs = pair.clock.monotonicMs();
+    pair.caller.mode = 'delayed';
+    const sender = pair.running.get(pair.a)!;
+    pair.running.delete(pair.a);
+    await pair.run(2000);
+    capture.tick(readAtMs);
+    pair.running.set(pair.a, sender);
+    pair.caller.mode = pair.callee.mode = 'sending';
+    await pair.run(500);
+    assert.equal(await pair.end(), { caller: [[1, 4000]], callee: [[2, 4000]], gaps: [] });
+  });
+
+  it('keeps up to 2 s that arrive before the call is listed', async () => {
+    for (const earlyMs of [20, 700, 5000]) {
+      const pair = new Pair();
+      pair.a.capture.sync({ calls: [], ended: [] });
+      await pair.run(earlyMs);
+      pair.list({ generation: 0 });
+      await pair.run(3000);
+      const heardMs = 3000 + Math.min(earlyMs, 2000);
+      assert.equal(await pair.end(), { caller: [[1, heardMs]], callee: [[2, heardMs]], gaps: [] });
+    }
+  });
+
+  it('discards early audio that may be from another call or from a pause', async () => {
+    for (const doubt of ['ssrc', 'timestamp', 'pause', 'restart', 'takeover', 'mailbox'] as const) {
+      const pair = new Pair();
+      if (doubt !== 'restart') pair.a.capture.sync({ calls: [], ended: [] });
+      if (doubt === 'pause') pair.list({ generation: 0, state: 'paused', streams: [] });
+      await pair.run(500);
+      if (doubt === 'ssrc' || doubt === 'timestamp') pair.caller[doubt] += 160;
+      pair.caller.value = 3;
+      pair.callee.mode = 'stopped';
+      pair.list({
+        generation: doubt === 'takeover' ? 1 : 0,
+        ...(doubt === 'mailbox' && { mailbox: 'reception' }),
+      });
+      await pair.run(1000);
+      assert.equal((await pair.end()).caller, [[3, 1000]], doubt);
+    }
+  });
+
   it('follows a new SSRC, a timestamp jump and repeated timestamps', async () => {
     const pair = await startCall(1100);
     pair.caller.ssrc = 77;
@@ -288,6 +339,38 @@ spec('recording capture', (it) => {
       pair.parts.map(({ retentionClass }) => retentionClass),
       ['outpatient', 'inpatient'],
     );
+  });
+});
+
+spec('the check of a recording after a takeover', (it) => {
+  it("does not count the failed node's audio for the survivor", async () => {
+    for (const [isCopied, talkMs, missing] of [
+      [false, 15_000, ['call']],
+      [true, 15_000, []],
+      [false, 2000, []],
+    ] as const) {
+      const pair = await startCall(16_000);
+      const client = createClient<RecorderContract>((_name, params) => {
+        const { calls, silenceMsMax } = params as ParamsOf<RecorderContract['stored']>;
+        return Promise.resolve({
+          storedMs: { call: coveredMsOf(pair.parts, silenceMsMax, calls[0]!.fromGeneration) },
+        });
+      });
+      const check = new RecordingCheck({
+        client,
+        clock: pair.clock,
+        log: openLog({ name: 'calls', level: 'silent' }),
+      });
+      pair.kill(pair.a);
+      if (isCopied) pair.media = pair.b;
+      pair.list({ generation: 2 }, pair.b);
+      check.update('call', true);
+      await pair.run(talkMs);
+      await pair.end(pair.b);
+      check.onLeft('call', 2);
+      await pair.clock.advance(40_000);
+      assert.equal(check.missing, missing);
+    }
   });
 });
 
