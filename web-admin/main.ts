@@ -83,7 +83,7 @@ import { PromptFolder } from './features/telephony/prompts/prompt-folder.js';
 import { PromptStore } from './features/telephony/prompts/prompt-store.js';
 import { RecordingFolder } from './features/telephony/prompts/recording-folder.js';
 import { speakText } from './features/telephony/prompts/speak-text.js';
-import { answersHealthz } from './http/answers-healthz.js';
+import { answersHealthz, createLivenessCheck } from './http/answers-healthz.js';
 import { MESSAGES, APPROVAL_ACTIONS } from './manifests.js';
 import { buildServer, type PanelOptions } from './server.js';
 import { ClusterCertificate } from './site-state/cluster-certificate.js';
@@ -571,7 +571,7 @@ async function main(): Promise<void> {
   notify.ready(`panel on port ${String(port)}`);
   machine.start();
   host.start(stop.signal);
-  notify.startWatchdog(() => answersHealthz(port, node.loopbackAddress));
+  notify.startWatchdog(createLivenessCheck(server.server, () => answersHealthz(port, node.loopbackAddress)));
 
   process.once('SIGTERM', () => {
     notify.stop();

@@ -35,6 +35,7 @@ async function main(): Promise<void> {
       path: businessFiles(node).publicSocket,
       deadlineMs: DEADLINE_MS,
       clock,
+      pool: new Map(),
     }),
     clock,
     log,

@@ -210,7 +210,10 @@ class Connection {
         }
       };
       const timer = clock.schedule(deadlineMs, () => {
-        finish(baseErrors.RPC_TIMEOUT({ path, method, deadlineMs }));
+        // After a stall of this process, timers run before the answer that arrived meanwhile is read.
+        setImmediate(() => {
+          if (this.#onLine === finish) finish(baseErrors.RPC_TIMEOUT({ path, method, deadlineMs }));
+        });
       });
       this.#onLine = finish;
       this.#onEnd = (cause) => {
@@ -221,8 +224,11 @@ class Connection {
   }
 }
 
-/** One idle connection for each path. A Unix socket is never half-open: the kernel closes it with its process. */
-export type RpcPool = Map<string, Connection>;
+/** The idle connections for each path. A Unix socket is never half-open: the kernel closes it with its process. */
+export type RpcPool = Map<string, Connection[]>;
+
+/** A server accepts one connection in each turn of its event loop, so new ones are slowest when it is busy. */
+const IDLE_CONNECTIONS_MAX = 16;
 
 /**
  * Sends one request. The server receives it at most once.
@@ -230,8 +236,7 @@ export type RpcPool = Map<string, Connection>;
  */
 export async function callRpc(call: RpcCall): Promise<unknown> {
   const { path, pool } = call;
-  const kept = pool?.get(path);
-  pool?.delete(path);
+  const kept = pool?.get(path)?.pop();
   const connection = kept?.socket.writable === true ? kept : new Connection(path);
   let line: string;
   try {
@@ -241,10 +246,11 @@ export async function callRpc(call: RpcCall): Promise<unknown> {
     if (connection === kept && fieldsOf(fieldsOf(error)['cause'])['code'] === 'EPIPE') return callRpc(call);
     throw error;
   }
-  if (pool === undefined || pool.has(path)) connection.socket.destroy();
+  const idle = pool?.get(path) ?? [];
+  if (pool === undefined || idle.length >= IDLE_CONNECTIONS_MAX) connection.socket.destroy();
   else {
     connection.socket.unref();
-    pool.set(path, connection);
+    pool.set(path, [...idle, connection]);
   }
   return readAnswer(line);
 }

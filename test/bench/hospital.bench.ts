@@ -3,6 +3,7 @@
  * the same name checks for lost data instead.
  */
 import { once } from 'node:events';
+import { labSite } from '#firmware-config/defaults/example-site.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Box } from '#ops/lab/box.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
@@ -47,7 +48,7 @@ export const trials = { full: 900, quick: 90 };
 const BROWSER_SEAT = largeSeats(AGENTS + 1).at(-1)!;
 const MEASURED_MS_MIN = 15_000;
 /** For the last calls and the timeouts of the last samples. */
-const TAIL_MS = 22_000;
+const TAIL_MS = 32_000;
 const COUNT_INTERVAL_MS = 5000;
 
 /** The 65 agents serve reception, which is recorded. The agent in the browser is the only one for appointments. */
@@ -89,7 +90,8 @@ function report({ add, log }: BenchContext, samples: readonly Sample[]): void {
       own.map(({ ms }) => Math.round(ms)),
     );
     const problems = own.flatMap(({ problem }) => problem ?? []);
-    const failures = problems.length === 0 ? '' : `; ${problems.length} FAILED, first: ${problems[0] ?? ''}`;
+    const failures =
+      problems.length === 0 ? '' : `; ${problems.length} FAILED, first: ${problems[0]?.split('\n')[0] ?? ''}`;
     log(`${title}: n ${n}, median ${median}, max ${max}${failures}`);
   }
 }
@@ -146,8 +148,7 @@ async function measure(context: BenchContext, box: Box, phones: UaFarm, trunk: U
         measureCpu(box, measuredMs, signal),
         countRecorded(context, box, measuredMs),
       ]);
-      if (cpu.length === 0) log('a service has restarted, so there are no CPU figures');
-      for (const [metric, percent] of cpu) add(metric, percent);
+      for (const [metric, value] of cpu) add(metric, value);
       return samples;
     };
     const sampled = Promise.all([measureUsers(measuredMs), observe()]).then((lists) =>
@@ -165,6 +166,7 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(configureHospital(), (...site) => measure(context, ...site), {
     hasDemoLogin: true,
     hasPublicListener: true,
-    site: RELAXED_TIMERS,
+    // No user waits for a DR node, but with its WAN it would take a third of a core from the panels.
+    site: { ...labSite('pair'), ...RELAXED_TIMERS },
   });
 }

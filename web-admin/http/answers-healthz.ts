@@ -1,4 +1,5 @@
 /** The panel checks its own HTTPS port, so that it is restarted if it stops responding. */
+import type { Server } from 'node:http';
 import { get } from 'node:https';
 
 /** On a saturated node the TLS handshake alone takes seconds, and a slow panel is better than one that restarts. */
@@ -18,4 +19,21 @@ export function answersHealthz(port: number, host = '127.0.0.1'): Promise<boolea
       resolve(false);
     });
   });
+}
+
+/**
+ * Returns the watchdog's check. A server that has answered a request since the last check is alive, however long the new
+ * connection of `probe` would have to queue. Restarting a busy panel would only add to its work.
+ */
+export function createLivenessCheck(server: Server, probe: () => Promise<boolean>): () => Promise<boolean> {
+  let hasAnswered = false;
+  server.on('request', (_request, response) => {
+    if (!hasAnswered) response.once('finish', () => (hasAnswered ||= response.statusCode === 200));
+  });
+  const isServing = (): boolean => hasAnswered && server.listening;
+  return async () => {
+    const isAlive = isServing() || (await probe()) || isServing();
+    hasAnswered = false;
+    return isAlive;
+  };
 }

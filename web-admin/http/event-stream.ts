@@ -24,6 +24,7 @@ const TOPICS: readonly Topic[] = [
   'capacity',
   'approvals',
   'helpRequests',
+  'directoryRevision',
 ];
 
 export interface StreamWriter {

@@ -19,6 +19,7 @@ import type { SessionTokens } from '../auth/session-tokens.js';
 import type { Contracts, Service } from './commands-port.js';
 import type { PeersPort } from './live-monitor.js';
 import type { NodeSnapshot } from './node-snapshot.js';
+import { PollTimeout } from './poll-timeout.js';
 
 export interface HttpsPeersOptions {
   readonly site: SiteConfig;
@@ -26,8 +27,6 @@ export interface HttpsPeersOptions {
   readonly tokens: Pick<SessionTokens, 'issuePeer'>;
 }
 
-/** Together with the one tolerated miss, this determines how long a failed node is still shown as up. */
-const SNAPSHOT_TIMEOUT_MS = 1000;
 const COMMAND_TIMEOUT_MS = 12_000;
 const AUDIT_TIMEOUT_MS = 5000;
 const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
@@ -93,6 +92,7 @@ export class HttpsPeers implements PeersPort, PeerRequests {
   readonly #agents = new Map<string, { readonly certificate: string; readonly agent: Agent }>();
   /** The last state of each node's call control, keyed by node ID. */
   readonly #controls = new Map<string, ControlSnapshot>();
+  readonly #timeouts = new Map<string, PollTimeout>();
 
   constructor(options: HttpsPeersOptions) {
     this.#options = options;
@@ -101,17 +101,25 @@ export class HttpsPeers implements PeersPort, PeerRequests {
   async snapshot(nodeId: string): Promise<NodeSnapshot> {
     const known = this.#controls.get(nodeId);
     const query = known?.seatsRevision === undefined ? '' : `?knownSeats=${known.seatsRevision}`;
-    const path = `/api/peer/snapshot${query}`;
-    const snapshot = (await this.request({
-      nodeId,
-      method: 'GET',
-      path,
-      timeoutMs: SNAPSHOT_TIMEOUT_MS,
-    })) as NodeSnapshot;
+    const snapshot = (await this.#poll(nodeId, `/api/peer/snapshot${query}`)) as NodeSnapshot;
     if (snapshot.control == null) return snapshot;
     const control = restoreKnownSeats(snapshot.control, known);
     this.#controls.set(nodeId, control);
     return { ...snapshot, control };
+  }
+
+  async #poll(nodeId: string, path: string): Promise<unknown> {
+    const timeout = this.#timeouts.get(nodeId) ?? new PollTimeout();
+    this.#timeouts.set(nodeId, timeout);
+    const startMs = DEADLINE_CLOCK.monotonicMs();
+    try {
+      const answer = await this.request({ nodeId, method: 'GET', path, timeoutMs: timeout.ms });
+      timeout.noteAnswer(DEADLINE_CLOCK.monotonicMs() - startMs);
+      return answer;
+    } catch (error) {
+      timeout.noteMiss();
+      throw error;
+    }
   }
 
   readonly command: PeersPort['command'] = (nodeId, service, method, ...args) => {

@@ -6,13 +6,16 @@ import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { ControlSnapshot, ControlStatus } from '#cluster/contracts/call-control-status.js';
 import { omitKnownSeats, restoreKnownSeats } from '#cluster/contracts/known-seats.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { isWallBoard } from '#appliance/business/base/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
-import { reuseIfEqual } from './json-text.js';
+import { jsonTextOf, reuseIfEqual } from './json-text.js';
+import { servingNodesOf } from './model/serving-site.js';
+import { MISSES_MAX } from './poll-timeout.js';
 import { WorkspacePresence } from './workspace-presence.js';
 import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import { HelpRequests } from './help-requests.js';
@@ -51,12 +54,13 @@ export interface LiveMonitorOptions {
 }
 
 const ACTIVE_POLL_INTERVAL_MS = 300;
+const STANDBY_POLL_INTERVAL_MS = 1000;
 const IDLE_POLL_INTERVAL_MS = 2000;
+/** A panel that is short of CPU pauses for this multiple of a local poll's duration, and so has time for requests. */
+const PAUSE_FACTOR = 20;
 /** Requests within this interval share one snapshot. */
 const SNAPSHOT_CACHE_MS = 100;
 const DIRECTORY_INTERVAL_MS = 5000;
-/** A single missed poll only means that the panel was slow. */
-const MISSES_MAX = 2;
 
 const NO_DIRECTORY: Directory = {
   departments: [],
@@ -83,6 +87,9 @@ export class LiveMonitor {
   #control: ControlSnapshot | undefined;
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
+  #directoryRevision = '';
+  /** The recent duration of a poll of this node, including the updates to the pages. */
+  #localPollMs = 0;
   #isStopped = false;
   /** The cached snapshot; undefined if its inputs have changed. */
   #cached: { readonly snapshot: SiteSnapshot; readonly atMs: number } | undefined;
@@ -128,7 +135,9 @@ export class LiveMonitor {
 
   siteSnapshot(): SiteSnapshot {
     const atMs = this.#options.clock.monotonicMs();
-    if (this.#cached === undefined || atMs - this.#cached.atMs >= SNAPSHOT_CACHE_MS)
+    // On a busy node, a snapshot would otherwise expire while it is being built. Every poll replaces it anyway.
+    const cacheMs = Math.max(SNAPSHOT_CACHE_MS, 2 * this.#localPollMs);
+    if (this.#cached === undefined || atMs - this.#cached.atMs >= cacheMs)
       this.#cached = { snapshot: this.#describe(), atMs };
     return this.#cached.snapshot;
   }
@@ -156,7 +165,13 @@ export class LiveMonitor {
       this.#seats = reuseIfEqual(snapshot.seats, this.#seats);
       this.#calls = reuseIfEqual(snapshot.calls, this.#calls);
     }
-    return { ...snapshot, seats: this.#seats, calls: this.#calls, helpRequests: this.helpRequests.visible };
+    return {
+      ...snapshot,
+      seats: this.#seats,
+      calls: this.#calls,
+      helpRequests: this.helpRequests.visible,
+      directoryRevision: this.#directoryRevision,
+    };
   }
 
   /** Returns the part of the snapshot that an account may see, with phone numbers masked according to its roles. */
@@ -240,6 +255,7 @@ export class LiveMonitor {
     const { commands, clock } = this.#options;
     // Call control of another release may omit some fields.
     this.#directory = { ...NO_DIRECTORY, ...(await commands.ask('calls', 'directory')) };
+    this.#directoryRevision = sha256Of(jsonTextOf(this.#directory));
     this.#directoryAtMs = clock.monotonicMs();
     this.#cached = undefined;
   }
@@ -248,10 +264,9 @@ export class LiveMonitor {
     do await this.#poll(id, ask);
     while (this.#outdated.delete(id));
     if (this.#isStopped) return;
-    const delayMs = this.#listeners.size > 0 ? ACTIVE_POLL_INTERVAL_MS : IDLE_POLL_INTERVAL_MS;
     this.#timers.set(
       id,
-      this.#options.clock.schedule(delayMs, () => {
+      this.#options.clock.schedule(this.#pauseMsOf(id), () => {
         // A poll in progress has no timer, so it cannot be started twice.
         this.#timers.delete(id);
         void this.#pollLoop(id, ask);
@@ -259,21 +274,36 @@ export class LiveMonitor {
     );
   }
 
+  #pauseMsOf(id: string): number {
+    if (this.#listeners.size === 0) return IDLE_POLL_INTERVAL_MS;
+    const { nodes, calls } = this.siteSnapshot();
+    const isActive =
+      id === this.#options.node ||
+      servingNodesOf(nodes).some(({ nodeId }) => nodeId === id) ||
+      calls.some(({ node }) => node === id);
+    const usualMs = isActive ? ACTIVE_POLL_INTERVAL_MS : STANDBY_POLL_INTERVAL_MS;
+    return Math.min(Math.max(usualMs, PAUSE_FACTOR * this.#localPollMs), IDLE_POLL_INTERVAL_MS);
+  }
+
   async #poll(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
-    const { clock, cache } = this.#options;
+    const { clock, cache, node } = this.#options;
+    const startMs = clock.monotonicMs();
     try {
       const snapshot = await ask();
       const [before, seenWallMs] = [this.#seen.get(id), clock.wallMs()];
       const { answeringSinceWallMs = seenWallMs } = before?.isAnswering === true ? before : {};
       this.#seen.set(id, { snapshot, seenWallMs, isAnswering: true, answeringSinceWallMs });
       this.#misses.set(id, 0);
-      if (id !== this.#options.node) cache.merge(snapshot);
+      if (id !== node) cache.merge(snapshot);
       this.helpRequests.merge(snapshot.helpRequests ?? []);
       this.workspaces.merge(snapshot.workspaceAgentIds ?? []);
     } catch (error) {
       this.#noteMiss(id, error);
     }
     this.#publish();
+    // A call control that does not respond says nothing about this panel's load.
+    if (id === node && this.findControlStatus(id) !== undefined)
+      this.#localPollMs = (this.#localPollMs + clock.monotonicMs() - startMs) / 2;
   }
 
   #noteMiss(id: string, error: unknown): void {

@@ -357,6 +357,9 @@ export const SiteSnapshotView = frozen(
           'Call capacity of one primary-site node running alone, and the current number of calls on all nodes.',
       },
     ),
+    directoryRevision: Type.Optional(
+      Type.String({ description: 'Changes whenever `GET /api/directory` does.' }),
+    ),
     helpRequests: Type.Optional(
       Type.Array(HelpRequestView, {
         description: "The account's own request for help, and those of the agents whom it supervises.",

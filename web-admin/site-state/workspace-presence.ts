@@ -4,7 +4,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 
-/** Longer than a poll of the inbox, and than the interval between node snapshots. */
+/** Longer than the intervals at which a poll of the inbox is noted and node snapshots are exchanged. */
 const PRESENT_MS = 6000;
 
 export class WorkspacePresence {

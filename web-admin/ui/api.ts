@@ -147,6 +147,19 @@ export async function callApi<K extends ContractKey>(
   return (await requestJson(key, (input ?? {}) as AnyInput, timeoutMs)) as ApiResponse<K>;
 }
 
+/** Like `callApi`, for a long poll that the server must see end when `stop` is aborted. */
+export async function pollApi<K extends ContractKey>(
+  key: K,
+  input: Input<K>,
+  stop: AbortSignal,
+): Promise<ApiResponse<K>> {
+  const request = new AbortController();
+  const { signal } = request;
+  for (const cause of [stop, AbortSignal.timeout(REQUEST_TIMEOUT_MS)])
+    cause.addEventListener('abort', () => request.abort(cause.reason), { signal });
+  return (await readBody((await send(key, input as AnyInput, signal)).json(), signal)) as ApiResponse<K>;
+}
+
 /** The untyped base of `callApi` and `useApi`. */
 export async function requestJson(
   key: ContractKey,

@@ -23,7 +23,8 @@ export interface GateProps {
 const RETRY_MS = 2000;
 const RENEW_INTERVAL_MS = 60_000;
 const CONFIRMATION_INTERVAL_MS = 5000;
-const DIRECTORY_INTERVAL_MS = 10_000;
+/** The stream announces changes. This makes up for a failed read. */
+const DIRECTORY_INTERVAL_MS = 60_000;
 
 /** Renews the session while the user is active. A wall board renews it unconditionally. */
 function useRenewal(isWall: boolean, over: () => void): void {
@@ -56,7 +57,7 @@ function AuthenticatedApp({
   const query = useQuery({
     queryKey: ['site'],
     queryFn: () => Promise.all([callApi('GET /api/settings'), callApi('GET /api/directory')]),
-    // Poll the directory: departments appear once call control responds, and change with the routing.
+    // Departments appear once call control responds.
     refetchInterval: ({ state }) =>
       state.data?.[1].departments.length === 0 ? RETRY_MS : DIRECTORY_INTERVAL_MS,
     refetchIntervalInBackground: true,
@@ -66,6 +67,13 @@ function AuthenticatedApp({
   const { data: value, refetch } = query;
   const error = useQueryError(query);
   const again = useCallback(() => void refetch(), [refetch]);
+  // Another node has other settings.
+  const revision = useLivePart(
+    ({ snapshot }) => snapshot && [snapshot.node, snapshot.directoryRevision].join(),
+  );
+  useEffect(() => {
+    if (revision !== undefined) again();
+  }, [revision, again]);
   const isRefused = useLivePart((state) => state.isRefused);
   const leave = useCallback(() => {
     showLogin(setSession);

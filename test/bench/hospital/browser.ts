@@ -3,6 +3,7 @@
  * between the clicks. They take turns, because real users do not share a computer.
  */
 import type { Page } from 'playwright-core';
+import { waitAtMost } from '#cluster/base/clock.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';
@@ -117,11 +118,12 @@ export class BrowserUsers {
     const endMs = clock.monotonicMs() + measuredMs;
     this.#samples.start();
     while (clock.monotonicMs() < endMs) {
-      await this.#ring();
-      await clock.sleep(PAUSE_MS, signal);
-      if (clock.monotonicMs() >= endMs) break;
-      const route = await supervisor.evaluate<string>(`${NEXT_LINK}?.hash`);
+      // A page that has hung or crashed fails the next sample.
+      const next = supervisor.evaluate<string>(`${NEXT_LINK}?.hash`).catch(() => undefined);
+      const route = (await waitAtMost(clock, FAILED_MS, next)) ?? 'an unknown page';
       await this.#samples.add('pageMs', route, supervisor.evaluate<number>(OPEN_NEXT_PAGE));
+      await clock.sleep(PAUSE_MS, signal);
+      await this.#ring();
       await clock.sleep(PAUSE_MS, signal);
     }
     return this.#samples.finish();

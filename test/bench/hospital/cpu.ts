@@ -2,11 +2,11 @@
 import { cpus } from 'node:os';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
-import { readNodeUsage } from '#test/support/box/node-usage.js';
+import { readProcessUsage } from '#test/support/box/node-usage.js';
 import { clock, SITE_NODES } from '#test/support/box/test-box.js';
 import type { Metrics } from '../figures.js';
 
-/** As `readNodeUsage` names them. */
+/** As `readProcessUsage` names them. */
 const PROGRAMS = [
   'admin',
   'business',
@@ -27,60 +27,82 @@ const PROGRAMS = [
 const PARTS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(PROGRAMS.map((program) => [program, `${program} on both nodes`])),
   pair: 'all processes of both nodes',
-  dr: 'all processes of the DR node',
   'load-generator': 'the callers, phones, workspace sessions, chats, HIS and this program',
   browser: 'Chromium',
-  rest: "the lab's supervisors and WAN, and other work on the machine",
+  rest: "the lab's supervisors, and other work on the machine",
   unused: 'no process; near 0, the times above are mostly waiting for a core',
 };
 
 const metricOf = (part: string): string =>
   `${part.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())}CorePercent`;
 
-export const CPU_METRICS: Metrics = Object.fromEntries(
-  Object.entries(PARTS).map(([part, user]) => [
-    metricOf(part),
-    { unit: '% of a core', help: `used by ${user}` },
-  ]),
-);
+export const CPU_METRICS: Metrics = {
+  ...Object.fromEntries(
+    Object.entries(PARTS).map(([part, user]) => [
+      metricOf(part),
+      { unit: '% of a core', help: `used by ${user}` },
+    ]),
+  ),
+  endedProcesses: {
+    unit: 'processes',
+    help: "of the pair's services; above 0, one has crashed or been restarted",
+  },
+};
 
-function readCpuMs(box: Box): ReadonlyMap<string, number> {
-  const used = new Map<string, number>();
-  const add = (part: string, ms: number): void => void used.set(part, (used.get(part) ?? 0) + ms);
-  const programsIn = (...ids: readonly string[]) =>
+/** What a process uses between the last reading and its end counts as `rest`. */
+const READ_INTERVAL_MS = 15_000;
+
+/** CPU time so far and the parts that it counts towards, by process. */
+type Reading = ReadonlyMap<string, { readonly parts: readonly string[]; readonly cpuMs: number }>;
+
+function readCpu(box: Box): Reading {
+  const read = (ids: readonly string[], partsOf: (name: string) => readonly string[]) =>
     ids
-      .flatMap((id) => Object.entries(readNodeUsage(getSpace(box.plan, id).namespace)))
-      .filter(([program]) => program !== 'supervisor');
-  for (const [program, ms] of programsIn(...SITE_NODES)) {
-    add(program, ms);
-    add('pair', ms);
-  }
-  for (const [, ms] of programsIn('d')) add('dr', ms);
-  for (const [program, ms] of programsIn('his', 'phones', 'trunk'))
-    add(program === 'chromium' ? 'browser' : 'load-generator', ms);
+      .flatMap((id) => readProcessUsage(getSpace(box.plan, id).namespace))
+      .filter(({ name }) => name !== 'supervisor')
+      .map(({ pid, name, cpuMs }) => [pid, { parts: partsOf(name), cpuMs }] as const);
   const { user, system } = process.cpuUsage();
-  add('load-generator', (user + system) / 1000);
-  for (const { times } of cpus()) {
-    add('unused', times.idle);
-    add('rest', clock.monotonicMs());
-  }
-  for (const part of ['pair', 'dr', 'load-generator', 'browser', 'unused'])
-    add('rest', -(used.get(part) ?? 0));
-  return used;
+  return new Map([
+    ...read(SITE_NODES, (name) => [name, 'pair']),
+    ...read(['his', 'phones', 'trunk'], (name) => [name === 'chromium' ? 'browser' : 'load-generator']),
+    ['self', { parts: ['load-generator'], cpuMs: (user + system) / 1000 }],
+    ['idle', { parts: ['unused'], cpuMs: cpus().reduce((sum, { times }) => sum + times.idle, 0) }],
+  ]);
 }
 
-/** Returns the value of each of `CPU_METRICS` for the next `measuredMs`, or none if a restart has reset a counter. */
+/** Returns the value of each of `CPU_METRICS`. Pure. */
+export function divideCpu(
+  readings: readonly Reading[],
+  elapsedMs: number,
+  cores: number,
+): ReadonlyMap<string, number> {
+  const [first, last] = [readings[0]!, readings.at(-1)!];
+  const used = new Map([['rest', cores * elapsedMs]]);
+  const add = (part: string, ms: number): void => void used.set(part, (used.get(part) ?? 0) + ms);
+  for (const [pid, { parts, cpuMs }] of new Map(readings.flatMap((reading) => [...reading]))) {
+    const ms = cpuMs - (first.get(pid)?.cpuMs ?? 0);
+    for (const part of parts) add(part, ms);
+    add('rest', -ms);
+  }
+  const ended = [...first].filter(
+    ([pid, { parts }]) => !last.has(pid) && parts.some((part) => PROGRAMS.includes(part)),
+  );
+  return new Map([
+    ...Object.keys(PARTS).map((part) => [metricOf(part), ((used.get(part) ?? 0) * 100) / elapsedMs] as const),
+    ['endedProcesses', ended.length],
+  ]);
+}
+
 export async function measureCpu(
   box: Box,
   measuredMs: number,
   signal: AbortSignal,
-): Promise<readonly (readonly [metric: string, percent: number])[]> {
-  const [before, startMs] = [readCpuMs(box), clock.monotonicMs()];
-  await clock.sleep(measuredMs, signal);
-  const [after, elapsedMs] = [readCpuMs(box), clock.monotonicMs() - startMs];
-  if ([...PROGRAMS, 'dr'].some((part) => (after.get(part) ?? 0) < (before.get(part) ?? 0))) return [];
-  return Object.keys(PARTS).map((part) => [
-    metricOf(part),
-    (((after.get(part) ?? 0) - (before.get(part) ?? 0)) * 100) / elapsedMs,
-  ]);
+): Promise<ReadonlyMap<string, number>> {
+  const [readings, startMs] = [[readCpu(box)], clock.monotonicMs()];
+  const elapsedMs = (): number => clock.monotonicMs() - startMs;
+  while (elapsedMs() < measuredMs) {
+    await clock.sleep(Math.min(READ_INTERVAL_MS, measuredMs - elapsedMs()), signal);
+    readings.push(readCpu(box));
+  }
+  return divideCpu(readings, elapsedMs(), cpus().length);
 }

@@ -9,9 +9,11 @@ const ARRIVAL_MS = 3600;
 export const TALK_MS = CONCURRENT_CALLS * ARRIVAL_MS;
 /** The recording notice, which a caller hears before a seat rings. */
 const NOTICE_MS = 9000;
-const RAMP_STEP_MS = 250;
+/** Six times the hour's rate. The screen pops of a faster ramp would still be queued when the measurement begins. */
+const RAMP_STEP_MS = 600;
+const SETTLE_MS = 12_000;
 /** From the first call until the site is in the middle of its hour. */
-export const RAMP_MS = CONCURRENT_CALLS * RAMP_STEP_MS + NOTICE_MS + 5000;
+export const RAMP_MS = CONCURRENT_CALLS * RAMP_STEP_MS + NOTICE_MS + SETTLE_MS;
 const HANG_UP_STEP_MS = 100;
 /** Anything that takes longer has failed. A failure is reported as a sample of this duration. */
 export const FAILED_MS = 10_000;

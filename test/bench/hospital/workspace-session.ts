@@ -25,7 +25,7 @@ interface SessionOptions {
 }
 
 /** These three intervals are the pages' own. */
-const DIRECTORY_MS = 10_000;
+const DIRECTORY_MS = 60_000;
 const RENEW_MS = 60_000;
 const DRAFT_MS = 700;
 const DRAFTS_PER_NOTE = 10;

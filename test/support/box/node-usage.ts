@@ -31,9 +31,21 @@ function listProcesses(namespace: string): readonly { readonly pid: string; read
 /** Returns CPU milliseconds by program, such as `sip-engine`, `calls`, `rtpengine` or `redis`. See `nameOf`. */
 export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const usage: Record<string, number> = {};
-  for (const { pid, name } of listProcesses(namespace))
-    usage[name] = (usage[name] ?? 0) + (tryRead(() => cpuMsOf(pid)) ?? 0);
+  for (const { name, cpuMs } of readProcessUsage(namespace)) usage[name] = (usage[name] ?? 0) + cpuMs;
   return usage;
+}
+
+interface ProcessUsage {
+  readonly pid: string;
+  readonly name: string;
+  readonly cpuMs: number;
+}
+
+/** Like `readNodeUsage`, by process. */
+export function readProcessUsage(namespace: string): readonly ProcessUsage[] {
+  return listProcesses(namespace).flatMap(
+    (one) => tryRead(() => ({ ...one, cpuMs: cpuMsOf(one.pid) })) ?? [],
+  );
 }
 
 export function readRssMiB(namespace: string, program: 'recorder' | 'business' | 'admin'): number {

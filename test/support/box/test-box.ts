@@ -188,7 +188,7 @@ function isInSync(id: string, seen: MachineInspection): boolean {
  * home node. Rejects if a node does not respond.
  */
 export async function isEverythingInSync(box: Box): Promise<boolean> {
-  const ids = Object.keys(NODE_ADDRESSES);
+  const ids = Object.keys(NODE_ADDRESSES).filter((id) => box.site.nodes.some((node) => node.id === id));
   const seen = await Promise.all(ids.map(async (id) => isInSync(id, await box.inspect(id))));
   const ready = await Promise.all(ids.map((id) => isStoreReady(box, NODE_ADDRESSES[id] ?? '')));
   return [...seen, ...ready].every(Boolean);

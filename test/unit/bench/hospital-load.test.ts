@@ -1,5 +1,6 @@
 /** The hospital benchmark keeps its load steady and hides no failure. */
 import { FakeClock } from '#cluster/base/clock.js';
+import { CPU_METRICS, divideCpu } from '#test/bench/hospital/cpu.js';
 import { CONCURRENT_CALLS, FAILED_MS, planCalls, RAMP_MS } from '#test/bench/hospital/plan.js';
 import { Samples } from '#test/bench/hospital/samples.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -16,6 +17,17 @@ spec('the hospital benchmark', (it) => {
         assert.ok(length >= 55 && length <= 58, `${length} calls at ${atMs} ms`);
       }
     }
+  });
+
+  it('has every CPU figure although a service restarts', () => {
+    const admin = (pid: string, cpuMs: number) => new Map([[pid, { parts: ['admin', 'pair'], cpuMs }]]);
+    const figures = divideCpu([admin('7', 9000), admin('7', 9200), admin('8', 100)], 1000, 2);
+    assert.equal([...figures.keys()], Object.keys(CPU_METRICS));
+    const names = ['adminCorePercent', 'restCorePercent', 'endedProcesses'];
+    assert.equal(
+      names.map((name) => figures.get(name)),
+      [30, 170, 1],
+    );
   });
 
   it('reports operations that fail, hang or end after the measurement', async () => {

@@ -38,6 +38,9 @@ export class InboxMonitor {
   #reloadedMs = -Infinity;
   /** Reads run one at a time, so that an older result never replaces a newer one. */
   readonly #inTurn = createSerialQueue();
+  #loading: Promise<void> | undefined;
+  /** The read of changes that has not started yet, and so will see every write until now. */
+  #nextRead: Promise<void> | undefined;
   #isFollowing = false;
 
   constructor(context: ServiceContext, workspaces: Workspaces) {
@@ -90,9 +93,11 @@ export class InboxMonitor {
     });
   }
 
-  /** Reloads unless the scheduled task has done so recently. */
+  /** Reloads unless the scheduled task has done so recently. Concurrent requests share the reload. */
   async ensureLoaded(): Promise<void> {
-    if (this.#context.clock.monotonicMs() - this.#reloadedMs > 2 * IDLE_WAIT_MS) await this.reload();
+    if (this.#context.clock.monotonicMs() - this.#reloadedMs <= 2 * IDLE_WAIT_MS) return;
+    this.#loading ??= this.reload().finally(() => (this.#loading = undefined));
+    await this.#loading;
   }
 
   async reloadLimits(): Promise<void> {
@@ -148,13 +153,15 @@ export class InboxMonitor {
 
   /** Never rejects: the next reload makes up for a failed read, and the store has its own alarms. */
   #readChanges(): Promise<void> {
-    return this.#inTurn(async () => {
+    this.#nextRead ??= this.#inTurn(async () => {
+      this.#nextRead = undefined;
       if (this.#reloadedMs === -Infinity) return;
       const changed = await listConversations(this.#context, ['revision > ?', this.#revision]);
       if (changed.length > 0) this.#apply(changed);
     }).catch((error: unknown) => {
       this.#context.log.debug({ err: error }, 'cannot read the changed conversations');
     });
+    return this.#nextRead;
   }
 
   #apply(changed: readonly TrackedConversation[]): void {

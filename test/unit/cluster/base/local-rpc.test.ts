@@ -3,7 +3,7 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { createConnection, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { RealClock } from '#cluster/base/clock.js';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { OperatingError } from '#cluster/base/errors.js';
 import {
   callRpc,
@@ -152,6 +152,27 @@ spec('local RPC', (it) => {
     await assertRejects(call('hang', 10), /no answer/);
     assert.is(await call(), 3);
     assert.equal(await Promise.all([call(), call()]), [3, 4]);
+    assert.equal(new Set(await Promise.all([call(), call()])), new Set([3, 4]));
+  });
+
+  it('accepts an answer that arrived while the caller was stalled', async (t) => {
+    const path = `${await serve(t, {})}2`;
+    const stalled = new FakeClock({ wallMs: 0 });
+    let expire = (): void => undefined;
+    stalled.schedule = (_, callback) => {
+      expire = callback;
+      return { cancel: () => undefined };
+    };
+    const server = createServer((socket) => {
+      const answer = (): void => {
+        socket.end('{"result":1}\n');
+        expire();
+      };
+      socket.on('data', () => clock.schedule(0, answer));
+    });
+    await once(server.listen(path), 'listening');
+    t.defer(() => void server.close());
+    assert.is(await callRpc({ path, method: 'status', deadlineMs: 800, clock: stalled }), 1);
   });
 
   it('only the owner may connect', async (t) => {

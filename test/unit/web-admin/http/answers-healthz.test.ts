@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net';
-import { answersHealthz } from '#web-admin/http/answers-healthz.js';
+import { answersHealthz, createLivenessCheck } from '#web-admin/http/answers-healthz.js';
 import { makeHospitalCertificate } from '#test/support/panel/loopback-certificate.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -16,6 +16,15 @@ spec('panel health self-check', (it) => {
       await server.listen({ host: '127.0.0.1', port: 0 });
       assert.ok(await answersHealthz((server.server.address() as AddressInfo).port));
     });
+
+  it('counts a panel whose probe times out as alive only while it answers others', async (t) => {
+    const { server } = await openPanel();
+    t.defer(() => server.close());
+    const origin = await server.listen({ host: '127.0.0.1', port: 0 });
+    const isAlive = createLivenessCheck(server.server, () => Promise.resolve(false));
+    await (await fetch(`${origin}/healthz`)).text();
+    assert.equal([await isAlive(), await isAlive()], [true, false]);
+  });
 
   it('fails when nothing is listening', async () => {
     assert.not.ok(await answersHealthz(1));

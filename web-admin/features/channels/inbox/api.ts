@@ -21,7 +21,7 @@ const params = Type.Object({ conversationId }, strict);
 export const INBOX_API = {
   'GET /api/inbox': {
     summary:
-      "Wait up to 4 s for a change to the agent's conversations; only an agent who keeps asking is given any",
+      "Wait up to 10 s for a change to the agent's conversations; only an agent who keeps asking is given any",
     access: AGENT_ROLES,
     query: Type.Object(
       { version: Type.Optional(text(1000, 'Give the version of the last response, or none.')) },

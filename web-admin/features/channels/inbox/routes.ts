@@ -17,7 +17,9 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { findOwnSeat, findSeatOf } from '#web-admin/site-state/model/own-seat.js';
 import { addConversationRoutes } from './conversation-routes.js';
 
-const POLL_MS = 4000;
+const POLL_MS = 10_000;
+/** An open poll renews the agent's presence this often. */
+const PRESENCE_MS = 3000;
 
 function listAgents(
   { live }: RouteParts,
@@ -86,7 +88,7 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
   live.addAlarms(() => dispatcher.alarms);
 
-  routes.add('GET /api/inbox', async ({ query, session: { account } }) => {
+  routes.add('GET /api/inbox', async ({ query, reply, session: { account } }) => {
     const agentId = getOwnAgent(live.directory, account.name).id;
     live.workspaces.notePoll(agentId);
     await monitor.ensureLoaded();
@@ -97,7 +99,9 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const inbox = inboxOf(context, account, agentId, seat?.departmentIds ?? []);
       const leftMs = untilMs - clock.monotonicMs();
       if (inbox.version !== query.version || leftMs <= 0) return inbox;
-      await monitor.waitForChange(leftMs);
+      await monitor.waitForChange(Math.min(leftMs, PRESENCE_MS));
+      if (reply.raw.destroyed) return inbox;
+      live.workspaces.notePoll(agentId);
     }
   });
   routes.add('GET /api/inbox/agents', async () => {

@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { App } from 'antd';
 import { useEffect, useRef, useState } from 'react';
 import type { InboxView } from '#appliance/business/channels/inbox/schemas.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { callApi, pollApi, toApiError } from '#web-admin/ui/api.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 
@@ -23,7 +23,7 @@ export function useInbox(): InboxView | undefined {
       let version = '';
       while (!stop.signal.aborted) {
         // The page's link strip reports an unreachable node.
-        const next = await callApi('GET /api/inbox', { query }).catch(() => undefined);
+        const next = await pollApi('GET /api/inbox', { query }, stop.signal).catch(() => undefined);
         if (next === undefined) await pause();
         else if (next.version !== version) {
           ({ version } = next);
