@@ -91,9 +91,9 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/inbox', async ({ query, reply, session: { account } }) => {
     const agentId = getOwnAgent(live.directory, account.name).id;
     live.workspaces.notePoll(agentId);
+    const untilMs = clock.monotonicMs() + POLL_MS;
     await monitor.ensureLoaded();
     follow();
-    const untilMs = clock.monotonicMs() + POLL_MS;
     for (;;) {
       const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name);
       const inbox = inboxOf(context, account, agentId, seat?.departmentIds ?? []);
