@@ -52,9 +52,11 @@ export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedS
  * Describes what triggered a routing action.
  * @param trigger As call control writes it: `number 120`, `text 胸痛` or `hotKey`.
  */
-export function describeCause(trigger: string, { word }: Pick<Translator, 'word'>): string {
+export function describeCause(trigger: string, { word, phone }: Pick<Translator, 'word' | 'phone'>): string {
   const [kind = '', ...words] = trigger.split(' ');
-  return `${word('triggerKind', kind)} ${word('triageCategory', words.join(' '))}`.trim();
+  const value = words.join(' ');
+  const shown = kind === 'number' ? phone(value) : word('triageCategory', value);
+  return `${word('triggerKind', kind)} ${shown}`.trim();
 }
 
 export function describeTrigger(trigger: RecordedTrigger, translator: Translator): string {

@@ -16,8 +16,14 @@ const ZH = createTranslator(zh, {
   reception: '总机',
   'seat-5': '8005',
   '1005': '王芳',
+  '+861065129120': '01065129120',
 });
-const EN = createTranslator(en, { emergency: 'Emergency', 'seat-5': '8005', '1005': 'Wang Fang' });
+const EN = createTranslator(en, {
+  emergency: 'Emergency',
+  'seat-5': '8005',
+  '1005': 'Wang Fang',
+  '+861065129120': '01065129120',
+});
 
 type StepCase = readonly [detail: RecordedStep['detail'], zh: string, en: string];
 
@@ -74,9 +80,9 @@ const TRIGGERS: readonly (readonly [changes: Partial<RecordedTrigger>, zh: strin
     'Symptoms entered; no keywords matched',
   ],
   [
-    { input: 'number', word: '120', reason: 'emergency-inside' },
-    '拨打急救号码 120 · 规则 emergency-inside · 已生效',
-    'Dialled emergency number 120 · rule emergency-inside · Applied',
+    { input: 'number', word: '+861065129120', reason: 'emergency-line' },
+    '拨打急救号码 01065129120 · 规则 emergency-line · 已生效',
+    'Dialled emergency number 01065129120 · rule emergency-line · Applied',
   ],
   [
     { input: 'hotKey', word: '', reason: 'trigger.hotKey', outcome: 'already' },
