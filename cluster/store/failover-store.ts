@@ -6,6 +6,7 @@
 import { isOperatingError, type OperatingError } from '../base/errors.js';
 import type { Clock } from '../base/clock.js';
 import { clusterErrors } from '../errors.js';
+import { BATCHED_DEADLINE_MS_MAX } from './query-batcher.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
 export interface FailoverStoreOptions {
@@ -53,18 +54,23 @@ export class FailoverStore implements StorePort {
 
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
     const selection = level === 'none' ? this.#replica : this.#leader;
-    return this.#attempt(selection, (store) => store.query(statement, level, deadlineMs));
+    const isScan = level === 'none' && deadlineMs > BATCHED_DEADLINE_MS_MAX;
+    return this.#attempt(selection, (store) => store.query(statement, level, deadlineMs), isScan);
   }
 
   /** Makes one attempt at one store. The calling code decides whether to retry, and a retry goes to the next store. */
-  async #attempt<T>(selection: Selection, act: (store: StorePort) => Promise<T>): Promise<T> {
+  async #attempt<T>(selection: Selection, act: (store: StorePort) => Promise<T>, isScan = false): Promise<T> {
     const { stores, clock, returnMs = RETURN_MS } = this.#options;
     if (selection.index > 0 && clock.monotonicMs() - selection.leftFirstMs >= returnMs) selection.index = 0;
     const { index } = selection;
+    const startedMs = clock.monotonicMs();
     try {
       return await act(stores[index] ?? stores[0]);
     } catch (error) {
-      if (shouldFailOver(error) && index === selection.index) this.#selectNext(selection, error);
+      // A scan that runs out of time must not move the other reads to a node that may be down. They notice a hung store.
+      const isSlowScan = isScan && clock.monotonicMs() - startedMs > BATCHED_DEADLINE_MS_MAX;
+      if (shouldFailOver(error) && !isSlowScan && index === selection.index)
+        this.#selectNext(selection, error);
       // Unavailable peers are the reason why there is no leader. Report the same error each time, whichever store was
       // tried.
       const isCause = index > 0 && isOperatingError(error, 'STORE_UNAVAILABLE');

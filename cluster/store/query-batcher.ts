@@ -19,7 +19,9 @@ interface WaitingQuery {
 }
 
 /** The store runs a batch in sequence. A query with a longer deadline is expected to be slow, and is sent alone. */
-const BATCHED_DEADLINE_MS_MAX = 5000;
+export const BATCHED_DEADLINE_MS_MAX = 5000;
+/** The deadline for a query that may read many rows. */
+export const SCAN_DEADLINE_MS = 10_000;
 const QUERIES_MAX = 16;
 
 export class QueryBatcher {

@@ -1,11 +1,11 @@
 /** The store as the features use it: with typed rows, deadlines, and retries that outlast a leader election. */
 import type { Clock } from '../base/clock.js';
 import { RqliteConfigVersions } from './config/rqlite-config-versions.js';
+import { SCAN_DEADLINE_MS } from './query-batcher.js';
 import { retryDuringElection } from './retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
 const DEADLINE_MS = 5000;
-const SCAN_DEADLINE_MS = 10_000;
 /** How long a read waits for the leader if the replica can answer instead. */
 const LEADER_DEADLINE_MS = 2000;
 
@@ -76,7 +76,7 @@ export class Store {
     return this.#query<T>(statement, 'weak', deadlineMs).catch(() => this.readReplica<T>(statement));
   }
 
-  /** Reads from the replica, with enough time for a report over many rows. */
+  /** Reads from the replica, with enough time for a report or search over many rows. No other read waits for it. */
   scan<T = Row>(statement: Statement): Promise<readonly T[]> {
     return this.#query(statement, 'none', Math.max(this.#deadlineMs, SCAN_DEADLINE_MS));
   }

@@ -13,12 +13,13 @@ import {
 } from './cdr-read-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
 import type { DataKeyPort } from '../data-key-port.js';
+import { SCAN_DEADLINE_MS } from '../query-batcher.js';
 import { endingIn, partyHashes, showNumber } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
-  /** Timeout for each query. */
+  /** Timeout for each query. A search gets at least that of a scan. */
   readonly deadlineMs: number;
 }
 
@@ -193,7 +194,7 @@ export class RqliteCdrs implements CdrReadPort {
 
   async findCalls(filter: CallFilter): Promise<readonly Cdr[]> {
     const { dataKey } = this.#options;
-    return (await this.#query(planFindCalls(filter, dataKey))).map((row) => callOf(row, dataKey));
+    return (await this.#scan(planFindCalls(filter, dataKey))).map((row) => callOf(row, dataKey));
   }
 
   async findCall(callId: string): Promise<CallHistory | undefined> {
@@ -212,11 +213,17 @@ export class RqliteCdrs implements CdrReadPort {
   }
 
   async findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]> {
-    return (await this.#query(planFindTriggers(filter))).map((row) => ({
+    return (await this.#scan(planFindTriggers(filter))).map((row) => ({
       ...triggerOf(row),
       ...numbersOf(row, this.#options.dataKey),
       openedWallMs: Number(row['opened_wall_ms']),
     }));
+  }
+
+  /** A search may read every row of its period, so it must not share a request with other reads. */
+  #scan(statement: Statement): Promise<readonly Row[]> {
+    const { store, deadlineMs } = this.#options;
+    return store.query(statement, 'none', Math.max(deadlineMs, SCAN_DEADLINE_MS));
   }
 
   #query(statement: Statement): Promise<readonly Row[]> {

@@ -21,6 +21,22 @@ spec('FailoverStore', (it) => {
     assert.equal(own.statements, [['C']]);
   });
 
+  it('keeps the other reads on the local replica when a scan runs out of time', async () => {
+    const clock = new FakeClock();
+    const [own, partner] = [new FakeStore(), new FakeStore()];
+    const store = new FailoverStore({ stores: [own, partner], clock });
+    const query = own.query.bind(own);
+    own.query = async (statement) => {
+      if (statement?.[0] === 'slow') await clock.advance(10_000);
+      return query(statement);
+    };
+    own.state = 'unavailable';
+    await assertRejects(store.query(['slow'], 'none', 10_000), /unavailable/);
+    await assertRejects(store.query(['fails at once'], 'none', 10_000), /unavailable/);
+    await store.query(['other'], 'none', 100);
+    assert.equal([own.attempts, partner.attempts], [2, 1]);
+  });
+
   it('does not fail over when a statement is rejected', async () => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });
