@@ -33,8 +33,9 @@ export function encryptNumber(dataKey: DataKeyPort, field: EncryptedField, numbe
 }
 
 /**
- * Returns the hashes that identify a whole number in its national and international forms. Store the first, and search
- * for all. There is none for a withheld number or an extension.
+ * Returns the hashes that a number has in its national and international forms. Store the first, and search for all.
+ * There is none for a withheld number or an extension. Other numbers with the same last ten digits have the same hashes,
+ * so confirm every match with `isSameNumber`.
  */
 export function partyHashes(dataKey: DataKeyPort, number: string): readonly string[] {
   const digits = lastDigits(number).slice(-NATIONAL_DIGITS);
@@ -74,6 +75,14 @@ export function showNumber(dataKey: DataKeyPort, field: EncryptedField, stored: 
     if (!isOperatingError(error)) throw error;
     return `(${error.code})`;
   }
+}
+
+/** Selects the encrypted number to which `calls.party_hash` belongs. */
+export const PARTY = "iif(direction = 'inbound', caller, dialled)";
+
+/** Decrypts the value of `PARTY`, like `showNumber`. */
+export function showParty(dataKey: DataKeyPort, direction: string, stored: string): string {
+  return showNumber(dataKey, direction === 'inbound' ? 'calls.caller' : 'calls.dialled', stored);
 }
 
 /**

@@ -19,6 +19,8 @@ export interface CallFilter {
   readonly toWallMs: number;
   /** The caller's or the dialled number, or at least its last four digits. */
   readonly number?: string;
+  /** The number as it was typed. The store ignores it, and `findVisibleCalls` confirms the matches with it. */
+  readonly typedNumber?: string;
   /**
    * A department that has or once had the call. Null matches calls without a department, such as those dialled from an
    * internal phone.

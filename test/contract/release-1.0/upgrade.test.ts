@@ -125,6 +125,14 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await readSchema(store), await readSchema(newStore), 'a released migration was changed');
   });
 
+  it("has the hash by which a caller's history finds a CDR", async () => {
+    const sql = "SELECT caller, party_hash FROM calls WHERE direction = 'inbound'";
+    const rows = await store.query([sql], 'weak', DEADLINE_MS);
+    assert.ok(rows.some(({ party_hash }) => party_hash !== null));
+    for (const { caller, party_hash } of rows)
+      assert.is(party_hash, partyHashes(dataKey, dataKey.decrypt('calls.caller', String(caller)))[0] ?? null);
+  });
+
   it('has a configuration that call control accepts', () => {
     for (const kind of ['devices', 'staff', 'settings', 'routing', 'flows'] as const) {
       const { version, refused } = site.config[kind].accepted.status();

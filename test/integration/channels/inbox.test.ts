@@ -233,11 +233,13 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
       '02165120001': 4,
       '00861065120001': 31,
     };
-    const sql = `INSERT INTO calls (call_id, generation, revision, direction, party_hash, opened_wall_ms) VALUES (?, 1, 1, 'inbound', ?, ?)`;
+    const sql = `INSERT INTO calls (call_id, generation, revision, direction, caller, party_hash, opened_wall_ms)
+      VALUES (?, 1, 1, 'inbound', ?, ?, ?)`;
     await store.execute(
       Object.entries(daysAgo).map(([number, days]) => [
         sql,
         number,
+        dataKey.encrypt('calls.caller', number),
         partyHashes(dataKey, number)[0]!,
         Date.now() - days * 1440 * MINUTE_MS,
       ]),

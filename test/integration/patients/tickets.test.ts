@@ -332,7 +332,7 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await manager<Found>('POST', 'tickets/search', {})).total, count);
     for (const filter of TICKET_LIST_QUERIES) {
       assert.is((await manager('POST', 'tickets/search', filter)).httpStatus, 200);
-      const match = ['(number = 1 OR patient_ref IN (SELECT 1) OR phone_hash IN (SELECT 1))'] as const;
+      const match = ['(number = 1 OR patient_ref IN (SELECT 1) OR ticket_id IN (SELECT 1))'] as const;
       const scope = { kind: 'departments', ids: new Set(['reception']) } as const;
       for (const [sql, ...values] of Object.values(
         planSearch(filter, scope, 0, filter.search === undefined ? undefined : match),

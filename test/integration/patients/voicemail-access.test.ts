@@ -38,7 +38,9 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
       ended_wall_ms: minute(at + 1),
       end_reason: 'abandoned',
       party_hash: partyHashes(dataKey, number)[0] ?? null,
-      ...encryptCallNumbers(dataKey, number, '9000'),
+      ...('direction' in columns
+        ? encryptCallNumbers(dataKey, '8001', number)
+        : encryptCallNumbers(dataKey, number, '9000')),
       ...columns,
     };
     const names = Object.keys(row);

@@ -23,6 +23,7 @@ import {
   type QueuedCall,
 } from '#test/support/reports/report-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 import type { TicketPanel, User } from '#test/support/tickets/ticket-site.js';
 
 const HOUR_MS = 3_600_000;
@@ -55,6 +56,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
 
   const contextIn = (timeZone: string, on = store) => ({
     store: new Store(on, a.clock),
+    dataKey,
     clock: a.clock,
     timeZone,
     directory: () => a.live.directory,

@@ -1,8 +1,8 @@
 /** Looks up agents, departments and numbers in the site directory. Pure. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { commonDigits } from '#cluster/base/telephone-number.js';
+import { commonDigits, normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
-import type { CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
+import type { CallHandlers, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { Directory } from '../directory.js';
 import { isInScope, type CallerScope } from './roles.js';
 
@@ -66,13 +66,41 @@ export function formsOfNumber(directory: Directory, number: string): readonly st
   return [normalisePhone(directory, number), digitsOfNumber(directory, number)];
 }
 
+/** Applies until call control has supplied the site's plan. Elsewhere, two forms of one number differ until then. */
+const CHINA: NumberPlan = {
+  countryCode: '86',
+  areaCode: '',
+  nationalPrefix: '0',
+  internationalPrefix: '00',
+  shortDigitsMax: 6,
+};
+
+interface PlanHolder {
+  readonly numberPlan?: NumberPlan | undefined;
+}
+
+/** Returns a text that is equal for all forms of a number, and for no other number. */
+export function identityOfNumber({ numberPlan = CHINA }: PlanHolder, number: string): string {
+  return normaliseNumber(number, numberPlan) ?? normaliseTypedNumber(number, numberPlan) ?? number;
+}
+
 /**
- * Confirms a match of `partyHashes`, which covers only the last ten digits. The landline 0531 8234 5678 shares those with
- * the mobile 131 8234 5678.
+ * Confirms a match of `partyHashes`, which covers only the last ten digits. The landlines 0531 8234 5678 and
+ * +1 318 234 5678 share those with the mobile 131 8234 5678.
  */
-export function isSameNumber(directory: Directory, one: string, other: string): boolean {
-  const digitsOf = (number: string): string => normalisePhone(directory, number).replace(/^0+|\D/g, '');
-  const [left, right] = [digitsOf(one), digitsOf(other)];
-  // Without a number plan, one of them may lack the country code.
-  return left.endsWith(right) || right.endsWith(left);
+export function isSameNumber(site: PlanHolder, one: string, other: string): boolean {
+  return one === other || identityOfNumber(site, one) === identityOfNumber(site, other);
+}
+
+/** A mobile number, or a landline with its area code. */
+const WHOLE_DIGITS_MIN = 11;
+
+/** Confirms that a call was found by the searched number. Anything less than a whole number is searched as an ending. */
+export function fitsSearch(
+  site: PlanHolder,
+  typed: string,
+  { caller, dialled }: Pick<Cdr, 'caller' | 'dialled'>,
+): boolean {
+  const isWhole = plainText(typed).replaceAll(/\D/g, '').length >= WHOLE_DIGITS_MIN;
+  return !isWhole || isSameNumber(site, typed, caller) || isSameNumber(site, typed, dialled);
 }

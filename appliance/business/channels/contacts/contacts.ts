@@ -2,7 +2,6 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { CallFilter, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -10,6 +9,7 @@ import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { formsOfNumber, isSameNumber, normalisePhone } from '../../base/model/directory-lookups.js';
 import { SUPERVISOR_ROLES } from '../../base/model/supervised.js';
+import { findIdsOfNumber } from '../../base/number-matches.js';
 import {
   findVisibleCall,
   findVisibleCalls,
@@ -21,8 +21,6 @@ import type { ContactSummary } from './schemas.js';
 
 interface ContactFilter extends Omit<CallFilter, 'handlers' | 'party' | 'callIds'> {
   readonly channel: ContactSummary['channel'] | undefined;
-  /** `number` as it was typed. A conversation has a hash only of its whole number. */
-  readonly typedNumber: string | undefined;
 }
 
 /** A search may read every row of its period. This is a leap year, with a day to spare for a clock change. */
@@ -112,9 +110,7 @@ async function findConversations(
   const conditions = [supervisedBy(actor), ...wanted];
   const sql = `${conditions.map(([own]) => own).join(' AND ')} ORDER BY created_wall_ms DESC, id DESC LIMIT ?`;
   const values = conditions.flatMap(([, ...own]) => own);
-  return (await listConversations(context, [sql, ...values, limit], 'readReplica')).map(
-    summariseConversation,
-  );
+  return (await listConversations(context, [sql, ...values, limit], 'scan')).map(summariseConversation);
 }
 
 async function findCalls(
@@ -125,14 +121,17 @@ async function findCalls(
   return (await findVisibleCalls(sources, actor, filter)).map(summariseCall);
 }
 
-function ofNumber({ dataKey, directory }: ServiceContext, number: string): Statement {
-  return [
-    `phone_hash IN ${LISTED}`,
-    JSON.stringify(partyHashes(dataKey, normalisePhone(directory(), number))),
-  ];
+/** A conversation is found only by its whole number. */
+async function ofNumber(context: ServiceContext, number: string): Promise<Statement> {
+  const ids = await findIdsOfNumber(
+    { ...context, store: context.store.toleratingLag() },
+    'conversations',
+    number,
+  );
+  return [`id IN ${LISTED}`, JSON.stringify(ids)];
 }
 
-function conditionsOf(context: ServiceContext, filter: ContactFilter): readonly Statement[] {
+async function conditionsOf(context: ServiceContext, filter: ContactFilter): Promise<readonly Statement[]> {
   const { fromWallMs, toWallMs, typedNumber, before } = filter;
   const conditions: Statement[] = [['created_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs]];
   const equals: Record<string, SqlValue | undefined> = {
@@ -145,7 +144,7 @@ function conditionsOf(context: ServiceContext, filter: ContactFilter): readonly 
   for (const [expression, value] of Object.entries(equals))
     if (value !== undefined)
       conditions.push([`${expression} = ?`, typeof value === 'boolean' ? Number(value) : value]);
-  if (typedNumber !== undefined) conditions.push(ofNumber(context, typedNumber));
+  if (typedNumber !== undefined) conditions.push(await ofNumber(context, typedNumber));
   if (before !== undefined)
     conditions.push(['(created_wall_ms, id) < (?, ?)', before.openedWallMs, before.callId]);
   return conditions;
@@ -166,9 +165,10 @@ export async function searchContacts(
     throw badField('to', 'it is not within a year after the start', 'Choose a period of at most one year.');
   // The index is then entered at the cursor, so a later page costs no more than the first.
   const filter = { ...wanted, toWallMs: Math.min(toWallMs, before?.openedWallMs ?? toWallMs) };
+  const conditions = channel === 'call' ? undefined : await conditionsOf(context, filter);
   const lists = await Promise.all([
     channel === undefined || channel === 'call' ? findCalls(sources, actor, filter) : [],
-    channel === 'call' ? [] : findConversations(context, actor, conditionsOf(context, filter), limit),
+    conditions === undefined ? [] : findConversations(context, actor, conditions, limit),
   ]);
   return newestOf(lists.flat(), limit).map((one) => maskFor(actor, one));
 }
@@ -206,10 +206,12 @@ export async function listRelatedContacts(
     : [];
   const callIds = linked.map((one) => one.id);
   const limit = RELATED_MAX + 1;
+  const ofParty = await ofNumber(context, party);
+  const typedNumber = normalisePhone(context.directory(), party);
   const always = { fromWallMs: 0, toWallMs: Number.MAX_SAFE_INTEGER, limit };
   const lists = await Promise.all([
-    findCalls(sources, actor, { ...always, party: formsOfNumber(context.directory(), party) }),
-    findConversations(context, actor, [ofNumber(context, party)], limit),
+    findCalls(sources, actor, { ...always, typedNumber, party: formsOfNumber(context.directory(), party) }),
+    findConversations(context, actor, [ofParty], limit),
     ...(callIds.length === 0
       ? []
       : [

@@ -30,7 +30,7 @@ const SELECT = `SELECT ${CONVERSATION_COLUMNS},
 export async function listConversations(
   { store, dataKey }: DataContext,
   [condition, ...values]: Condition,
-  read: 'readLatest' | 'readReplica' = 'readLatest',
+  read: 'readLatest' | 'readReplica' | 'scan' = 'readLatest',
 ): Promise<readonly TrackedConversation[]> {
   const rows = await store[read]<TrackedRow>([`${SELECT} WHERE ${condition}`, ...values]);
   return rows.map((row) => readConversation(dataKey, row));

@@ -7,11 +7,12 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
 import { LISTED } from '#cluster/store/store.js';
 import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
-import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { isSameNumber } from '../../base/model/directory-lookups.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { Conversations } from '../conversations/feature.js';
@@ -36,7 +37,11 @@ interface ReceivedSms {
   readonly wallMs: number;
 }
 
-type OpenRow = Urgency & { readonly id: string; readonly language: ConversationLanguage };
+type OpenRow = Urgency & {
+  readonly id: string;
+  readonly phone: string;
+  readonly language: ConversationLanguage;
+};
 
 const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
@@ -52,7 +57,7 @@ const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
 const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
   WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
   ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}`;
-const OPEN = `SELECT id, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
+const OPEN = `SELECT id, phone, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
   WHERE phone_hash IN ${LISTED} AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
@@ -122,7 +127,9 @@ export class SmsConversations {
     const isOptOut = verdict !== 'emergency' && findOptOut(text)?.saysMore === false;
     // A sender without a whole number is a carrier's service, which cannot be answered.
     if (isOptOut || hashes.length === 0) return [[MARK, sms.id]];
-    const [row] = await store.read<OpenRow>([OPEN, JSON.stringify(hashes)]);
+    const row = (await store.read<OpenRow>([OPEN, JSON.stringify(hashes)])).find(({ phone }) =>
+      isSameNumber(queue.routing, number, showNumber(dataKey, 'conversations.phone', phone)),
+    );
     const openId = opened.get(number) ?? row?.id;
     if (openId === undefined && ACKNOWLEDGEMENT.test(text)) return [[MARK, sms.id]];
     const id = openId ?? `sms-${sms.id}`;

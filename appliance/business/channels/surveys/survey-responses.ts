@@ -13,6 +13,8 @@ import { loadSla } from '../../patients/tickets/sla.js';
 import { surveyTicketId, type SurveyChannel } from '#firmware-config/schema/survey-types.js';
 import type { Question, Questionnaire, SurveySettings } from '#firmware-config/schema/surveys.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { isSameNumber } from '../../base/model/directory-lookups.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
 
 export interface Contact {
   readonly contactId: string;
@@ -83,10 +85,12 @@ function describeAnswers(questions: readonly Question[], json: string): readonly
 export class SurveyResponses {
   readonly #context: FeatureContext;
   readonly #settings: () => SurveySettings;
+  readonly #numberPlan: NumberPlanSource;
 
   constructor(context: FeatureContext, settings: () => SurveySettings) {
     this.#context = context;
     this.#settings = settings;
+    this.#numberPlan = new NumberPlanSource(context.store);
   }
 
   /** Like `findSampled`, but leaves out a number that was asked recently. */
@@ -99,14 +103,19 @@ export class SurveyResponses {
     const hashes = partyHashes(dataKey, contact.phone);
     if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0)
       return questionnaire;
-    const recent = await store.readReplica([
-      `SELECT 1 FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
-        AND offered_wall_ms > ? AND contact_id <> ? LIMIT 1`,
+    const recent = await store.readReplica<{ sealed: string }>([
+      `SELECT sealed FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
+        AND offered_wall_ms > ? AND contact_id <> ?`,
       ...hashes,
       nowOf(clock) - settings.repeatAfterDays * DAY_MS,
       contact.contactId,
     ]);
-    return recent.length === 0 ? questionnaire : undefined;
+    if (recent.length > 0) await this.#numberPlan.load();
+    const site = { numberPlan: this.#numberPlan.current };
+    const wasAsked = recent.some(({ sealed }) =>
+      isSameNumber(site, contact.phone, openPersonal(dataKey, sealed).phone),
+    );
+    return wasAsked ? undefined : questionnaire;
   }
 
   planOffer(contact: Contact, questionnaireId: string, wallMs: number): Statement {

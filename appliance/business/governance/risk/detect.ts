@@ -3,6 +3,7 @@
  * history all use `detect`, with different periods.
  */
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { groupBy } from '#cluster/base/group-by.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
 import { DETECTORS, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
@@ -138,20 +139,27 @@ async function readObservations(
   return (await source.store.readReplica<Observation>([sql, ...values])).toReversed();
 }
 
-/** Leaves out the hits of allowed callers, and decrypts the numbers of the others. */
-async function resolveCallers(
-  source: DetectionSource,
-  hits: readonly Hit[],
-  nowWallMs: number,
+/** Counts each whole number on its own, because several may share a subject. Leaves out allowed callers. */
+async function findCallerHits(
+  { store, dataKey, numberPlan }: DetectionSource,
+  rule: RiskRule,
+  observations: readonly Observation[],
+  period: Period,
 ): Promise<readonly Hit[]> {
-  const { store, dataKey, numberPlan } = source;
-  const callers = hits.flatMap((hit) => {
-    const number = normaliseNumber(showNumber(dataKey, 'calls.caller', hit.number ?? ''), numberPlan);
-    return number === undefined ? [] : { hit: { ...hit, number }, keys: matchingKeys(dataKey, number) };
-  });
+  const byNumber = groupBy(observations, ({ number }) =>
+    normaliseNumber(showNumber(dataKey, 'calls.caller', number ?? ''), numberPlan),
+  );
+  const callers = [...byNumber].flatMap(([number, own]) =>
+    number === undefined
+      ? []
+      : findHits(rule, own, period).map((hit) => ({
+          hit: { ...hit, number },
+          keys: matchingKeys(dataKey, number),
+        })),
+  );
   if (callers.length === 0) return [];
   const wanted = [...new Set(callers.flatMap(({ keys }) => keys))];
-  const entries = await store.readReplica<ListEntry>(selectEntries(wanted, nowWallMs));
+  const entries = await store.readReplica<ListEntry>(selectEntries(wanted, period.nowWallMs));
   const allowed = new Set(entries.flatMap(({ key, list }) => (list === 'allow' ? key : [])));
   return callers.flatMap(({ hit, keys }) => (keys.some((key) => allowed.has(key)) ? [] : hit));
 }
@@ -173,10 +181,10 @@ export async function detect(
     const dialled = normaliseNumber(showNumber(dataKey, 'calls.dialled', number ?? ''), numberPlan);
     return dialled !== undefined && isDestination(rule.destinations, dialled, numberPlan);
   };
-  const found = findHits(rule, observations.filter(isCounted), period);
+  const counted = observations.filter(isCounted);
   const hits =
     DETECTORS[rule.detector] === 'caller'
-      ? await resolveCallers(source, found, period.nowWallMs)
-      : found.map((hit) => ({ ...hit, number: null }));
+      ? await findCallerHits(source, rule, counted, period)
+      : findHits(rule, counted, period).map((hit) => ({ ...hit, number: null }));
   return { hits, isPartial: observations.length === OBSERVATIONS_MAX };
 }

@@ -28,6 +28,8 @@ interface NoteRow {
 }
 
 const CONTACTS_MAX = 5;
+/** Leaves room for the contacts of other numbers with the same hash. */
+const CANDIDATES_MAX = 50;
 /** A number may pass to another person. Calls that are linked to the patient are found at any age. */
 const BY_NUMBER_MS = 30 * 24 * 3_600_000;
 
@@ -112,12 +114,13 @@ async function readContacts(
   statement: Statement,
   numbers: readonly string[],
 ): Promise<readonly Contact[]> {
-  return (await store.readReplica<ContactRow>(statement)).flatMap(({ party, ...contact }) => {
+  const contacts = (await store.readReplica<ContactRow>(statement)).flatMap(({ party, ...contact }) => {
     if (party === null) return contact;
     const callField = contact.direction === 'inbound' ? 'calls.caller' : 'calls.dialled';
     const found = showNumber(dataKey, contact.channel === 'call' ? callField : 'conversations.phone', party);
     return numbers.some((number) => isSameNumber(directory(), number, found)) ? contact : [];
   });
+  return contacts.slice(0, CONTACTS_MAX);
 }
 
 /** Returns the other chats and SMS conversations of a contact's patient or number, newest first. */
@@ -128,7 +131,7 @@ export async function findEarlierConversations(
 ): Promise<readonly ContactView[]> {
   const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
   const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(context.dataKey, one)));
-  const statement: Statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CONTACTS_MAX];
+  const statement: Statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CANDIDATES_MAX];
   return (await readContacts(context, statement, numbers)).map((one) => ({ ...one, notes: [] }));
 }
 
@@ -149,7 +152,7 @@ export async function findContacts(
   const refs = refsOf(card);
   const ofNumber = [hashesOfNumber(context, number), nowOf(clock) - BY_NUMBER_MS];
   const [calls, conversations] = await Promise.all([
-    readContacts(context, [CONTACTS, refs, refs, callId, ...ofNumber, CONTACTS_MAX], [number]),
+    readContacts(context, [CONTACTS, refs, refs, callId, ...ofNumber, CANDIDATES_MAX], [number]),
     findEarlierConversations(context, call, card),
   ]);
   const callIds = JSON.stringify([callId, ...calls.map((one) => one.callId)]);

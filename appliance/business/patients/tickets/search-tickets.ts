@@ -1,12 +1,13 @@
 /** Finds tickets by their metadata. The text is encrypted and cannot be searched. */
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
-import { normalisePhone } from '../../base/model/directory-lookups.js';
+import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { callerScopeOf, isInScope, type CallerScope } from '../../base/model/roles.js';
+import { findIdsOfNumber } from '../../base/number-matches.js';
 import type { AgentCall } from '../screen-pop/agent-call.js';
 import { findCallPatient } from '../screen-pop/call-patients.js';
 import { TicketSummary, type TicketFilter } from './schemas.js';
@@ -19,15 +20,7 @@ const DUE =
   "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
 const ORDERS = { newest: 'created_wall_ms DESC', due: `${DUE} NULLS LAST, created_wall_ms DESC` } as const;
 
-/** Returns the SQL condition for the tickets of these patients or this phone number. */
-function ofCaller({ dataKey }: ServiceContext, cards: readonly PatientCard[], phone: string): Statement {
-  const refs = cards.flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs]);
-  return [
-    `patient_ref IN ${LISTED} OR phone_hash IN ${LISTED}`,
-    JSON.stringify(refs),
-    JSON.stringify(partyHashes(dataKey, phone)),
-  ];
-}
+const refsOf = ({ ref, mergedRefs }: PatientCard): readonly string[] => [ref, ...mergedRefs];
 
 /** The text may be a ticket number, a phone number, a patient ID or an ID card number. */
 async function matching(context: ServiceContext, search: string): Promise<Statement> {
@@ -35,8 +28,12 @@ async function matching(context: ServiceContext, search: string): Promise<Statem
   const { cards } = await context
     .business('patientCards', { identifier: search, refresh: false })
     .catch(() => ({ cards: [] }));
-  const [sql, ...values] = ofCaller(context, cards, normalisePhone(context.directory(), search));
-  return [`(number = ? OR ${sql})`, Number(/^#?(\d{1,9})$/.exec(search)?.[1] ?? 0), ...values];
+  return [
+    `(number = ? OR patient_ref IN ${LISTED} OR ticket_id IN ${LISTED})`,
+    Number(/^#?(\d{1,9})$/.exec(search)?.[1] ?? 0),
+    JSON.stringify(cards.flatMap(refsOf)),
+    JSON.stringify(await findIdsOfNumber(context, 'tickets', search)),
+  ];
 }
 
 function conditionsOf(filter: TicketFilter, scope: CallerScope, nowWallMs: number): readonly Statement[] {
@@ -106,9 +103,21 @@ export async function listCallerTickets(
   call: AgentCall,
 ): Promise<{ readonly tickets: readonly TicketSummary[]; readonly elsewhere: number }> {
   const patient = await findCallPatient(context, call);
-  const [condition, ...values] = ofCaller(context, patient === undefined ? [] : [patient], call.number);
-  const sql = `SELECT * FROM tickets WHERE contact_id = ? OR ${condition} ORDER BY number DESC LIMIT 200`;
-  const rows = await context.store.readLatest<TicketRow>([sql, call.callId, ...values]);
+  const { store, dataKey, directory } = context;
+  const refs = patient === undefined ? [] : refsOf(patient);
+  const candidates = await store.readLatest<TicketRow>([
+    `SELECT * FROM tickets WHERE contact_id = ? OR patient_ref IN ${LISTED} OR phone_hash IN ${LISTED}
+      ORDER BY number DESC LIMIT 200`,
+    call.callId,
+    JSON.stringify(refs),
+    JSON.stringify(partyHashes(dataKey, call.number)),
+  ]);
+  const rows = candidates.filter(
+    (row) =>
+      row.contact_id === call.callId ||
+      refs.some((ref) => ref === row.patient_ref) ||
+      isSameNumber(directory(), call.number, showNumber(dataKey, 'tickets.phone', row.phone)),
+  );
   const own = rows.filter(({ department }) => isInScope(callerScopeOf(actor), department));
   return {
     tickets: own.slice(0, CALLER_TICKETS_MAX).map((row) => summaryOf(context, actor, row)),

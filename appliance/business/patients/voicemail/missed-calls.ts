@@ -1,41 +1,87 @@
 /** The callback list. It is a query over the CDRs, so a later conversation with the caller clears an entry by itself. */
 import { nowOf } from '#cluster/base/clock.js';
+import { groupBy } from '#cluster/base/group-by.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
-import type { DataContext } from '../../base/context.js';
+import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import type { ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
+import { identityOfNumber } from '../../base/model/directory-lookups.js';
 import type { MissedCall } from './schemas.js';
 import { markCall } from './voicemails.js';
 
 const LISTED_MS = 7 * 24 * 3_600_000;
-/** An automated call, such as a reminder, does not return a missed call. */
-const SAME_PARTY = `later.party_hash = missed.party_hash AND later.opened_wall_ms >= missed.opened_wall_ms
-  AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = later.call_id AND kind = 'announcementEnded')`;
+const ENTRIES_MAX = 1000;
 
-/** A caller who has left a message, or is due for an automatic callback, is followed up there. */
-const MISSED = `SELECT call_id AS callId, MAX(opened_wall_ms) AS wallMs, department, caller,
-    end_reason AS endReason, COUNT(*) AS calls,
-    (SELECT COUNT(*) FROM calls later WHERE ${SAME_PARTY} AND direction = 'outbound') AS attempts
-  FROM calls missed INDEXED BY calls_opened
-  WHERE opened_wall_ms > ?1 AND direction = 'inbound' AND answered_wall_ms IS NULL AND party_hash IS NOT NULL
-    AND end_reason NOT IN ('selfService', 'transferred') AND department IS NOT NULL
-    AND (?2 IS NULL OR department IN (SELECT value FROM json_each(?2)))
-    AND NOT EXISTS (SELECT 1 FROM calls later WHERE ${SAME_PARTY} AND (later.answered_wall_ms IS NOT NULL
-      OR EXISTS (SELECT 1 FROM queue_entries WHERE call_id = later.call_id AND +state IN ('waiting', 'calling'))
-      OR later.department = missed.department AND EXISTS (SELECT 1 FROM call_steps
-        WHERE call_id = later.call_id AND kind IN ('voicemailStarted', 'missedCallDismissed'))))
-  GROUP BY party_hash, department ORDER BY wallMs DESC LIMIT 1000`;
+const IS_MISSED = `direction = 'inbound' AND answered_wall_ms IS NULL
+  AND end_reason NOT IN ('selfService', 'transferred') AND department IS NOT NULL
+  AND (?2 IS NULL OR department IN (SELECT value FROM json_each(?2)))`;
+const hasStep = (kinds: string): string =>
+  `EXISTS (SELECT 1 FROM call_steps WHERE call_id = calls.call_id AND kind IN (${kinds}))`;
 
-async function readMissedCalls({ store, dataKey, clock }: DataContext, actor: Actor): Promise<MissedCall[]> {
-  const rows = await store.readLatest<MissedCall>([
-    MISSED,
-    nowOf(clock) - LISTED_MS,
-    scopeParameterOf(actor),
-  ]);
-  return rows.map((row) => ({ ...row, caller: showNumber(dataKey, 'calls.caller', row.caller) }));
+/**
+ * The missed calls, and the later calls with the same hash, newest first. An automated call, such as a reminder, does not
+ * return a missed call. A caller who has left a message, or is due for an automatic callback, is followed up there.
+ */
+const CALLS = `WITH missed AS (SELECT party_hash AS hash, MIN(opened_wall_ms) AS since FROM calls INDEXED BY calls_opened
+    WHERE opened_wall_ms > ?1 AND party_hash IS NOT NULL AND ${IS_MISSED} GROUP BY party_hash)
+  SELECT call_id AS callId, opened_wall_ms AS wallMs, department, end_reason AS endReason, direction, hash,
+    ${PARTY} AS party,
+    CASE WHEN ${hasStep("'announcementEnded'")} THEN iif(${IS_MISSED}, 'missed', NULL)
+      WHEN answered_wall_ms IS NOT NULL OR EXISTS (SELECT 1 FROM queue_entries
+        WHERE call_id = calls.call_id AND +state IN ('waiting', 'calling')) THEN 'reached'
+      WHEN ${hasStep("'voicemailStarted', 'missedCallDismissed'")} THEN 'handled'
+      WHEN direction = 'outbound' THEN 'attempt'
+      WHEN ${IS_MISSED} THEN 'missed' END AS outcome
+  FROM missed CROSS JOIN calls ON party_hash = hash AND opened_wall_ms >= since
+  ORDER BY wallMs DESC, outcome = 'missed'`;
+
+interface CallRow extends Pick<MissedCall, 'callId' | 'wallMs' | 'department' | 'endReason'> {
+  readonly direction: string;
+  readonly hash: string;
+  readonly party: string;
+  /** `reached` clears the number's earlier calls in every department, and `handled` only in its own. */
+  readonly outcome: 'missed' | 'attempt' | 'handled' | 'reached' | null;
 }
 
-export async function listMissedCalls(context: DataContext, actor: Actor): Promise<MissedCall[]> {
+/** @param calls The calls of one number, newest first. */
+function entriesOf(calls: readonly (CallRow & Pick<MissedCall, 'caller'>)[]): MissedCall[] {
+  const entries = new Map<string, MissedCall>();
+  const handled = new Set<string>();
+  let attempts = 0;
+  for (const { outcome, callId, wallMs, department, caller, endReason } of calls) {
+    if (outcome === 'reached') break;
+    if (outcome === 'attempt') attempts += 1;
+    if (outcome === 'handled') handled.add(department);
+    if (outcome !== 'missed' || handled.has(department)) continue;
+    const entry = entries.get(department) ?? {
+      callId,
+      wallMs,
+      department,
+      caller,
+      endReason,
+      attempts,
+      calls: 0,
+    };
+    entries.set(department, { ...entry, calls: entry.calls + 1 });
+  }
+  return [...entries.values()];
+}
+
+async function readMissedCalls(
+  { store, dataKey, clock, directory }: ServiceContext,
+  actor: Actor,
+): Promise<MissedCall[]> {
+  const rows = await store.readLatest<CallRow>([CALLS, nowOf(clock) - LISTED_MS, scopeParameterOf(actor)]);
+  const calls = rows.map((row) => ({ ...row, caller: showParty(dataKey, row.direction, row.party) }));
+  // The hash keeps apart the numbers that cannot be decrypted.
+  const byNumber = groupBy(calls, ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`);
+  return [...byNumber.values()]
+    .flatMap(entriesOf)
+    .sort((a, b) => b.wallMs - a.wallMs)
+    .slice(0, ENTRIES_MAX);
+}
+
+export async function listMissedCalls(context: ServiceContext, actor: Actor): Promise<MissedCall[]> {
   const calls = await readMissedCalls(context, actor);
   return calls.map((call) => ({ ...call, caller: numberFor(actor, call.caller) }));
 }
@@ -44,14 +90,22 @@ export async function listMissedCalls(context: DataContext, actor: Actor): Promi
  * Returns an entry of the actor's list, with the full number.
  * @throws PANEL_NOT_FOUND
  */
-export async function getMissedCall(context: DataContext, actor: Actor, callId: string): Promise<MissedCall> {
+export async function getMissedCall(
+  context: ServiceContext,
+  actor: Actor,
+  callId: string,
+): Promise<MissedCall> {
   const found = (await readMissedCalls(context, actor)).find((one) => one.callId === callId);
   if (found === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'missed call', id: callId });
   return found;
 }
 
 /** @throws PANEL_NOT_FOUND */
-export async function dismissMissedCall(context: DataContext, actor: Actor, callId: string): Promise<void> {
+export async function dismissMissedCall(
+  context: ServiceContext,
+  actor: Actor,
+  callId: string,
+): Promise<void> {
   await getMissedCall(context, actor, callId);
   await markCall(context, actor, callId, 'missedCallDismissed');
 }

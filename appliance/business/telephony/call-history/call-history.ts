@@ -9,8 +9,9 @@ import {
 import type { ServiceContext } from '../../base/context.js';
 import type { Directory } from '../../base/directory.js';
 import type { Actor } from '../../base/model/actor.js';
-import { handlersOf } from '../../base/model/directory-lookups.js';
+import { fitsSearch, handlersOf } from '../../base/model/directory-lookups.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { fillPage } from '../../base/number-matches.js';
 
 export interface HistorySources {
   readonly context: ServiceContext;
@@ -46,11 +47,18 @@ export async function findVisibleCalls(
   filter: CallFilter,
 ): Promise<readonly Cdr[]> {
   const filters = filtersFor(context.directory(), account, filter);
-  const lists = await Promise.all(filters.map((one) => records.findCalls(one)));
+  const { typedNumber, limit } = filter;
+  const find = (one: CallFilter): Promise<readonly Cdr[]> =>
+    fillPage<Cdr>(
+      limit,
+      (before) => records.findCalls(before === undefined ? one : { ...one, before }),
+      (call) => typedNumber === undefined || fitsSearch(context.directory(), typedNumber, call),
+    );
+  const lists = await Promise.all(filters.map(find));
   // Remove duplicates: a call that moved between two of the departments is found in both.
   return [...new Map(lists.flat().map((call) => [call.callId, call])).values()]
     .sort((a, b) => b.openedWallMs - a.openedWallMs || (a.callId < b.callId ? 1 : -1))
-    .slice(0, filter.limit);
+    .slice(0, limit);
 }
 
 /** Returns undefined if there is no such CDR, or it belongs to another department. */

@@ -1,10 +1,16 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Store } from '#cluster/store/store.js';
+import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import type { ServiceContext } from '../../base/context.js';
+import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { SEGMENT_STEPS, segmentsOfCall, type EndedCall, type QueueRules } from './model/call-segments.js';
 import { CHANNELS, flagOf, type Segment } from './model/segment.js';
 
+export type SegmentSources = Pick<ServiceContext, 'store' | 'dataKey' | 'directory'>;
+
 const TIMEOUT_MS = 10_000;
+/** Bounds the work for a number that floods the hospital with calls. */
+const EARLIER_CALLS_MAX = 10;
 
 const quoted = (words: readonly string[]): string => words.map((word) => `'${word}'`).join(', ');
 const IS_REPORT_CHANNEL = `channel IN (${quoted(CHANNELS)})`;
@@ -22,20 +28,32 @@ const CALLS = `SELECT call_id AS callId, direction, department, agent, is_emerge
       WHERE call_id = calls.call_id) AS wrapUps,
     (SELECT reason FROM trigger_log INDEXED BY trigger_log_call WHERE call_id = calls.call_id AND input IN ('speech', 'text')
       AND undone_wall_ms IS NULL AND instr(reason, '.') = 0 ORDER BY wall_ms LIMIT 1) AS enquiry,
-    iif(party_hash IS NULL, NULL, EXISTS (SELECT 1 FROM calls earlier WHERE party_hash = calls.party_hash
+    iif(party_hash IS NULL, NULL, ${PARTY}) AS party,
+    (SELECT json_group_array(caller) FROM (SELECT caller FROM calls earlier WHERE party_hash = calls.party_hash
       AND direction = 'inbound' AND opened_wall_ms BETWEEN calls.opened_wall_ms - ${String(DAY_MS)}
-      AND calls.opened_wall_ms - 1)) AS isRepeat
+      AND calls.opened_wall_ms - 1 ORDER BY opened_wall_ms DESC LIMIT ${String(EARLIER_CALLS_MAX)})) AS earlierCallers
   FROM calls WHERE opened_wall_ms BETWEEN ?1 AND ?2 AND ended_wall_ms IS NOT NULL`;
 
 type CallRow = Omit<EndedCall, 'isEmergency' | 'isRepeat' | 'steps' | 'wrapUps'> &
-  Record<'isEmergency' | 'isRepeat', number | null> &
-  Record<'steps' | 'wrapUps', string>;
+  Record<'isEmergency', number | null> &
+  Record<'party', string | null> &
+  Record<'steps' | 'wrapUps' | 'earlierCallers', string>;
 
-function callOf(row: CallRow): EndedCall {
+function isRepeat(
+  { dataKey, directory }: SegmentSources,
+  { direction, party, earlierCallers }: CallRow,
+): boolean | null {
+  if (party === null) return null;
+  return (JSON.parse(earlierCallers) as string[]).some((caller) =>
+    isSameNumber(directory(), showParty(dataKey, direction, party), showParty(dataKey, 'inbound', caller)),
+  );
+}
+
+function callOf(sources: SegmentSources, row: CallRow): EndedCall {
   return {
     ...row,
     isEmergency: row.isEmergency === 1,
-    isRepeat: flagOf(row.isRepeat),
+    isRepeat: isRepeat(sources, row),
     steps: JSON.parse(row.steps) as EndedCall['steps'],
     wrapUps: JSON.parse(row.wrapUps) as EndedCall['wrapUps'],
   };
@@ -81,14 +99,14 @@ const RATINGS = `SELECT offered_wall_ms AS wallMs, contact_id AS contactId, 'rat
  * @throws The store's errors.
  */
 export async function readSegments(
-  store: Store,
+  sources: SegmentSources,
   [fromWallMs, toWallMs]: readonly [number, number],
   rules: QueueRules,
 ): Promise<readonly Segment[]> {
   const read = <T>(sql: string): Promise<readonly T[]> =>
-    store.within(TIMEOUT_MS).readOnce([sql, fromWallMs, toWallMs]);
+    sources.store.within(TIMEOUT_MS).readOnce([sql, fromWallMs, toWallMs]);
   return [
-    ...(await read<CallRow>(CALLS)).flatMap((row) => segmentsOfCall(callOf(row), rules)),
+    ...(await read<CallRow>(CALLS)).flatMap((row) => segmentsOfCall(callOf(sources, row), rules)),
     ...(await read<Segment>(CONVERSATIONS)).map((row) => conversationOf(row, rules)),
     ...(await read<Segment>(RATINGS)),
     ...(await read<TicketRow>(TICKETS)).map(ticketOf),

@@ -16,7 +16,7 @@ import type { Directory } from '../../base/directory.js';
 import { loadServiceTargets } from '../../telephony/queue-metrics/service-targets.js';
 import type { QueueRules } from './model/call-segments.js';
 import { planDay, planSegments } from './plan-roll-up.js';
-import { readSegments } from './read-segments.js';
+import { readSegments, type SegmentSources } from './read-segments.js';
 
 const TIMEOUT_MS = 15_000;
 /** One transaction is kept small, because it blocks all other writes. */
@@ -45,13 +45,13 @@ export async function readQueueRules(store: Store, { departments }: Directory): 
 }
 
 export class RollUp {
-  readonly #context: ReportContext;
+  readonly #context: ReportContext & SegmentSources;
   readonly #store: Store;
   /** The roll-up job and the mail job both call `run`, and overlapping steps would skip an outdated day. */
   readonly #inTurn = createSerialQueue();
   #outdatedDays: string[] | undefined;
 
-  constructor(context: ReportContext) {
+  constructor(context: ReportContext & SegmentSources) {
     this.#context = context;
     this.#store = context.store.within(TIMEOUT_MS);
   }
@@ -91,7 +91,7 @@ export class RollUp {
     for (const { start, changes } of pending) {
       const day = dayOf(start, timeZone);
       if (segmentCount >= BATCH.segments || (days.size >= BATCH.days && !days.has(day))) break;
-      const segments = (await readSegments(store, [start, start + QUARTER_HOUR_MS - 1], rules)).map(
+      const segments = (await readSegments(this.#context, [start, start + QUARTER_HOUR_MS - 1], rules)).map(
         (one) => ({
           ...one,
           // The steps of a call that was taken over come from two clocks.

@@ -8,7 +8,7 @@ import { pageFilterOf } from '../../telephony/calls/routes.js';
 
 export function addContactRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/contacts/search', async ({ body, session }) => {
-    const filter = { ...pageFilterOf(parts, session, body), channel: body.channel, typedNumber: body.number };
+    const filter = { ...pageFilterOf(parts, session, body), channel: body.channel };
     return { contacts: await searchContacts(parts, session.account, filter) };
   });
   routes.add('GET /api/contacts/:contactId', ({ params, session }) =>

@@ -1,6 +1,6 @@
 /** Lookups and permission checks that the routes of this feature share. */
 import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
-import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
+import { fitsSearch, handlersOf } from '#appliance/business/base/model/directory-lookups.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -24,6 +24,7 @@ export async function findVisible(
   const found = await findRecordings(store, dataKey, {
     ...filter,
     number: number === undefined ? undefined : digitsToFind(parts, account, number),
+    isWanted: (call) => number === undefined || fitsSearch(directory, number, call),
     masksNumbers: !seesFullNumbers(account.roles),
     scope:
       scope.kind === 'all' ? undefined : { ...handlersOf(directory, scope), departments: [...scope.ids] },

@@ -1,4 +1,5 @@
 /** Searches the index that the recorders write, joined with the CDRs. Reads the local replica, so it needs no leader. */
+import { fillPage } from '#appliance/business/base/number-matches.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { QUEUEING_STEPS, type CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue } from '#cluster/store/store-port.js';
@@ -26,6 +27,8 @@ export interface RecordingFilter {
   readonly callId?: string | undefined;
   readonly callIds?: readonly string[];
   readonly number?: string | undefined;
+  /** Confirms a match of `number` with the unmasked numbers. */
+  readonly isWanted?: (call: Record<'caller' | 'dialled', string>) => boolean;
   readonly agent?: string | undefined;
   readonly department?: string | undefined;
   readonly emergency?: boolean | undefined;
@@ -49,6 +52,7 @@ const OF_DEPARTMENTS = `(department IN ${LISTED} OR EXISTS (SELECT 1 FROM (${QUE
 
 /** A recording is represented by its first part, so that the index on the start time gives the order. */
 const SELECT = `SELECT head.call_id, calls.direction, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
+    head.started_wall_ms,
     calls.is_emergency, (${PARTS}) AS parts, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in,
     (SELECT json_group_array(retention_class) FROM raised_classes WHERE call_id = head.call_id) AS raised
   FROM recording_parts head LEFT JOIN calls ON calls.call_id = head.call_id AND calls.revision > 0
@@ -57,6 +61,7 @@ const SELECT = `SELECT head.call_id, calls.direction, calls.caller, calls.dialle
 
 interface IndexRow {
   readonly call_id: string;
+  readonly started_wall_ms: number;
   /** Null if the CDR is missing. */
   readonly caller: string | null;
   readonly dialled: string | null;
@@ -115,10 +120,16 @@ function sumDurations(parts: RecordingView['parts']): number {
   return sumMs;
 }
 
+function numbersOf(row: IndexRow, dataKey: DataKeyPort): Record<'caller' | 'dialled', string> {
+  return {
+    caller: showNumber(dataKey, 'calls.caller', row.caller ?? ''),
+    dialled: showNumber(dataKey, 'calls.dialled', row.dialled ?? ''),
+  };
+}
+
 function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean): Recording {
   const { department, agent } = row;
-  const caller = showNumber(dataKey, 'calls.caller', row.caller ?? '');
-  const dialled = showNumber(dataKey, 'calls.dialled', row.dialled ?? '');
+  const { caller, dialled } = numbersOf(row, dataKey);
   const parts = (JSON.parse(row.parts) as IndexedPart[])
     .map((part) => ({ ...part, isTranscript: part.durationMs === 0 && part.bytes > 0 }))
     .sort((a, b) => a.startedWallMs - b.startedWallMs);
@@ -159,14 +170,17 @@ export async function findRecordings(
   dataKey: DataKeyPort,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
-  const conditions = conditionsOf(filter, dataKey);
-  const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
-  const rows = await store.readReplica([
-    `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`,
-    ...conditions.flatMap(([, ...values]) => values),
-    filter.limit,
-  ]);
-  return (rows as unknown as readonly IndexRow[]).map((row) =>
-    recordingOf(row, dataKey, filter.masksNumbers === true),
-  );
+  const { limit, isWanted, masksNumbers = false } = filter;
+  const read = (last: IndexRow | undefined): Promise<readonly IndexRow[]> => {
+    const cursor = last && { beforeMs: last.started_wall_ms, beforeId: last.call_id };
+    const conditions = conditionsOf({ ...filter, ...cursor }, dataKey);
+    const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
+    return store[filter.callId === undefined ? 'scan' : 'readReplica']<IndexRow>([
+      `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`,
+      ...conditions.flatMap(([, ...values]) => values),
+      limit,
+    ]);
+  };
+  const rows = await fillPage(limit, read, (row) => isWanted?.(numbersOf(row, dataKey)) ?? true);
+  return rows.map((row) => recordingOf(row, dataKey, masksNumbers));
 }

@@ -29,7 +29,7 @@ function filterOf(
   return {
     fromWallMs: from,
     toWallMs: to,
-    ...(number === undefined ? {} : { number: digitsToFind(parts, account, number) }),
+    ...(number === undefined ? {} : { number: digitsToFind(parts, account, number), typedNumber: number }),
     ...(department === undefined ? {} : { department }),
     ...(agent === undefined ? {} : { agent }),
     ...(emergency === undefined ? {} : { isEmergency: emergency }),

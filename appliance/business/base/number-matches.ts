@@ -1,0 +1,39 @@
+/** The store matches numbers by hashes of their last digits. These reads confirm each match with the decrypted number. */
+import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { ServiceContext } from './context.js';
+import { isSameNumber, normalisePhone } from './model/directory-lookups.js';
+
+/** Returns the IDs of the tickets or conversations of a whole number. */
+export async function findIdsOfNumber(
+  { store, dataKey, directory }: ServiceContext,
+  table: 'tickets' | 'conversations',
+  typed: string,
+): Promise<readonly string[]> {
+  const number = normalisePhone(directory(), typed);
+  const rows = await store.readLatest<Record<'id' | 'phone', string>>([
+    `SELECT ${table === 'tickets' ? 'ticket_id' : 'id'} AS id, phone FROM ${table} WHERE phone_hash IN ${LISTED}`,
+    JSON.stringify(partyHashes(dataKey, number)),
+  ]);
+  return rows
+    .filter(({ phone }) => isSameNumber(directory(), number, showNumber(dataKey, `${table}.phone`, phone)))
+    .map(({ id }) => id);
+}
+
+/**
+ * Reads on until `limit` rows are confirmed, because clients take a shorter page for the last one.
+ * @param read Returns up to `limit` rows that follow `last`.
+ */
+export async function fillPage<T>(
+  limit: number,
+  read: (last: T | undefined) => Promise<readonly T[]>,
+  isConfirmed: (row: T) => boolean,
+): Promise<readonly T[]> {
+  const confirmed: T[] = [];
+  let rows: readonly T[] = [];
+  do {
+    rows = await read(rows.at(-1));
+    confirmed.push(...rows.filter(isConfirmed));
+  } while (rows.length === limit && confirmed.length < limit);
+  return confirmed.slice(0, limit);
+}
