@@ -170,3 +170,6 @@ export interface IdentityJournalPort {
   revoke(revocation: Revocation): void;
   approval(record: ApprovalRecord): void;
 }
+
+/** Indexed SQL for an approval's kind. It tolerates a damaged row, which would otherwise stop the migration. */
+export const APPROVAL_KIND = "CASE WHEN json_valid(json) THEN json_extract(json, '$.kind') END";

@@ -1,4 +1,5 @@
 /** The tables of panel accounts, sessions and approvals (cluster/store/identity). */
+import { APPROVAL_KIND } from '../identity/identity-port.js';
 import { DAY_MS } from '../../base/durations.js';
 import { findJsonField, greatest, isUnmerged } from '../compare-rows.js';
 import { credentialsOf, mergeAccounts, planAccount } from '../identity/account-rows.js';
@@ -13,9 +14,6 @@ function expireApproval(row: Row, nowWallMs: number): Row {
   const expiresWallMs = Math.min(approval.expiresWallMs, Math.floor(nowWallMs));
   return { ...row, json: JSON.stringify({ ...approval, expiresWallMs }) };
 }
-
-/** An indexed expression. It tolerates a damaged row, which would otherwise stop the migration. */
-export const APPROVAL_KIND = "CASE WHEN json_valid(json) THEN json_extract(json, '$.kind') END";
 
 export const ACCOUNTS_TABLES = defineTables({
   migrations: {

@@ -11,7 +11,7 @@ import type { Directory } from '../../base/directory.js';
 import type { Actor } from '../../base/model/actor.js';
 import { fitsSearch, handlersOf } from '../../base/model/directory-lookups.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
-import { fillPage } from '../../base/number-matches.js';
+import { fillPage } from '#cluster/base/fill-page.js';
 
 export interface HistorySources {
   readonly context: ServiceContext;

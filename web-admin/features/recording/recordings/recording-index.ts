@@ -1,5 +1,5 @@
 /** Searches the index that the recorders write, joined with the CDRs. Reads the local replica, so it needs no leader. */
-import { fillPage } from '#appliance/business/base/number-matches.js';
+import { fillPage } from '#cluster/base/fill-page.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { QUEUEING_STEPS, type CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue } from '#cluster/store/store-port.js';

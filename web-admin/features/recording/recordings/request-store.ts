@@ -1,8 +1,11 @@
 /** Reads the requests and reviews that are too old for the identity cache. */
-import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
+import {
+  APPROVAL_KIND,
+  type AccountRecord,
+  type ApprovalRecord,
+} from '#cluster/store/identity/identity-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { APPROVAL_KIND } from '#cluster/store/tables/accounts.js';
 import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
 import type { Query } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
