@@ -264,7 +264,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     const text = page.getByLabel('路由配置（JSON）');
     await text.fill('{"departments": [');
     const asked = page.waitForResponse('**/api/directory');
-    await page.clock.fastForward(MINUTE_MS);
+    await pages.show({ directoryRevision: 'changed' });
     await asked;
     await page.waitForTimeout(200);
     assert.is(await text.inputValue(), '{"departments": [');
