@@ -149,7 +149,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
-  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|identity/account-trust|retry-during-election|store)[.]ts$',
+  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/jobs/',
   '^cluster/(files|outbound|pdf|qualifications|tabular)/',

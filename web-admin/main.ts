@@ -33,6 +33,7 @@ import { BatchingWriter } from '#cluster/store/batching-writer.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
+import { findExpiryWallMs } from '#cluster/store/clock-guard.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { downloadDatabase } from '#cluster/store/database-file.js';
@@ -485,7 +486,13 @@ async function main(): Promise<void> {
     fields,
     audit.inboxJob,
     testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
-    callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
+    callRecordsTask({
+      records: upkeep,
+      keepYears: site.records.keepYears,
+      isOurs,
+      findExpiryWallMs: () => findExpiryWallMs(new Store(store, clock), clock),
+      clock,
+    }),
   ];
   const files = panelFiles(node);
   const operations = new Operations({

@@ -10,6 +10,8 @@ export interface Retention {
   readonly keyId: string | undefined;
   /** Its keys from before a rotation, whose backups expire as usual. */
   readonly formerKeyIds?: readonly string[] | undefined;
+  /** A backup from well after this time was made under a wrong clock. It stays, and displaces no other. */
+  readonly nowWallMs?: number;
 }
 
 const EXTRA_KEPT_MS = 30 * DAY_MS;
@@ -21,11 +23,13 @@ const MONTH_DIGITS = 6;
 /** @param backups Newest first. */
 export function decideKept<T extends BackupInfo>(
   backups: readonly T[],
-  { keepDays, keepMonths, keyId, formerKeyIds = [] }: Retention,
+  { keepDays, keepMonths, keyId, formerKeyIds = [], nowWallMs = Infinity }: Retention,
 ): readonly T[] {
   const isExtra = ({ origin }: T): boolean => origin === 'safety' || origin === 'uploaded';
   const isOwn = (one: T): boolean => [keyId, ...formerKeyIds].includes(one.keyId);
-  const regular = backups.filter((one) => isOwn(one) && !isExtra(one));
+  const regular = backups.filter(
+    (one) => isOwn(one) && !isExtra(one) && one.addedWallMs < nowWallMs + DAY_MS,
+  );
   const newestOf = (digits: number, count: number): readonly T[] => {
     const periods = regular.map(({ backupId }) => backupId.slice(0, digits));
     return regular.filter((_, index) => periods[index] !== periods[index - 1]).slice(0, count);

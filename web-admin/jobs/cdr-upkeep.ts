@@ -12,7 +12,9 @@ export interface CdrTaskOptions {
   /** Retention period from the site configuration. */
   readonly keepYears: number;
   readonly isOurs: () => boolean;
-  readonly clock: Pick<Clock, 'wallMs' | 'sleep'>;
+  /** Asks the clock guard (cluster/store/clock-guard.ts). */
+  readonly findExpiryWallMs: () => Promise<number | undefined>;
+  readonly clock: Pick<Clock, 'sleep'>;
 }
 
 const YEAR_MS = 366 * DAY_MS;
@@ -25,13 +27,20 @@ const BATCHES_MAX = 100;
 /** Pause between batches, which leaves the store available to other clients. */
 const PAUSE_MS = 1000;
 
-export function callRecordsTask({ records, keepYears, isOurs, clock }: CdrTaskOptions): Job {
+export function callRecordsTask({
+  records,
+  keepYears,
+  isOurs,
+  findExpiryWallMs,
+  clock,
+}: CdrTaskOptions): Job {
   return {
     name: 'call-records',
     scope: 'site',
     cron: '20 3 * * *',
     run: async () => {
-      const nowWallMs = clock.wallMs();
+      const nowWallMs = await findExpiryWallMs();
+      if (nowWallMs === undefined) return;
       await records.closeAbandoned(nowWallMs - CALL_MS_MAX, nowWallMs);
       await records.deleteRevocations(nowWallMs - SESSION_MS_MAX);
       for (let batches = 0; batches < BATCHES_MAX && isOurs(); batches += 1) {

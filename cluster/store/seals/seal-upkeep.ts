@@ -3,9 +3,11 @@ import { isOperatingError } from '../../base/errors.js';
 import { batchesOf } from '../../base/lists.js';
 import { clusterErrors } from '../../errors.js';
 import { findTable } from '../catalogue.js';
+import { findTimeBeforeJump } from '../clock-guard.js';
 import { CIPHERTEXT, type EncryptedField } from '../data-key-port.js';
 import { accountOf, accountRowOf } from '../identity/account-rows.js';
 import type { Row, Statement, StorePort } from '../store-port.js';
+import { Store } from '../store.js';
 import { compareStore, decideProblem, hasKnownSeal, isIntact, type RowState } from './compare-store.js';
 import type { SealFinding } from './ledger.js';
 import { countChange, isSameRow, type Counters, type RowVersion } from './row-version.js';
@@ -64,7 +66,7 @@ async function converge(seals: Seals, plan: (state: RowState) => readonly Statem
  * @throws STORE_...
  */
 export async function checkSeals(seals: Seals, report: (result: CheckResult) => void): Promise<void> {
-  const { ledger, key, clock } = seals.options;
+  const { store, ledger, key, clock } = seals.options;
   if (seals.isOpen || key.problem !== undefined) return;
   const local = await compareStore(seals, 'none');
   const isUnchanged = (state: RowState): boolean =>
@@ -94,9 +96,12 @@ export async function checkSeals(seals: Seals, report: (result: CheckResult) => 
       plain === null &&
       stored.every(({ version }) => isHistory(table, version?.row ?? null, wallMs - CLOCK_MARGIN_MS)),
   );
+  // Once a wrong clock is corrected, a revocation without its seal would no longer apply.
+  const mayExpire =
+    expired.length > 0 && (await findTimeBeforeJump(new Store(store, clock), clock)) === undefined;
   await execute(
     seals,
-    [...repairable, ...expired].map((state) => planRepair(seals, state)),
+    [...repairable, ...(mayExpire ? expired : [])].map((state) => planRepair(seals, state)),
   );
 }
 

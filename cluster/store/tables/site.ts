@@ -1,4 +1,5 @@
 /** The state of the store and of the DR site (cluster/dr). The first migration creates `schema_version`. */
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const SITE_TABLES = defineTables({
@@ -30,8 +31,20 @@ export const SITE_TABLES = defineTables({
       // Set once an operator has decided that the promoted site sends reminders before the merge.
       'ALTER TABLE site_merges ADD COLUMN is_released INTEGER NOT NULL DEFAULT 0',
     ],
+    49: [
+      // One row: the last time at which the site ran with a trusted clock (clock-guard.ts).
+      'CREATE TABLE clock_guard (id INTEGER PRIMARY KEY CHECK (id = 1), wall_ms INTEGER NOT NULL)',
+      ...trackChanges('clock_guard'),
+    ],
   },
   tables: {
+    clock_guard: {
+      retention: 'bounded',
+      merge: 'ignore',
+      // New machines have no history by which to judge their clocks, so the backup supplies it.
+      restore: 'settings',
+      encrypted: [],
+    },
     schema_version: {
       retention: 'bounded',
       merge: 'ignore',

@@ -4,6 +4,8 @@ import { createClient, type Client, type Contract } from '#cluster/base/contract
 import type { ArchiveContract, RetentionClass } from '#cluster/contracts/recorder.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
+import { confirmClock } from '#cluster/store/clock-guard.js';
+import { Store } from '#cluster/store/store.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
@@ -102,6 +104,7 @@ export class CustodySite {
   /** Advances the clock, and lets the vaults generate the keys of the new quarter. Sessions expire. */
   async passDays(days: number): Promise<void> {
     this.scene.clock.jumpWall(days * DAY_MS);
+    await confirmClock(new Store(this.store, this.scene.clock), this.scene.clock);
     for (const vault of this.vaults) await vault.maintain();
     await this.panel.vaults.refresh();
   }

@@ -38,6 +38,7 @@ spec('CDR maintenance task', (it) => {
     const [closed, deleted]: [number[], number[]] = [[], []];
     const running = callRecordsTask({
       keepYears: 2,
+      findExpiryWallMs: async () => nowWallMs,
       clock,
       isOurs: () => deleted.length < turns,
       records: {

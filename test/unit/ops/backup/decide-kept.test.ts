@@ -43,6 +43,15 @@ spec('backup retention', (it) => {
     );
   });
 
+  it('lets no backup that was made under a wrong clock displace another', () => {
+    const backups = [
+      ...['2046-04-01T01', '2046-03-21T01', '2026-03-20T01', '2026-03-19T01'].map((time) => backupAt(time)),
+      backupAt('2026-03-01T01', { origin: 'safety' }),
+    ];
+    const nowWallMs = Date.parse('2026-03-22T00:00Z');
+    assert.equal(decideKept(backups, { keepDays: 2, keepMonths: 2, keyId: 'own', nowWallMs }), backups);
+  });
+
   it('keeps safety backups for 30 days, and those of a lost store for a year', () => {
     const backups = [
       backupAt('2026-03-20T01'),

@@ -126,6 +126,18 @@ export const RETENTION_API = {
     body: Type.Object({ retentionClass: RetentionClassField, reason }, strict),
     response: Done,
   },
+  'GET /api/retention/clock': {
+    summary: 'Tell whether expiry is suspended because the clock has jumped',
+    access: RETENTION_READER_ROLES,
+    response: Type.Object({
+      jump: nullable(
+        Type.Object({
+          today: Type.String({ description: 'The subject of a confirmDate request (POST /api/approvals).' }),
+          lastDay: Type.String({ description: 'The last date on which the site ran with a trusted clock.' }),
+        }),
+      ),
+    }),
+  },
   'GET /api/retention/expiry': {
     summary:
       'List the keys that expire next, the destroyed keys, and recordings erased after a hold was released',

@@ -17,6 +17,11 @@ export const retentionErrors = defineErrors({
     action: 'Choose a class with a longer period. A class cannot be lowered.',
     retryable: false,
   },
+  RETENTION_DATE_CHANGED: {
+    message: 'the clock no longer shows the date {day}, so it was not confirmed',
+    action: 'Check the clocks of the nodes. If the alarm remains, request a new confirmation.',
+    retryable: false,
+  },
   RETENTION_BLOCKED: {
     message: 'expiry is suspended: {problem}',
     action: 'Remove the cause. The job tries again every hour.',

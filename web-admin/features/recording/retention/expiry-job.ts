@@ -12,6 +12,7 @@ import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { KeyPacket, RetentionClass, StoredPart } from '#cluster/contracts/recorder.js';
+import { findExpiryWallMs } from '#cluster/store/clock-guard.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
@@ -99,12 +100,14 @@ export class ExpiryJob {
   }
 
   async #expire(): Promise<void> {
-    const { vaults, clock } = this.#deps;
+    const { vaults, store, clock } = this.#deps;
     await vaults.refresh();
     const years = findYears(vaults);
     // Without any vault nothing is known to be due, and the vaults have their own alarms.
     if (years === undefined) return;
-    const cutoff = { years, nowWallMs: Math.floor(clock.wallMs()) };
+    const nowWallMs = await findExpiryWallMs(store, clock);
+    if (nowWallMs === undefined) throw blocked('the clock has jumped, and the date has not been confirmed');
+    const cutoff = { years, nowWallMs };
     const planned = await this.#ledger.findPlanned();
     // A planned key that is already destroyed still needs its certificate.
     const due = keysOf(vaults).filter(({ fingerprint, destroyedWallMs, destroyableWallMs }) =>

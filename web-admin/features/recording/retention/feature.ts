@@ -1,5 +1,6 @@
 import type { Feature } from '#web-admin/feature.js';
 import { RETENTION_API } from './api.js';
+import { CONFIRM_DATE } from './clock-watch.js';
 import { Holds } from './holds.js';
 import { messages } from './messages.js';
 import { RETENTION_APPROVALS } from './model/approvals.js';
@@ -10,6 +11,7 @@ export const retention: Feature = {
   setUp: addRetentionRoutes,
   messages,
   approvals: {
+    confirmDate: CONFIRM_DATE,
     releaseHold: {
       ...RETENTION_APPROVALS.releaseHold,
       isKnown: (parts, holdId) => new Holds(parts).isActive(holdId),

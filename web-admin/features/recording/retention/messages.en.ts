@@ -58,6 +58,12 @@ export const en: Record<keyof typeof zh, string> = {
     'Another compliance officer or the security administrator must approve. Recordings that have expired are erased the next night.',
   'hold.releaseSent': 'Release requested',
   'hold.releasePending': 'Release awaiting approval',
+  'retention.clockHelp':
+    'If the date is wrong, correct the clocks of the nodes; expiry then resumes by itself. If the site was switched off or restored from an old backup, confirm the date.',
+  'retention.confirmDate': 'Confirm the date',
+  'retention.confirmDateHelp':
+    'Check the date against a calendar. Once a second person approves, everything that has expired by this date is deleted for good.',
+  'approvalAction.confirmDate': 'Confirm that the date is {subject}, and resume expiry',
   'approvalAction.releaseHold': 'Release legal hold {subject}',
 
   'audit.holdPlaced': 'Legal hold placed',
@@ -75,8 +81,13 @@ export const en: Record<keyof typeof zh, string> = {
   'error.RETENTION_EXPIRED':
     'This recording has expired, and has been or is being destroyed. Nothing was changed.',
   'error.RETENTION_RANGE_EXPIRING': '{message}. {action}',
+  'error.RETENTION_DATE_CHANGED':
+    'The clock shows another date now. Check it, and request a new confirmation.',
   'error.RETENTION_NOT_LONGER': 'Choose a class with a longer period. A class cannot be lowered.',
 
+  'alarm.clockJumped': 'Nothing expires: the clock shows {today}, but the site last ran on {lastDay}',
+  'alarm.clockJumped.next':
+    'If the date is wrong, correct the clocks of the nodes. If it is right, confirm it under Compliance → Retention.',
   'alarm.retentionBlocked': 'The destruction of expired recordings is suspended',
   'alarm.retentionBlocked.next': 'Remove the cause below. The job tries again every hour.',
   'alarm.retentionOverdue': 'Expired recordings are waiting to be destroyed',

@@ -52,6 +52,11 @@ export const zh = {
   'hold.releaseHelp': '须由另一名合规专员或安全管理员审批。解除后，已到期的录音将于次日凌晨删除。',
   'hold.releaseSent': '已提交解除申请',
   'hold.releasePending': '解除申请待审批',
+  'retention.clockHelp':
+    '如果日期有误，请校正各节点的时钟，到期清理随后自动恢复。如果站点曾长期关机或从较早的备份恢复，请确认日期。',
+  'retention.confirmDate': '确认日期',
+  'retention.confirmDateHelp': '请对照日历核对日期。第二人批准后，截至该日期已到期的数据将被永久删除。',
+  'approvalAction.confirmDate': '确认当前日期为 {subject}，并恢复到期清理',
   'approvalAction.releaseHold': '解除法律保全 {subject}',
 
   'audit.holdPlaced': '设置法律保全',
@@ -69,8 +74,11 @@ export const zh = {
   'error.RETENTION_EXPIRED': '该录音已到期，已销毁或正在销毁，本次操作未生效。',
   'error.RETENTION_RANGE_EXPIRING':
     '该时间范围内有到期录音正在销毁，保全未生效。请推后起始日期，或待销毁完成后重新设置。',
+  'error.RETENTION_DATE_CHANGED': '时钟显示的日期已改变，请检查时钟后重新申请确认。',
   'error.RETENTION_NOT_LONGER': '请选择期限更长的类别，类别不能降低。',
 
+  'alarm.clockJumped': '到期清理已暂停：时钟显示 {today}，但站点上次运行于 {lastDay}',
+  'alarm.clockJumped.next': '如果日期有误，请校正各节点的时钟；如果日期正确，请在“合规 → 保存期限”页确认。',
   'alarm.retentionBlocked': '到期录音的销毁已暂停',
   'alarm.retentionBlocked.next': '请排除下述原因，任务每小时自动重试。',
   'alarm.retentionOverdue': '有到期录音等待销毁',

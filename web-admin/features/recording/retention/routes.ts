@@ -2,6 +2,7 @@
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { addClockRoutes } from './clock-watch.js';
 import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
 import { ExpiryLedger } from './expiry-ledger.js';
 import { Holds } from './holds.js';
@@ -89,4 +90,5 @@ export function addRetentionRoutes(routes: RouteRegistry, parts: RouteParts): vo
   addPeriodRoutes(routes, parts);
   addHoldRoutes(routes, parts);
   addExpiryRoutes(routes, parts);
+  addClockRoutes(routes, parts);
 }

@@ -2,6 +2,7 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, type Job } from '#cluster/jobs/job.js';
+import { findTimeBeforeJump } from '#cluster/store/clock-guard.js';
 import type { BackupCopies } from '#ops/backup/backup-copies.js';
 import type { Retention } from '#ops/backup/decide-kept.js';
 import type { Keyring, OwnKeyState } from '#ops/backup/keyring.js';
@@ -68,11 +69,13 @@ export class BackupJob implements Job {
     }
   }
 
+  /** Returns undefined, which keeps every backup, while the store is unavailable or the clock has jumped. */
   async findRetention(): Promise<Retention | undefined> {
+    const { store, clock } = this.#parts;
     const state = await this.find();
-    return state === undefined
-      ? undefined
-      : { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds };
+    const nowWallMs = clock.wallMs();
+    if (state === undefined || (await findTimeBeforeJump(store, clock)) !== undefined) return undefined;
+    return { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds, nowWallMs };
   }
 
   /** @throws STORE_... */

@@ -14,6 +14,7 @@ import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DestructionView, ErasureView } from '../api.ts';
 import { CERTIFICATE_FILES } from '../model/retention-rules.ts';
+import { ClockNotice } from './clock-notice.tsx';
 import { DialogButton, HoldForm, HoldTable } from './holds.tsx';
 import { Periods } from './periods.tsx';
 
@@ -149,6 +150,7 @@ export default function RetentionPage(): ReactNode {
   const expiry = useApi('GET /api/retention/expiry', { refetchInterval: EXPIRY_INTERVAL_MS });
   return (
     <Page title={t('nav.retention')}>
+      <ClockNotice />
       <Periods />
       <Holds />
       <QueryResult query={expiry}>
