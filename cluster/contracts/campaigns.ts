@@ -56,6 +56,8 @@ const SETTINGS = {
   ageMax: optional(integer(0)),
   /** Selects patients with an appointment, report or prescription since this many days ago. */
   seenWithinDays: optional(integer(1)),
+  /** Exempts a broadcast from the contact limit. By default, a broadcast without quiet hours is urgent. */
+  isUrgent: optional(boolean),
 };
 
 export type CampaignSettings = ObjectOf<typeof SETTINGS>;

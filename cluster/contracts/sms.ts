@@ -41,6 +41,14 @@ export interface SmsSettingsView {
   readonly callbackToken: string;
 }
 
+/** Makes an SMS or an automated call count towards the patient's contact limit. */
+export interface CountedContact {
+  /** Names one matter, such as a reminder, whose messages and calls count once together. Stored in clear. */
+  readonly key: string;
+  /** Without it, the contact counts for every patient with the number. */
+  readonly patientRef?: string;
+}
+
 const id = text(64);
 const number = text(40);
 
@@ -50,6 +58,9 @@ const content = {
   templateId: optional(text(32)),
   values: array(object({ name: text(40), value: string })),
 };
+
+/** See `CountedContact`. */
+const contact = object({ key: text(200), patientRef: optional(id) });
 
 export const SMS_CONTRACT = {
   smsSettings: method({}).returns<SmsSettingsView>(),
@@ -72,7 +83,7 @@ export const SMS_CONTRACT = {
   queueSms: method({
     purpose: oneOf(...SMS_PURPOSES),
     validMs: integer(1000),
-    messages: array(object({ key: text(200), ...content })),
+    messages: array(object({ key: text(200), ...content, contact: optional(contact) })),
   }).returns<{ readonly ids: readonly string[] }>(),
   /**
    * Sends one message at once. It needs no store leader, and also works at a DR site on standby.

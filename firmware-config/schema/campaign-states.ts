@@ -45,7 +45,7 @@ export const AGENT_RESULTS = [
 export type AgentResult = (typeof AGENT_RESULTS)[number];
 
 /** Why a patient must not be contacted. It is also the `problem` of an SMS or a call that was cancelled for it. */
-export const CONTACT_BARS = ['deceased', 'doNotContact', 'appointmentChanged'] as const;
+export const CONTACT_BARS = ['deceased', 'doNotContact', 'appointmentChanged', 'contactLimit'] as const;
 export type ContactBar = (typeof CONTACT_BARS)[number];
 
 /** The reason for a recipient's state. An `Unwritten` answer could not be passed to the HIS. */
@@ -63,7 +63,9 @@ export const RECIPIENT_RESULTS = [
   'noNumber',
   'notMobile',
   'invalidMessage',
+  // Release 1.0 applied the daily SMS limit to campaigns.
   'limited',
+  'contactLimit',
   'expired',
   'appointmentChanged',
   'deceased',

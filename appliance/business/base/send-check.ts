@@ -1,3 +1,4 @@
+import type { CountedContact } from '#cluster/contracts/sms.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 
 /**
@@ -6,5 +7,9 @@ import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
  * @throws The errors of the store. The entries must then wait.
  */
 export type SendCheck = (
-  entries: readonly { readonly id: string; readonly number: string }[],
+  entries: readonly {
+    readonly id: string;
+    readonly number: string;
+    readonly contact?: CountedContact | undefined;
+  }[],
 ) => Promise<ReadonlyMap<string, ContactBar>>;

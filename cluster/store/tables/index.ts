@@ -7,6 +7,7 @@ import { CAMPAIGNS_TABLES } from './campaigns.js';
 import { CHANGES_TABLES } from './changes.js';
 import { CONFIG_TABLES } from './config.js';
 import { CONSENTS_TABLES } from './consents.js';
+import { CONTACT_LIMIT_TABLES } from './contact-limit.js';
 import { CONVERSATIONS_TABLES } from './conversations.js';
 import { DIALER_TABLES } from './dialer.js';
 import { HIS_TABLES } from './his.js';
@@ -64,4 +65,5 @@ export const FEATURE_TABLES = [
   MONITORING_TABLES,
   CHANGES_TABLES,
   TRIAGE_TABLES,
+  CONTACT_LIMIT_TABLES,
 ] as const;

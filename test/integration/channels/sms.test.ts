@@ -105,7 +105,7 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
 
   it('keeps to the daily limit of a number, and to the rate of the site with both nodes sending', async (t) => {
     const { scene } = await open(t, { perNumberPerDay: 2, perSecond: 10 });
-    await scene.queue([NUMBER, NUMBER, NUMBER, ...numbers(28)]);
+    await scene.queue([NUMBER, NUMBER, NUMBER, ...numbers(28)], '请按时复诊', 'notice');
     await scene.until({ delivered: 30, limited: 1 });
     const sql = `SELECT MAX((SELECT COUNT(*) FROM sms_messages o WHERE o.claimed_wall_ms - m.claimed_wall_ms BETWEEN 0 AND 999)) AS most
       FROM sms_messages m WHERE attempts > 0`;

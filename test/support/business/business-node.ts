@@ -62,6 +62,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     'consent_links',
     'consent_templates',
     'consents',
+    'counted_contacts',
     'his_patients',
     'his_lookup',
     'his_items',

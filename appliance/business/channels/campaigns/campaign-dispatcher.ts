@@ -1,10 +1,11 @@
 /** Hands due recipients to the SMS outbox and the dialer, and records what became of them. */
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import { admitContacts } from '../contact-limit/contact-limit.js';
 import { writeAnswer } from './appointment-reminders.js';
 import { findSpeech, planSms } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { decideOutcome, untilQuietMs } from './campaign-rules.js';
+import { decideOutcome, findCountedContact, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { checkRecipients } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
@@ -49,13 +50,14 @@ export function isQuiet(parts: CampaignParts, settings: CampaignSettings): boole
   return untilQuietMs(settings, parts.nowWallMs(), parts.timestamps) === 0;
 }
 
-/** Closes the recipients that must not be contacted, and returns the others. */
+/** Closes or defers the recipients that must not be contacted now, and returns the others. */
 export async function screen(
   parts: CampaignParts,
-  { endsWallMs }: StoredCampaign,
+  campaign: StoredCampaign,
   due: readonly Recipient[],
 ): Promise<readonly Recipient[]> {
   const { recipients, nowWallMs } = parts;
+  const { endsWallMs } = campaign;
   const bars = await checkRecipients(parts, due);
   const [passed, closed]: [Recipient[], Recipient[]] = [[], []];
   for (const recipient of due) {
@@ -65,7 +67,28 @@ export async function screen(
     else closed.push({ ...recipient, state: 'failed', result: 'expired' });
   }
   await recipients.save(closed);
-  return passed;
+  return applyLimit(parts, campaign, passed);
+}
+
+/** Defers a recipient until the contact limit has room, or skips it if that is too late. Returns the others. */
+async function applyLimit(
+  parts: CampaignParts,
+  { settings, endsWallMs }: StoredCampaign,
+  due: readonly Recipient[],
+): Promise<readonly Recipient[]> {
+  const contacts = due.flatMap((recipient) => {
+    const contact = findCountedContact(settings, recipient);
+    return contact === undefined ? [] : { ...contact, number: recipient.content.number, recipient };
+  });
+  const freeWallMs = await admitContacts(parts, contacts);
+  const held = contacts.flatMap(({ key, recipient }): Recipient[] => {
+    const dueWallMs = freeWallMs.get(key);
+    if (dueWallMs === undefined) return [];
+    const isInTime = dueWallMs < (recipient.expiresWallMs ?? endsWallMs ?? Infinity);
+    return [{ ...recipient, state: isInTime ? 'waiting' : 'cancelled', result: 'contactLimit', dueWallMs }];
+  });
+  await parts.recipients.save(held);
+  return due.filter(({ id }) => !held.some((one) => one.id === id));
 }
 
 /** @returns False if SMS is disabled. The recipients then keep waiting. */
@@ -93,19 +116,25 @@ async function handOver(
     ...valid.map(({ expiresWallMs }) => (expiresWallMs ?? endsWallMs ?? Infinity) - now),
   );
   const keyOf = ({ id, revision }: Recipient): string => `campaign ${id} ${String(revision)}`;
-  const keyed = valid.map((one) => ({ ...one.content, key: keyOf(one) }));
+  const keyed = valid.map((one) => ({
+    ...one.content,
+    key: keyOf(one),
+    contact: findCountedContact(settings, one),
+  }));
   const planRest = (ids: readonly string[]) => recipients.planHandOver(channel, valid, ids);
   if (channel === 'sms') {
-    const messages = keyed.map(({ key, number, values }) => ({
+    const messages = keyed.map(({ key, number, values, contact }) => ({
       key,
       ...planSms(settings, number, values),
+      ...(contact && { contact }),
     }));
     await sms.queue({ purpose, validMs, messages }, planRest);
   } else {
     const keys = settings.asksAnswer === true ? '12' : '';
-    const calls = keyed.map(({ key, number, values }) => ({
+    const calls = keyed.map(({ key, number, values, contact }) => ({
       key,
       number,
+      contact,
       keys,
       speech: findSpeech(settings, values) ?? [],
     }));

@@ -4,6 +4,7 @@ import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import { ageRangeOf, findPhones } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Patient } from '#cluster/contracts/patient.js';
+import type { CountedContact } from '#cluster/contracts/sms.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import {
   CAMPAIGN_VARIABLES,
@@ -28,6 +29,15 @@ export const validMsOf = ({ validHours = DEFAULT_HOURS }: CampaignSettings): num
 
 export function followsHis({ kind }: CampaignSettings): boolean {
   return kind === 'appointment' || kind === 'followUp';
+}
+
+/** Undefined if the campaign is exempt from the contact limit. The channels of one contact count once. */
+export function findCountedContact(
+  { kind, quietFrom, isUrgent = quietFrom === undefined }: CampaignSettings,
+  { id, patientRef }: Recipient,
+): CountedContact | undefined {
+  if (kind === 'broadcast' && isUrgent) return undefined;
+  return { key: `campaign ${id.replace(/\.\w+$/, '')}`, ...(patientRef !== null && { patientRef }) };
 }
 
 export function variablesOf({ kind }: CampaignSettings): readonly CampaignVariable[] {
@@ -56,6 +66,8 @@ export function checkSettings(settings: CampaignSettings): void {
     throw invalid('offsetHours', 'Remind the patient at least one hour before the appointment.');
   if (kind === 'broadcast' && regions.length === 0) throw invalid('regions', 'Choose at least one region.');
   if (ageMin > ageMax) throw invalid('ageMax', 'Enter an age that is not below the minimum.');
+  if (settings.isUrgent === true && kind !== 'broadcast')
+    throw invalid('isUrgent', 'Mark only a broadcast as urgent.');
   const known: readonly string[] = variablesOf(settings);
   for (const field of ['smsText', 'callText'] as const) {
     const unknown = listVariables(settings[field] ?? '').find((name) => !known.includes(name));
@@ -169,8 +181,9 @@ export function decideOutcome(
       return { ...recipient, state: 'failed', result: 'limited' };
     case 'expired':
     case 'cancelled':
-      // Nothing was sent. A cancellation by the contact check or by a user of the SMS page is final.
-      if (news === 'expired' || problem === WITHDRAWN) return { ...recipient, attempts, state: 'waiting' };
+      // Nothing was sent. Any other cancellation by the contact check, or by a user of the SMS page, is final.
+      if (news === 'expired' || problem === WITHDRAWN || problem === 'contactLimit')
+        return { ...recipient, attempts, state: 'waiting' };
       return {
         ...recipient,
         state: 'cancelled',

@@ -3,6 +3,7 @@ import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 import type { SendCheck } from '../../base/send-check.js';
+import { admitContacts } from '../contact-limit/contact-limit.js';
 import { isCurrent } from './appointment-reminders.js';
 import type { CampaignParts } from './campaign-parts.js';
 import type { Recipient } from './recipient-store.js';
@@ -21,7 +22,7 @@ export async function checkOutbox(parts: CampaignParts, entries: Parameters<Send
   if (entries.length === 0) return new Map();
   const ids = JSON.stringify(entries.map(({ id }) => id));
   const found = await parts.recipients.list(`delivery_id IN ${LISTED}`, ids);
-  return check(
+  const bars = await check(
     parts,
     entries.map(({ id, number }) => ({
       id,
@@ -29,8 +30,15 @@ export async function checkOutbox(parts: CampaignParts, entries: Parameters<Send
       recipient: found.find(({ deliveryId }) => deliveryId === id),
     })),
   );
+  const counted = entries.flatMap(({ id, number, contact }) =>
+    contact === undefined || bars.has(id) ? [] : { ...contact, id, number },
+  );
+  const held = await admitContacts(parts, counted);
+  for (const { id, key } of counted) if (held.has(key)) bars.set(id, 'contactLimit');
+  return bars;
 }
 
+/** Leaves out the contact limit, because asking it counts as a contact. */
 export function checkRecipients(parts: CampaignParts, recipients: readonly Recipient[]): Promise<Bars> {
   return check(
     parts,
@@ -38,7 +46,7 @@ export function checkRecipients(parts: CampaignParts, recipients: readonly Recip
   );
 }
 
-async function check(parts: CampaignParts, subjects: readonly Subject[]): Promise<Bars> {
+async function check(parts: CampaignParts, subjects: readonly Subject[]): Promise<Map<string, ContactBar>> {
   const { his, campaigns, recipients } = parts;
   await his.catchUp();
   const bars = new Map<string, ContactBar>();

@@ -15,6 +15,7 @@ import {
   type OutboundPurpose,
   type OutboundState,
 } from '#cluster/contracts/dialer.js';
+import type { CountedContact } from '#cluster/contracts/sms.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -24,12 +25,16 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 
+interface Counted {
+  readonly contact?: CountedContact | undefined;
+}
+
 export interface OutboundRequest {
   readonly purpose: OutboundPurpose;
   /** A call that has found no line within this time expires. */
   readonly validMs: number;
   /** `key` is an idempotency key. A retry needs a new one. */
-  readonly calls: readonly (OutboundContent & { readonly key: string })[];
+  readonly calls: readonly (OutboundContent & Counted & { readonly key: string })[];
 }
 
 export interface OutboundResult {
@@ -136,8 +141,8 @@ export class DialerFeature implements Feature {
     const [priority, now] = [OUTBOUND_PURPOSES.indexOf(purpose), nowOf(this.#context.clock)];
     const ids = calls.map(({ key }) => outboundIdOf(key));
     await store.write([
-      ...calls.map(({ key, number, speech, keys }): Statement => {
-        const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, speech, keys }));
+      ...calls.map(({ key, number, speech, keys, contact }): Statement => {
+        const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, speech, keys, contact }));
         return [ADD, outboundIdOf(key), purpose, priority, now, now + validMs, sealed];
       }),
       ...(planRest?.(ids) ?? []),
@@ -190,7 +195,7 @@ export class DialerFeature implements Feature {
       set: ['claimed_wall_ms = ?', now],
     });
     const calls = rows.map(({ id, purpose, sealed }) => ({
-      ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent),
+      ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent & Counted),
       id: String(id),
       claim,
       purpose: purpose as OutboundPurpose,
@@ -200,7 +205,7 @@ export class DialerFeature implements Feature {
   }
 
   /** Cancels the calls that must not be placed, and returns the others. Surge calls go to staff, and always pass. */
-  async #screen(calls: readonly OutboundCall[]): Promise<readonly OutboundCall[]> {
+  async #screen(calls: readonly (OutboundCall & Counted)[]): Promise<readonly OutboundCall[]> {
     const { store, log } = this.#context;
     const toPatients = calls.filter(({ purpose }) => purpose !== 'surge');
     const bars = await this.#check(toPatients).catch((error: unknown) => {
@@ -213,6 +218,6 @@ export class DialerFeature implements Feature {
       await store.write(
         stopped.map(({ id, claim }) => [END, state, null, null, bars?.get(id) ?? null, id, claim]),
       );
-    return calls.filter((call) => !stopped.includes(call));
+    return calls.filter((call) => !stopped.includes(call)).map(({ contact, ...call }) => call);
   }
 }

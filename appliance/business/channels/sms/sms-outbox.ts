@@ -4,6 +4,7 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import type { CountedContact } from '#cluster/contracts/sms.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -16,7 +17,7 @@ import { normaliseId } from './match-receipt.js';
 
 export interface OutgoingSms {
   readonly id: string;
-  readonly content: SmsContent;
+  readonly content: SmsContent & { readonly contact?: CountedContact | undefined };
 }
 
 export interface Claim {
@@ -40,7 +41,8 @@ export interface Backlog {
 export const SEALED = 'sms_messages.sealed';
 /** Messages of this priority and later ones are not sent to a number that has opted out. */
 export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
-const UNLIMITED: readonly SmsPurpose[] = ['alert', 'reply', 'test'];
+/** The daily limit of a number guards these against abuse. Outreach has the patient's contact limit instead. */
+const LIMITED: readonly SmsPurpose[] = ['code', 'notice'];
 const CLAIM_MS = 120_000;
 const RETRY_MS = 5000;
 const CLOCK_MARGIN_MS = 100;
@@ -51,7 +53,7 @@ const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, creat
     WHEN ?4 >= ${String(OPTIONAL_PRIORITY)}
       AND (SELECT is_opted_out FROM sms_opt_outs WHERE ${OF_NUMBER} ORDER BY wall_ms DESC) THEN 'optedOut'
     WHEN ?8 <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
-      WHERE ${OF_NUMBER} AND created_wall_ms > ?5 - ${String(DAY_MS)} AND purpose NOT IN ('${UNLIMITED.join("', '")}')
+      WHERE ${OF_NUMBER} AND created_wall_ms > ?5 - ${String(DAY_MS)} AND purpose IN ('${LIMITED.join("', '")}')
       AND state IN ('waiting', 'sending', 'sent', 'delivered', 'unknown')) THEN 'limited'
     ELSE ?9 END)
   ON CONFLICT (id) DO NOTHING`;
@@ -102,7 +104,7 @@ export class SmsOutbox {
     validMs: number,
     perDay: number,
   ): readonly Statement[] {
-    const limit = UNLIMITED.includes(purpose) ? null : perDay;
+    const limit = LIMITED.includes(purpose) ? perDay : null;
     return messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' }));
   }
 
@@ -144,7 +146,7 @@ export class SmsOutbox {
     const messages = rows.map(({ id, priority, sealed }) => ({
       id: String(id),
       isOptional: Number(priority) >= OPTIONAL_PRIORITY,
-      content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent,
+      content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutgoingSms['content'],
     }));
     return { token, messages };
   }

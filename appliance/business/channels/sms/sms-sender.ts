@@ -115,7 +115,8 @@ export class SmsSender {
       if (clock.monotonicMs() > checkedUntilMs) {
         checkedUntilMs = Infinity;
         const rest = messages.filter((one) => one.isOptional && !results.has(one.id));
-        checked = this.#check(rest.map((one) => ({ id: one.id, number: one.content.number }))).then(
+        const entries = rest.map((one) => ({ ...one.content, id: one.id }));
+        checked = this.#check(entries).then(
           (bars) => {
             checkedUntilMs = clock.monotonicMs() + CHECK_VALID_MS;
             return bars;

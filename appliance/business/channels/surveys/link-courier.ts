@@ -64,10 +64,12 @@ export class LinkCourier {
       await exchange(this.#context.connector, active, links, []);
       this.contactedWallMs = clock.wallMs();
     }
-    const messages = links.map(({ contactId, phone, token }) => {
+    const messages = links.map(({ contactId, patientRef, phone, token }) => {
       const link = `${withoutTrailingSlash(url)}/s/${token}`;
       const text = `感谢您的来电，请评价本次服务 ${link} 退订回TD`;
-      return { key: `survey ${contactId}`, ...draftSms(phone, { link, token, text }, templateId) };
+      const key = `survey ${contactId}`;
+      const contact = { key, ...(patientRef !== null && { patientRef }) };
+      return { key, contact, ...draftSms(phone, { link, token, text }, templateId) };
     });
     // A message that waits for the gateway must not be sent during the night.
     await this.#sms.queue({ purpose: 'survey', validMs: (toHour * 60 - minutes) * MINUTE_MS, messages });

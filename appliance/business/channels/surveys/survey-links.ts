@@ -20,6 +20,7 @@ interface Sealed {
 
 export interface Link extends Sealed {
   readonly contactId: string;
+  readonly patientRef: string | null;
   readonly expiresWallMs: number;
   readonly isAnswered: boolean;
 }
@@ -27,7 +28,7 @@ export interface Link extends Sealed {
 const FIELD = 'survey_links.sealed';
 /** An outside service keeps an answer for this long after its link has expired. */
 const FETCHED_LATE_MS = 30 * DAY_MS;
-const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms
+const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms, patient_ref
   FROM survey_links link JOIN survey_responses USING (contact_id)`;
 const IS_UNSENT = "state = 'new' AND expires_wall_ms > ?";
 
@@ -139,6 +140,7 @@ export class SurveyLinks {
     return rows.map((row) => ({
       ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, String(row['sealed']))) as Sealed),
       contactId: String(row['contact_id']),
+      patientRef: row['patient_ref'] as string | null,
       expiresWallMs: Number(row['expires_wall_ms']),
       isAnswered: typeof row['answered_wall_ms'] === 'number',
     }));

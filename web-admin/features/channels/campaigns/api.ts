@@ -1,6 +1,7 @@
 /** API contract for reminders, broadcasts and the agents' call lists. The business process does the work. */
 import Type from 'typebox';
-import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
   AGENT_RESULTS,
@@ -13,7 +14,7 @@ import {
 } from '#firmware-config/schema/campaign-states.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
-import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from './model/roles.js';
+import { CAMPAIGN_VIEWERS, CONTACT_LIMIT_EDITORS, REMINDER_MANAGERS } from './model/roles.js';
 
 /** A file of 2 MiB. */
 const CSV_BASE64_MAX = 2_800_000;
@@ -64,6 +65,7 @@ const SETTINGS = {
   ageMin: Type.Optional(count(0, 150)),
   ageMax: Type.Optional(count(0, 150)),
   seenWithinDays: Type.Optional(count(1, 400)),
+  isUrgent: Type.Optional(flag),
 };
 
 const Channel = Type.Enum(CAMPAIGN_CHANNELS);
@@ -192,6 +194,18 @@ export const CAMPAIGNS_API = {
     params: IdParams,
     response: Type.String(),
     produces: 'text/csv',
+  },
+
+  'GET /api/contact-limit': {
+    summary: 'Get the most contacts that campaigns, surveys and follow-up plans make with one patient',
+    access: CAMPAIGN_VIEWERS,
+    response: ContactLimit,
+  },
+  'POST /api/contact-limit': {
+    summary: 'Set the contact limit; audited',
+    access: CONTACT_LIMIT_EDITORS,
+    body: ContactLimit,
+    response: Done,
   },
 
   'GET /api/call-lists': {

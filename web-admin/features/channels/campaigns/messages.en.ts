@@ -80,6 +80,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignField.ageMin': 'Minimum age',
   'campaignField.ageMax': 'Maximum age',
   'campaignField.seenWithinDays': 'Seen in the last (days)',
+  'campaignField.isUrgent': 'Urgent: exempt from the contact limit',
   'campaignSex.female': 'Female',
   'campaignSex.male': 'Male',
   'campaignKind.appointment': 'HIS appointments',
@@ -126,6 +127,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignResult.notMobile': 'Not a mobile number',
   'campaignResult.invalidMessage': 'Value missing, or text too long',
   'campaignResult.limited': 'Daily SMS limit reached',
+  'campaignResult.contactLimit': 'Contact limit reached',
   'campaignResult.expired': 'Not reached in time',
   'campaignResult.held': 'Held since the DR promotion',
   'campaignResult.deceased': 'Patient deceased',
@@ -138,6 +140,12 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignWrite.dead': '(not written: see the HIS dead letters)',
   'campaignWrite.unknown': '(not confirmed: see the HIS dead letters)',
   'campaignWrite.discarded': '(write to the HIS discarded)',
+  'contactLimit.title': 'Contact limit',
+  'contactLimit.help':
+    'Limits how often reminders, broadcasts, surveys and follow-up plans together contact one patient. The messages and calls about one matter count once. A contact over the limit waits, or is shown as skipped. Clinic cancellations, urgent broadcasts and answers to the patient are exempt.',
+  'contactLimit.perDay': 'Contacts in 24 hours',
+  'contactLimit.perWeek': 'Contacts in 7 days',
+  'contactLimit.saved': 'The contact limit has been saved.',
   'callList.help':
     'Take a patient, call from your desk phone, and record the result. The patient is reserved for you for 30 minutes.',
   'callList.none': 'Your departments have no running call list.',
@@ -169,6 +177,9 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.campaignStopped': 'Stopped a campaign',
   'audit.campaignRecipientsRead': 'Listed the recipients of a campaign',
   'audit.campaignExported': 'Exported a delivery report',
+  'audit.contactLimitChanged': 'Changed the contact limit',
+  'auditDetail.perDay': '{value} in 24 hours',
+  'auditDetail.perWeek': '{value} in 7 days',
   'audit.callTaskTaken': 'Took a patient from a call list',
   'audit.callTaskFinished': 'Recorded the result of an outbound call',
 };

@@ -8,6 +8,7 @@ import {
   listCampaigns,
   listRecipients,
 } from '#appliance/business/channels/campaigns/index.js';
+import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallTask } from '#cluster/contracts/campaigns.js';
 import type { Session } from '#web-admin/auth/identity.js';
@@ -80,6 +81,18 @@ function addManagementRoutes(routes: RouteRegistry, { context, workers }: RouteP
   );
 }
 
+function addContactLimitRoutes(routes: RouteRegistry, { context }: RouteParts): void {
+  routes.add('GET /api/contact-limit', () => readContactLimit(context));
+  routes.add('POST /api/contact-limit', async ({ body, session: { account } }) => {
+    await saveContactLimit(context, body, account.name);
+    context.audit(account.accountId, 'contactLimitChanged', '', 'done', {
+      perDay: String(body.perDay),
+      perWeek: String(body.perWeek),
+    });
+    return { done: true };
+  });
+}
+
 function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
   const agentOf = ({ account }: Session) => {
@@ -135,5 +148,6 @@ export function startBroadcast(
 
 export function addCampaignRoutes(routes: RouteRegistry, parts: RouteParts): void {
   addManagementRoutes(routes, parts);
+  addContactLimitRoutes(routes, parts);
   addCallListRoutes(routes, parts);
 }

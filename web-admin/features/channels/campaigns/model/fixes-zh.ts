@@ -25,6 +25,8 @@ export const CAMPAIGN_FIXES: Readonly<Record<string, string>> = {
   'Ask for an answer only in a reminder of an appointment.': '只有预约提醒可以请患者答复。',
   'Enter two different times, or neither.': '请填写两个不同的时间，或都留空。',
   'Remind the patient at least one hour before the appointment.': '请至少提前 1 小时提醒。',
+  'Mark only a broadcast as urgent.': '只有区域通知可以设为紧急。',
+  'Enter at least the limit for 24 hours.': '不能低于 24 小时内的上限。',
   'Choose at least one region.': '请至少选择一个区域。',
   'Enter an age that is not below the minimum.': '最大年龄不能小于最小年龄。',
   'Remove the variable *, which has no value here.': '请删除变量 $1，此类任务不提供该变量。',

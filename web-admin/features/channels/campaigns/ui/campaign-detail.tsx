@@ -116,6 +116,7 @@ function Summary({ campaign }: Props): ReactNode {
     [t('campaign.quietHours'), quietFrom === undefined ? t('common.none') : `${quietFrom}–${quietUntil}`],
     [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
     [t('campaignField.departmentId'), departmentId && department(departmentId)],
+    [t('contactLimit.title'), settings.isUrgent === true ? t('campaignField.isUrgent') : null],
     [t('campaign.createdBy'), createdBy],
     [t('campaign.approvedBy'), approvedBy],
     [t('campaign.started'), startedWallMs === null ? null : dateTime(startedWallMs)],

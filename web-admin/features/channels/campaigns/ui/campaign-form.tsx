@@ -43,7 +43,7 @@ const TEXTS = {
     callText: '您好，这里是医院随访中心。您于{date}在{department}就诊，请遵医嘱用药并按时复诊。',
     offsetHours: 72,
   },
-  broadcast: {},
+  broadcast: { isUrgent: false },
 };
 
 export function newSettings(kind: CampaignKind): CampaignSettings {
@@ -268,6 +268,7 @@ export function CampaignForm(props: {
         />
       </Field>
       <MessageFields kind={kind} channels={channels} />
+      {isBroadcast && <CheckboxField name="isUrgent" label={t('campaignField.isUrgent')} />}
       <Flex wrap gap="0 24px">
         {!isBroadcast && (
           <NumberField

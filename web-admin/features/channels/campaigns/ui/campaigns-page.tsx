@@ -14,6 +14,7 @@ import { OptOuts } from '../../sms/ui/opt-outs.tsx';
 import { managersOf } from '../model/roles.ts';
 import { CampaignDetail } from './campaign-detail.tsx';
 import { CampaignForm, newSettings } from './campaign-form.tsx';
+import { ContactLimitForm } from './contact-limit.tsx';
 import { countOf, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 
 type Page = 'reminders' | 'broadcasts';
@@ -87,6 +88,7 @@ export default function CampaignsPage(): ReactNode {
         items={[
           { key: 'campaigns', label: t(`nav.${page}`), children: <CampaignList page={page} /> },
           { key: 'doNotContact', label: t('campaign.doNotContact'), children: <OptOuts /> },
+          { key: 'contactLimit', label: t('contactLimit.title'), children: <ContactLimitForm /> },
         ]}
       />
       {isCreating && (

@@ -1,0 +1,111 @@
+/**
+ * One limit for the contacts with a patient, across campaigns, surveys and follow-up plans (docs/adr/0082).
+ *
+ * A feature gives each SMS or automated call a `contact`. The outbox then admits it at the moment of sending, or cancels
+ * it with the problem `contactLimit`. To defer a contact instead, call `admitContacts` before queueing it.
+ */
+import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { badField } from '#cluster/base/request-errors.js';
+import type { CountedContact } from '#cluster/contracts/sms.js';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import type { DataContext } from '../../base/context.js';
+import type { ContactLimit } from './schemas.js';
+
+/** `number` is in E.164 form. */
+type Addressed = CountedContact & { readonly number: string };
+
+const KIND = 'contact-limit';
+const DEFAULT_LIMIT: ContactLimit = { perDay: 5, perWeek: 20 };
+
+/** Families share numbers, so the number decides only if one of the two contacts has no known patient. */
+const OTHER_CONTACTS = `counted_contacts other WHERE other.id <> given.value ->> 'key'
+  AND (other.patient_ref = given.value ->> 'patientRef'
+    OR (other.number_hash IN (SELECT value FROM json_each(given.value, '$.hashes'))
+      AND (+other.patient_ref IS NULL OR given.value ->> 'patientRef' IS NULL)))`;
+
+/** Returns SQL for the wall time from which the limit has room for the contact `given`. */
+function freeFrom({ perDay, perWeek }: ContactLimit): string {
+  const after = (count: number, periodMs: number): string =>
+    `IFNULL((SELECT other.wall_ms + ${String(periodMs)} FROM ${OTHER_CONTACTS}
+      ORDER BY +other.wall_ms DESC LIMIT 1 OFFSET ${String(count - 1)}), 0)`;
+  return `MAX(${after(perDay, DAY_MS)}, ${after(perWeek, 7 * DAY_MS)})`;
+}
+
+/** A statement does not see the rows that it adds, so the contacts of one patient or number go into separate rounds. */
+function splitIntoRounds(contacts: readonly Addressed[]): readonly (readonly Addressed[])[] {
+  const rounds: Addressed[][] = [];
+  const nextRounds = new Map<string, number>();
+  for (const contact of contacts) {
+    const names = [contact.number, contact.patientRef ?? contact.number];
+    const round = Math.max(...names.map((name) => nextRounds.get(name) ?? 0));
+    (rounds[round] ??= []).push(contact);
+    for (const name of names) nextRounds.set(name, round + 1);
+  }
+  return rounds;
+}
+
+/** Until the limit is saved, a lower SMS limit applies, with which a site has limited its campaigns in release 1.0. */
+export async function readContactLimit({ store, dataKey }: DataContext): Promise<ContactLimit> {
+  const sql = 'SELECT json FROM config_versions WHERE kind = ? AND is_active = 1';
+  const [saved] = await store.readLatest<{ json: string }>([sql, KIND]);
+  if (saved !== undefined) return JSON.parse(saved.json) as ContactLimit;
+  const sms = await encryptedConfigVersions(store.configVersions, dataKey).findActive('sms');
+  if (sms === undefined) return DEFAULT_LIMIT;
+  const { perNumberPerDay } = (JSON.parse(sms.json) as { settings: SmsSettings }).settings;
+  return { ...DEFAULT_LIMIT, perDay: Math.min(DEFAULT_LIMIT.perDay, perNumberPerDay) };
+}
+
+/** @throws PANEL_BAD_REQUEST */
+export async function saveContactLimit(
+  { store }: DataContext,
+  { perDay, perWeek }: ContactLimit,
+  by: string,
+): Promise<void> {
+  if (perWeek < perDay)
+    throw badField('perWeek', 'is below the daily limit', 'Enter at least the limit for 24 hours.');
+  await store.configVersions.change(KIND, () => JSON.stringify({ perDay, perWeek }), by);
+}
+
+/**
+ * Counts the contacts for which the limit has room, in the given order. The store decides in one transaction, so nodes
+ * that ask at once cannot exceed the limit together. Safe to repeat: a key counts once, at its latest admission.
+ * @returns For each contact that is held back, the wall time from which there is room, keyed by the contact's key.
+ * @throws The errors of the store.
+ */
+export async function admitContacts(
+  context: DataContext,
+  contacts: readonly Addressed[],
+): Promise<ReadonlyMap<string, number>> {
+  if (contacts.length === 0) return new Map();
+  const { store, dataKey, clock } = context;
+  const free = freeFrom(await readContactLimit(context));
+  const nowWallMs = nowOf(clock);
+  const rounds = splitIntoRounds(contacts).map((round) =>
+    round.map(({ key, number, patientRef }) => ({
+      key,
+      patientRef,
+      hashes: dataKey.hashes(number),
+      sealed: dataKey.encrypt('counted_contacts.sealed', JSON.stringify({ number })),
+    })),
+  );
+  await store.write(
+    rounds.map((round): Statement => [
+      `INSERT INTO counted_contacts (id, number_hash, patient_ref, wall_ms, sealed)
+        SELECT given.value ->> 'key', given.value ->> '$.hashes[0]', given.value ->> 'patientRef', ?1, given.value ->> 'sealed'
+        FROM json_each(?2) given WHERE ${free} <= ?1
+        ON CONFLICT (id) DO UPDATE SET wall_ms = MAX(wall_ms, excluded.wall_ms)`,
+      nowWallMs,
+      JSON.stringify(round),
+    ]),
+  );
+  const held = await store.read<{ key: string; freeWallMs: number }>([
+    `SELECT given.value ->> 'key' AS key, ${free} AS freeWallMs FROM json_each(?2) given
+      WHERE NOT EXISTS (SELECT 1 FROM counted_contacts own WHERE own.id = given.value ->> 'key' AND own.wall_ms >= ?1)`,
+    nowWallMs,
+    JSON.stringify(rounds.flat(), ['key', 'patientRef', 'hashes']),
+  ]);
+  return new Map(held.map(({ key, freeWallMs }) => [key, freeWallMs]));
+}

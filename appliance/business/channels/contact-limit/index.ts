@@ -1,0 +1,1 @@
+export { readContactLimit, saveContactLimit } from './contact-limit.js';

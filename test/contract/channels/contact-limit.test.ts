@@ -1,0 +1,137 @@
+/** The limit of contacts with one patient, with two nodes on a real store. */
+import {
+  admitContacts,
+  readContactLimit,
+  saveContactLimit,
+} from '#appliance/business/channels/contact-limit/contact-limit.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { openLog } from '#cluster/base/log.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
+import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+
+const NUMBER = '+8613911110001';
+
+let store: StorePort;
+
+async function open(t: TestContext, perDay: number, perWeek = 20) {
+  const scene = await CampaignScene.open(t, store);
+  const { clock } = scene.site.a;
+  const log = openLog({ name: 'test', level: 'silent' });
+  const context = { store: new Store(store, clock), dataKey, timeZone: 'Asia/Shanghai', clock, log };
+  if (perDay > 0) await saveContactLimit(context, { perDay, perWeek }, 'test');
+  return { scene, context };
+}
+
+function queueSurvey(node: CampaignScene['site']['a'], key: string) {
+  const message = { key, number: NUMBER, values: [{ name: 'text', value: key }], contact: { key } };
+  return node.panel('queueSms', { purpose: 'survey', validMs: 3 * DAY_MS, messages: [message] });
+}
+
+function readOutcomes(scene: CampaignScene): Promise<readonly string[]> {
+  const probe = async () => {
+    await scene.tick();
+    const { entries } = await scene.site.a.panel('smsMessages');
+    if (entries.some(({ state }) => ['waiting', 'sending', 'sent'].includes(state))) return notYet(entries);
+    return entries.map(({ problem, state }) => problem ?? state).toSorted();
+  };
+  return waitFor('every message has ended', probe, { intervalMs: 100 });
+}
+
+spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('admits exactly the limit from concurrent requests, for a day and for a week', async (t) => {
+    const { scene, context } = await open(t, 3, 4);
+    const admit = (...keys: string[]) =>
+      admitContacts(
+        context,
+        keys.map((key) => ({ key, number: NUMBER, patientRef: 'mother' })),
+      );
+    const held = await Promise.all(['a', 'b', 'c', 'd'].map((key) => admit(`${key}1`, `${key}2`)));
+    assert.is(held.flatMap((some) => [...some.keys()]).length, 5);
+    scene.skip(DAY_MS);
+    const [[key, freeWallMs] = ['', 0], ...others] = await admit('e', 'f');
+    assert.equal([key, Math.round((freeWallMs - scene.nowWallMs) / DAY_MS), others], ['f', 6, []]);
+    assert.is((await admit('e')).size, 0, 'a repeated contact counts once');
+  });
+
+  it('counts relatives apart, a patient across numbers, and an unknown patient by number', async (t) => {
+    const { context } = await open(t, 1);
+    const held = await admitContacts(context, [
+      { key: 'mother', number: NUMBER, patientRef: 'mother' },
+      { key: 'child', number: NUMBER, patientRef: 'child' },
+      { key: 'mother at work', number: '+861065123456', patientRef: 'mother' },
+      { key: 'anyone at home', number: NUMBER },
+      { key: 'stranger', number: '+8613911110002' },
+    ]);
+    assert.equal([...held.keys()].toSorted(), ['anyone at home', 'mother at work']);
+  });
+
+  it('is checked when a message is sent, after both nodes have queued some during an outage', async (t) => {
+    const { scene } = await open(t, 2);
+    await scene.centre.setSmsMode({ mode: 'down' });
+    await queueSurvey(scene.site.a, 'yesterday');
+    scene.skip(DAY_MS + HOUR_MS);
+    await Promise.all(
+      [scene.site.a, scene.site.b].flatMap((node, at) => [1, 2].map((n) => queueSurvey(node, `${at} ${n}`))),
+    );
+    await scene.centre.setSmsMode({ mode: 'up' });
+    scene.skip(60_000);
+    const skipped = ['contactLimit', 'contactLimit', 'contactLimit'];
+    assert.equal(await readOutcomes(scene), [...skipped, 'delivered', 'delivered']);
+    assert.is(scene.centre.smsReceived().length, 2);
+  });
+
+  it('defers a reminder after a survey, skips one that cannot wait, and counts all channels once', async (t) => {
+    const { scene } = await open(t, 1);
+    await queueSurvey(scene.site.b, 'survey');
+    await readOutcomes(scene);
+    await scene.book(1, scene.nowWallMs + 30 * HOUR_MS);
+    const late = await scene.start({ offsetHours: 48, channels: ['sms', 'call'] });
+    const soon = await scene.start({ kind: 'list', smsText: '请复诊', validHours: 2 }, [NUMBER]);
+    await scene.until(late, { 'waiting contactLimit': 2 });
+    await scene.until(soon, { 'cancelled contactLimit': 1 });
+    scene.skip(DAY_MS);
+    await scene.until(late, { delivered: 1, queued: 1 });
+    assert.is((await scene.claimCalls()).length, 1);
+  });
+
+  it('holds back an ordinary broadcast, but not an urgent one', async (t) => {
+    const { scene } = await open(t, 1);
+    await scene.book(1, 0, 'booked', { regionCode: '110105' });
+    await queueSurvey(scene.site.a, 'survey');
+    await readOutcomes(scene);
+    const broadcast = {
+      kind: 'broadcast',
+      smsText: '通知',
+      callText: '通知',
+      regions: ['11'],
+      validHours: 2,
+    } as const;
+    await scene.until(await scene.start({ ...broadcast, isUrgent: false }), { 'cancelled contactLimit': 1 });
+    await scene.until(await scene.start({ ...broadcast, isUrgent: true }), { delivered: 1 });
+  });
+
+  it('starts from a lower SMS limit of an upgraded site, and refuses a week below a day', async (t) => {
+    const { scene, context } = await open(t, 0);
+    assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20 });
+    const { settings, version } = await scene.site.a.panel('smsSettings');
+    await scene.site.a.panel('putSmsSettings', {
+      settings: { ...settings, perNumberPerDay: 2 },
+      version,
+      by: 'test',
+    });
+    assert.equal(await readContactLimit(context), { perDay: 2, perWeek: 20 });
+    await assertRejects(
+      saveContactLimit(context, { perDay: 3, perWeek: 2 }, 'test'),
+      /below the daily limit/,
+    );
+  });
+});
