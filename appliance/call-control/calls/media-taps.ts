@@ -18,7 +18,7 @@ import type { Leg, TapStream } from './model/call-types.js';
 export interface MediaTap {
   /** Receives PCMA or PCMU, one stream for each party. `CallState.tapStreams` has their sources. */
   readonly destination: RtpEndpoint;
-  /** Tells the receiver the current sources. New streams start when this settles, or after 250 ms. */
+  /** Tells the receiver the current sources. New streams start when this settles, or after 50 ms. */
   readonly announce: () => Promise<void>;
   /** Whether a caller is also copied in a queue and in a call application. */
   readonly includesWaiting?: boolean;
@@ -31,7 +31,8 @@ export interface CallTaps {
   remove(name: string): void;
 }
 
-const ANNOUNCE_TIMEOUT_MS = 250;
+/** An idle receiver answers well within this. Waiting longer for a busy one would only lose the first words. */
+const ANNOUNCE_TIMEOUT_MS = 50;
 const RETRY_MS = 1000;
 /** Each attempt may keep loopback ports until the call ends, so the attempts for one pair of parties are limited. */
 const ATTEMPTS_MAX = 20;
@@ -207,6 +208,7 @@ export class MediaTaps implements CallTaps {
         [...names].map(async (name) => this.#wanted.get(name)?.announce()),
       );
       await Promise.race([announced, this.#options.clock.sleep(ANNOUNCE_TIMEOUT_MS)]);
+      if (prepared.size === 0) return;
       for (const [stream, tap] of prepared) {
         await this.#call.inOrder(async () => {
           if (this.#isWanted(stream) && this.#streams.some(({ tapId }) => tapId === stream.tapId))
@@ -214,6 +216,8 @@ export class MediaTaps implements CallTaps {
         });
         prepared.delete(stream);
       }
+      // One write after all streams, so that it delays none of them.
+      await this.#call.inOrder(() => this.#options.media.persistCall(this.#call.state().mediaCallId));
     } catch (error) {
       this.#isRemovalDue = true;
       this.#drop([...prepared.keys()]);

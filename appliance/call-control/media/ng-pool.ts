@@ -17,12 +17,13 @@ const PING_INTERVAL_MS = 250;
 const PING_TIMEOUT_MS = 300;
 
 /**
- * Command priorities, lowest first. `check` is highest because a queued ping would make a healthy rtpengine look hung.
+ * Command priorities, lowest first. A tap goes before the set-up of other calls, because what is said until it starts is
+ * never recorded. `check` is highest because a queued ping would make a healthy rtpengine look hung.
  */
-const RANKS = ['ordinary', 'silentCall', 'emergency', 'check'] as const;
+const RANKS = ['ordinary', 'tap', 'silentCall', 'emergency', 'check'] as const;
 export type Rank = (typeof RANKS)[number];
 
-type Command = Parameters<NgConnection['send']>[0];
+export type Command = Parameters<NgConnection['send']>[0];
 
 function noAnswer(command: Command): Error {
   return mediaErrors.MEDIA_TIMEOUT({ command, deadlineMs: DEADLINE_MS });

@@ -163,11 +163,7 @@ export class RtpengineMedia implements MediaPort {
         this.#hasBeenReachable ||= isReachable;
       },
     });
-    this.taps = new RtpengineTaps({
-      ng: this.#ng,
-      loopbackOf: options.loopbackOf,
-      save: (mediaCallId) => this.#save(mediaCallId, 'ordinary'),
-    });
+    this.taps = new RtpengineTaps({ ng: this.#ng, loopbackOf: options.loopbackOf });
   }
 
   /** Starts without waiting for rtpengine, which may come up later or restart. */
@@ -538,11 +534,8 @@ export class RtpengineMedia implements MediaPort {
    * has raised priority because it is used to detect silent calls.
    */
   async persistCall(mediaCallId: string): Promise<void> {
-    await this.#save(mediaCallId, 'silentCall');
-  }
-
-  async #save(mediaCallId: string, rank: Rank): Promise<void> {
-    await this.#ng.send('unsubscribe', { 'call-id': mediaCallId, 'to-tag': DUMMY_SUBSCRIBER_TAG }, rank);
+    const subscription = { 'call-id': mediaCallId, 'to-tag': DUMMY_SUBSCRIBER_TAG };
+    await this.#ng.send('unsubscribe', subscription, 'silentCall');
   }
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {

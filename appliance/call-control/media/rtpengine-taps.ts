@@ -2,7 +2,8 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PreparedTap, RtpEndpoint, TapPort, TapRequest } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
-import type { NgPool } from './ng-pool.js';
+import type { NgAnswer } from './ng-connection.js';
+import type { Command, NgPool } from './ng-pool.js';
 import { readSubscribers } from './read-statistics.js';
 import { codecOf, endpointOf, receiverAnswer, withAgreedCodec, withSendRecv } from './sdp.js';
 
@@ -10,8 +11,6 @@ export interface RtpengineTapsOptions {
   readonly ng: Pick<NgPool, 'send'>;
   /** Returns the name of the rtpengine interface from which a home node's calls are copied. */
   readonly loopbackOf: (homeNodeId: string) => string;
-  /** Makes rtpengine write a call's record for the partner. */
-  readonly save: (mediaCallId: string) => Promise<void>;
 }
 
 const PLAIN_RTP = { flags: ['trust-address'], ICE: 'remove', 'transport-protocol': 'RTP/AVP' } as const;
@@ -24,10 +23,10 @@ export class RtpengineTaps implements TapPort {
   }
 
   async prepare(request: TapRequest): Promise<PreparedTap | undefined> {
-    const { ng, loopbackOf, save } = this.#options;
+    const { loopbackOf } = this.#options;
     const { mediaCallId, legTag, homeNodeId, tapId, destination } = request;
     const subscription = { ...PLAIN_RTP, 'call-id': mediaCallId, 'to-tag': tapId };
-    const { sdp: offer } = await ng.send('subscribeRequest', {
+    const { sdp: offer } = await this.#send('subscribeRequest', {
       ...subscription,
       'from-tag': legTag,
       interface: loopbackOf(homeNodeId),
@@ -39,8 +38,7 @@ export class RtpengineTaps implements TapPort {
         ? { source: endpointOf(offer), input: destination }
         : await this.#openTranscoder(request, offer);
     const start = async (): Promise<void> => {
-      await ng.send('subscribeAnswer', { ...subscription, sdp: receiverAnswer(offer, input) });
-      await save(mediaCallId);
+      await this.#send('subscribeAnswer', { ...subscription, sdp: receiverAnswer(offer, input) });
     };
     return { source, start };
   }
@@ -53,10 +51,9 @@ export class RtpengineTaps implements TapPort {
     { mediaCallId, homeNodeId, tapId, destination }: TapRequest,
     copy: string,
   ): Promise<{ readonly source: RtpEndpoint; readonly input: RtpEndpoint }> {
-    const { ng, loopbackOf } = this.#options;
-    const loopback = loopbackOf(homeNodeId);
+    const loopback = this.#options.loopbackOf(homeNodeId);
     const dialogue = { ...PLAIN_RTP, 'call-id': mediaCallId, 'from-tag': `${tapId}-in` };
-    const { sdp: offer } = await ng.send('offer', {
+    const { sdp: offer } = await this.#send('offer', {
       ...dialogue,
       direction: [loopback, loopback],
       sdp: withSendRecv(withAgreedCodec(copy, copy)),
@@ -65,12 +62,16 @@ export class RtpengineTaps implements TapPort {
     const pcma = withAgreedCodec(String(offer), 'm=audio 9 RTP/AVP 8');
     if (codecOf(pcma) !== 'PCMA')
       throw mediaErrors.MEDIA_NO_CODEC({ offered: codecOf(copy) ?? 'no known codec' });
-    const { sdp: answer } = await ng.send('answer', {
+    const { sdp: answer } = await this.#send('answer', {
       ...dialogue,
       'to-tag': `${tapId}-out`,
       sdp: withSendRecv(receiverAnswer(pcma, destination)),
     });
     return { source: endpointOf(pcma), input: endpointOf(String(answer)) };
+  }
+
+  #send(command: Command, options: object): Promise<NgAnswer> {
+    return this.#options.ng.send(command, options, 'tap');
   }
 
   async removeExcept(mediaCallId: string, tapIds: readonly string[]): Promise<readonly string[]> {

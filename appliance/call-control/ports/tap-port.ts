@@ -20,7 +20,7 @@ export interface TapRequest {
 export interface PreparedTap {
   /** The address from which the copy will be sent. */
   readonly source: RtpEndpoint;
-  /** Starts the packets. */
+  /** Starts the packets. The partner learns of the copy with the next `MediaPort.persistCall`. */
   start(): Promise<void>;
 }
 

@@ -1,11 +1,11 @@
 /**
- * Keeps the latest audio of sources that no call has yet, because a media tap starts after 250 ms even if a busy recorder
- * has not accepted its call. Pure.
+ * Keeps the latest audio of sources that no call has yet, because a media tap may start before the recorder has
+ * accepted its call. Pure.
  */
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
 
-const KEPT_MS = 2000;
+const KEPT_MS = 5000;
 const SOURCES_MAX = 500;
 
 export class EarlyAudio {

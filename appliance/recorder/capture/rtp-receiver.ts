@@ -50,10 +50,10 @@ export async function receiveRtp(
   const worker = new Worker(new URL('./rtp-worker-main.js', import.meta.url), { workerData });
   const readers: (() => void)[] = [];
   worker.on('message', (message: RtpWorkerMessage) => {
-    // oxlint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
-    const ageMs = Number(process.hrtime.bigint() - message.atNs) / 1e6;
     readBatch(message, (audio, sender) => {
-      onAudio(audio, sender, ageMs);
+      // The age is read for each run, because this thread may be preempted in the middle of a batch.
+      // oxlint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
+      onAudio(audio, sender, Number(process.hrtime.bigint() - message.atNs) / 1e6);
     });
     if (message.droppedPackets > 0) onDropped(message.droppedPackets);
     for (const resolve of readers.splice(0, message.answeredRequests)) resolve();

@@ -2,15 +2,21 @@
  * Places the packets of one RTP source on the call's timeline. Pure. A position counts samples since the Unix epoch.
  * A run of consecutive packets (rtp-batch.ts) counts as one long packet.
  *
- * A packet that continues the stream is placed by its timestamp. Any other packet (a new SSRC, or a timestamp that does
- * not match the time of arrival) may belong to a later call that was given the same source port. It is held until call
- * control has confirmed, after its arrival, that the source still belongs to this call.
+ * A packet whose timestamp matches its time of arrival is placed by that timestamp. Any other packet is held, and then
+ * starts a new anchor. If it does not continue the stream's SSRC and timestamps, it may belong to a later call that was
+ * given the same source port. It then waits until call control has confirmed, after its arrival, that the source still
+ * belongs to this call.
  */
 import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 
 /** How far a packet's timestamp may disagree with its time of arrival. */
 const TOLERANCE_MS = 500;
+/**
+ * How far an unbroken stream may run ahead of its arrival, which it does after a delay has ended. A new anchor would
+ * overwrite the delayed audio.
+ */
+const AHEAD_MS_MAX = 3000;
 /** Long enough to tell a burst of delayed packets from a timestamp jump. */
 const HOLD_MS_MIN = 200;
 const HOLD_MS_MAX = 10_000;
@@ -45,6 +51,8 @@ function latenessMs({ packet, atMs }: Arrival, anchor: Anchor): number {
 export class StreamPlacer {
   readonly #place: (position: number, samples: Uint8Array) => void;
   #anchor: Anchor | undefined;
+  /** The SSRC and timestamp that would follow the last placed packet. */
+  #next: Pick<Anchor, 'ssrc' | 'timestamp'> | undefined;
   #held: Arrival[] = [];
   #firstListedAtMs: number | undefined;
   #listedAtMs = -Infinity;
@@ -76,14 +84,14 @@ export class StreamPlacer {
     const arrival = { packet, atMs };
     const anchor = this.#anchor;
     const lateMs = anchor?.ssrc === packet.ssrc ? latenessMs(arrival, anchor) : Infinity;
-    if (anchor === undefined || Math.abs(lateMs) > TOLERANCE_MS) {
+    const aheadMsMax = this.#isContinuedBy(packet) ? AHEAD_MS_MAX : TOLERANCE_MS;
+    if (anchor === undefined || lateMs > TOLERANCE_MS || -lateMs > aheadMsMax) {
       if (this.#held.length < HELD_PACKETS_MAX) this.#held.push(arrival);
       return;
     }
     // A delayed burst has caught up, so its earlier packets belong to this stream too.
     if (this.#held.length > 0) this.#placeHeld(anchor, this.#findHeld(anchor, 0));
-    const position = positionOf(packet, anchor);
-    this.#place(position, packet.samples);
+    const position = this.#placePacket(packet, anchor);
     this.#windowLatenessMs = Math.min(this.#windowLatenessMs, lateMs);
     if (atMs - this.#windowStartMs < DRIFT_WINDOW_MS) return;
     const slipMs = Math.abs(this.#windowLatenessMs) > DRIFT_MS_MAX ? Math.sign(this.#windowLatenessMs) : 0;
@@ -117,8 +125,13 @@ export class StreamPlacer {
     return count - this.#held.length;
   }
 
-  #isConfirmed({ atMs }: Arrival): boolean {
-    if (atMs <= this.#listedAtMs) return true;
+  #isContinuedBy({ ssrc, timestamp }: RtpAudio): boolean {
+    const next = this.#next;
+    return next?.ssrc === ssrc && Math.abs((timestamp - next.timestamp) | 0) <= TOLERANCE_MS * SAMPLES_PER_MS;
+  }
+
+  #isConfirmed({ packet, atMs }: Arrival): boolean {
+    if (atMs <= this.#listedAtMs || this.#isContinuedBy(packet)) return true;
     return this.#anchor === undefined && atMs <= (this.#firstListedAtMs ?? -Infinity) + NEW_SOURCE_MS;
   }
 
@@ -130,8 +143,16 @@ export class StreamPlacer {
     });
   }
 
+  /** @returns The packet's position. */
+  #placePacket(packet: RtpAudio, anchor: Anchor): number {
+    const position = positionOf(packet, anchor);
+    this.#place(position, packet.samples);
+    this.#next = { ssrc: packet.ssrc, timestamp: packet.timestamp + packet.samples.length };
+    return position;
+  }
+
   #placeHeld(anchor: Anchor, group: readonly Arrival[]): void {
-    for (const { packet } of group) this.#place(positionOf(packet, anchor), packet.samples);
+    for (const { packet } of group) this.#placePacket(packet, anchor);
     const placed = new Set(group);
     this.#held = this.#held.filter((arrival) => !placed.has(arrival));
   }

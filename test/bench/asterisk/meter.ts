@@ -20,6 +20,8 @@ const CONNECT_MS = 1500;
 const RECORDED_BYTES_PER_MS = 16;
 /** Audio is on the disks of both nodes within this time, unless a recorder has a backlog. */
 const STORED_AFTER_MS = 5000;
+/** On average, a recording starts within this time of the conversation, even on a saturated machine. */
+const TAP_START_MS = 1500;
 const IDLE_WINDOWS_MAX = 6;
 /** Wardline closes and replicates a recording within the longer tail. */
 const LONG_CALLS = {
@@ -164,7 +166,7 @@ export class Meter {
     const sizes = namespaces.map((namespace) => combine([readPssMiB(namespace), 1]));
     const [pssMiB = {}] = sizes.toSorted((a, b) => totalOf(b) - totalOf(a));
     const storedInTimeMs = await readStoredMs();
-    const { errors } = await this.#finish(load, calls, tailMs);
+    const { heardMs, errors } = await this.#finish(load, calls, tailMs);
     const wholeCpuMs = readWholeCpuMs();
 
     const callSeconds = (calls * sampledMs) / 1000;
@@ -172,12 +174,11 @@ export class Meter {
     if (relayed < 0.95)
       throw new Error(`${name} relayed only ${(relayed * 100).toFixed(0)}% of the audio\n${errors}`);
     const storedMs = await readStoredMs();
-    const dueMs = talkMs - noticeMs;
     const isRecorded =
-      storedMs >= dueMs - 2 * CONNECT_MS && storedInTimeMs >= dueMs - rampMs / 2 - STORED_AFTER_MS;
+      storedMs >= heardMs - TAP_START_MS && storedInTimeMs >= heardMs - rampMs / 2 - STORED_AFTER_MS;
     if (kind === 'recorded' ? !isRecorded : storedMs > 0)
       throw new Error(
-        `${name} had stored ${storedInTimeMs.toFixed(0)} ms of each ${kind} call after the sample and ${storedMs.toFixed(0)} ms at the end; a whole recording has ${String(dueMs)} ms`,
+        `${name} had stored ${storedInTimeMs.toFixed(0)} ms of each ${kind} call after the sample and ${storedMs.toFixed(0)} ms at the end; the agents heard ${heardMs.toFixed(0)} ms`,
       );
     const rest = (THREE_MINUTES_MS - talkMs) / sampledMs;
     return { cpuMs: combine([wholeCpuMs, 1 / calls], [sampleCpuMs, rest / calls]), pssMiB };

@@ -7,6 +7,7 @@ import { AGENTS } from './contender.js';
 
 const RING_MS = 200;
 const LISTEN_MS = 300;
+const PACKET_MS = 20;
 /** One second of a 1 kHz tone in A-law. */
 const AUDIO = Buffer.alloc(8000, Buffer.from([0x34, 0x21, 0x21, 0x34, 0xb4, 0xa1, 0xa1, 0xb4]));
 
@@ -28,6 +29,8 @@ export interface LoadReport {
   readonly failed: number;
   /** For each call that rang, the time from the trunk's INVITE to the INVITE at the agent. */
   readonly ringMs: readonly number[];
+  /** The average length of a conversation, from the packets that reached the agents. It excludes notices and queueing. */
+  readonly heardMs: number;
   readonly errors: string;
 }
 
@@ -44,15 +47,22 @@ function parseTimes(logLines: readonly string[]): ReadonlyMap<string, number> {
   return new Map(entries.toReversed());
 }
 
+/** Returns the number of packets that the host of a running SIPp has received. */
+function readReceivedPackets({ pid }: Sipp): number {
+  return Number(/eth0:\s*\d+\s+(\d+)/.exec(readFileSync(`/proc/${String(pid)}/net/dev`, 'latin1'))?.[1]);
+}
+
 export class SippLoad {
   readonly #load: Load;
   readonly #agents: Sipp;
   readonly #callers: Sipp;
+  readonly #agentPacketsBefore: number;
 
   private constructor(load: Load, agents: Sipp, callers: Sipp) {
     this.#load = load;
     this.#agents = agents;
     this.#callers = callers;
+    this.#agentPacketsBefore = readReceivedPackets(agents);
   }
 
   /** @param addresses The callers use them in turn. */
@@ -90,14 +100,13 @@ export class SippLoad {
 
   /** Returns the number of packets that the callers' host and the agents' host have received. */
   readReceivedPackets(): readonly number[] {
-    return [this.#callers, this.#agents].map(({ pid }) =>
-      Number(/eth0:\s*\d+\s+(\d+)/.exec(readFileSync(`/proc/${String(pid)}/net/dev`, 'latin1'))?.[1]),
-    );
+    return [this.#callers, this.#agents].map(readReceivedPackets);
   }
 
   /** Waits until the last call has ended. */
   async report(): Promise<LoadReport> {
     const callers = await this.#callers.report();
+    const agentPackets = readReceivedPackets(this.#agents) - this.#agentPacketsBefore;
     const agents = await this.#agents.stop();
     const rang = parseTimes(agents.logLines);
     const ringMs = [...parseTimes(callers.logLines)].flatMap(([number, sentMs]) => {
@@ -105,6 +114,7 @@ export class SippLoad {
       return rangMs === undefined ? [] : rangMs - sentMs;
     });
     const failed = this.#load.calls - Math.min(callers.successful, ringMs.length);
-    return { failed, ringMs, errors: `${callers.errors}\n${agents.errors}` };
+    const heardMs = (agentPackets * PACKET_MS) / this.#load.calls;
+    return { failed, ringMs, heardMs, errors: `${callers.errors}\n${agents.errors}` };
   }
 }

@@ -44,11 +44,14 @@ interface Party {
   samplesPerStep: number;
   /** `lost` packets advance the timestamp, but `stopped` ones do not. `delayed` ones wait in `queue`. */
   mode: 'sending' | 'lost' | 'stopped' | 'delayed';
+  /** How long each packet waits in `queue` while the party is sending. */
+  lagMs: number;
   readonly queue: Buffer[];
 }
 
 function partyOf(value: number): Party {
-  return { value, ssrc: value, timestamp: 2 ** 32 - 8000, samplesPerStep: 160, mode: 'sending', queue: [] };
+  const timestamp = 2 ** 32 - 8000;
+  return { value, ssrc: value, timestamp, samplesPerStep: 160, mode: 'sending', lagMs: 0, queue: [] };
 }
 
 /** Two recorders, one call with two parties, and call control. */
@@ -142,7 +145,8 @@ class Pair {
       party.queue.push(rtpDatagram(party, Buffer.alloc(party.samplesPerStep, party.value)));
     party.timestamp += party.samplesPerStep;
     if (party.mode !== 'sending') return;
-    for (const datagram of party.queue.splice(0)) this.#batch.add(datagram, { address: ADDRESS, port });
+    const due = party.queue.splice(0, party.queue.length - party.lagMs / STEP_MS);
+    for (const datagram of due) this.#batch.add(datagram, { address: ADDRESS, port });
   }
 }
 
@@ -243,14 +247,42 @@ spec('recording capture', (it) => {
     assert.equal(await pair.end(), { caller: [[1, 4000]], callee: [[2, 4000]], gaps: [] });
   });
 
-  it('keeps up to 2 s that arrive before the call is listed', async () => {
-    for (const earlyMs of [20, 700, 5000]) {
+  it('loses nothing when packets are late for a while and then catch up', async () => {
+    for (const [beforeMs, lagMs] of [
+      [0, 700],
+      [1500, 700],
+      [1500, 2500],
+    ] as const) {
+      const pair = await startCall(beforeMs);
+      pair.caller.lagMs = pair.callee.lagMs = lagMs;
+      await pair.run(5000);
+      pair.caller.lagMs = pair.callee.lagMs = 0;
+      await pair.run(3000);
+      const { caller, callee } = await pair.end();
+      const heardMs = (runs: typeof caller) => runs.reduce((sum, [value, ms]) => sum + (value ? ms : 0), 0);
+      // The stream slips towards the call's timeline by 1 ms a second.
+      for (const runs of [caller, callee])
+        assert.ok(heardMs(runs) >= beforeMs + 8000 - 10, `${String(lagMs)}: ${String(heardMs(runs))}`);
+    }
+  });
+
+  it('keeps late packets that arrive after the last list from call control', async () => {
+    const pair = await startCall(2000);
+    pair.stopListing();
+    pair.caller.lagMs = pair.callee.lagMs = 700;
+    await pair.run(1700);
+    const { caller, callee } = await pair.end();
+    assert.equal([caller, callee], [[[1, 3000]], [[2, 3000]]]);
+  });
+
+  it('keeps up to 5 s that arrive before the call is listed', async () => {
+    for (const earlyMs of [20, 700, 8000]) {
       const pair = new Pair();
       pair.a.capture.sync({ calls: [], ended: [] });
       await pair.run(earlyMs);
       pair.list({ generation: 0 });
       await pair.run(3000);
-      const heardMs = 3000 + Math.min(earlyMs, 2000);
+      const heardMs = 3000 + Math.min(earlyMs, 5000);
       assert.equal(await pair.end(), { caller: [[1, heardMs]], callee: [[2, heardMs]], gaps: [] });
     }
   });
