@@ -1,4 +1,5 @@
 /** What a file in tables/ declares about each of its tables (docs/adr/0075-table-catalogue.md). */
+import type { ArchiveRule } from './archive/series.js';
 import type { Row, Statement } from './store-port.js';
 
 export interface TableRules<Field extends string = string> {
@@ -39,16 +40,15 @@ export interface TableRules<Field extends string = string> {
 /**
  * - forever: the table grows, and nothing expires.
  * - bounded: its size follows from the site's settings or its work in progress, not from its age.
- * - withCall: a row is deleted with the CDR of its `call_id`.
- * - withCallsOf: a row is deleted with the CDRs of the time in this column.
+ * - archive: closed records move to the archive, where they expire with their series (archive/series.ts). Rows that are
+ *   never closed may `expire` in the store.
  * - expire: the business process deletes the rows that match one of the rules.
  * - custom: the feature's own code or a trigger deletes the rows, as the text describes.
  */
 type Retention =
   | 'forever'
   | 'bounded'
-  | 'withCall'
-  | { readonly withCallsOf: string }
+  | { readonly archive: ArchiveRule; readonly expire?: readonly ExpiryRule[] }
   | { readonly expire: readonly ExpiryRule[] }
   | { readonly custom: string };
 

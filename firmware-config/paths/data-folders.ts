@@ -19,6 +19,14 @@ const DATA_FOLDERS = {
     backup: { none: "Caches and the node's own keys." },
     encryption: 'fields',
   },
+  'admin/archive': {
+    retention: {
+      custom: 'The period of its series, unless a legal hold applies (cluster/store/archive/series.ts).',
+    },
+    merge: 'copied',
+    backup: { none: 'Only the copies on the other nodes and in S3 protect them.' },
+    encryption: 'fields',
+  },
   'admin/attachments': {
     retention: { custom: 'Until the attachment is removed.' },
     merge: 'copied',

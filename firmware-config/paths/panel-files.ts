@@ -27,6 +27,8 @@ export interface PanelFiles {
   readonly auditState: string;
   /** The recent alerts and the last known alert channels, whose settings are encrypted. */
   readonly alerts: string;
+  /** The archive's files, which hold the closed records and the documents (cluster/archive). */
+  readonly archive: string;
   /** The encrypted attachments of tickets, named by their SHA-256. */
   readonly attachments: string;
   /** The last known accounts, including password hashes. */
@@ -69,6 +71,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     auditLog: `${folder}/audit/log`,
     auditState: dataPath(node.paths, 'admin/audit'),
     alerts: `${folder}/alerts.json`,
+    archive: dataPath(node.paths, 'admin/archive'),
     attachments: dataPath(node.paths, 'admin/attachments'),
     accountsCache: `${folder}/accounts.json`,
     sealedRows: dataPath(node.paths, 'admin/sealed-rows'),

@@ -4,7 +4,6 @@
  *
  * A CDR must never be deleted while it is open or its recording still exists.
  */
-import { TABLES } from '../catalogue.js';
 import type { Statement, StorePort } from '../store-port.js';
 
 export interface RqliteRecordUpkeepOptions {
@@ -32,14 +31,13 @@ const END = `UPDATE calls SET end_reason = 'notRecorded', ended_wall_ms = COALES
 const OLD = `SELECT call_id FROM calls WHERE opened_wall_ms < ? AND revision < ? AND ended_wall_ms IS NOT NULL
   AND recording IS NOT 1 ORDER BY opened_wall_ms, call_id LIMIT ?`;
 /** `calls` comes last, because it selects the rows of the other tables. */
-const CALL_TABLES = [
-  ...TABLES.filter(({ retention }) => retention === 'withCall').map(({ name }) => name),
-  'calls',
-];
+const CALL_TABLES = ['call_steps', 'trigger_log', 'queue_entries', 'call_patients', 'call_notes', 'calls'];
 /** The details behind the reports are kept as long as the CDRs of their time. The daily roll-ups stay. */
-const OLD_REPORT_ROWS = TABLES.flatMap(({ name, retention }) =>
-  typeof retention === 'object' && 'withCallsOf' in retention ? `${name} WHERE ${retention.withCallsOf}` : [],
-);
+const OLD_REPORT_ROWS = [
+  'agent_states WHERE from_wall_ms',
+  'report_periods WHERE start_wall_ms',
+  'report_segments WHERE wall_ms',
+];
 /** Kept small because a delete blocks all other writes. */
 const BATCH = 100;
 

@@ -1,4 +1,5 @@
 /** The copies of the nodes' audit logs (cluster/audit). They are signed, so they must never be re-encrypted. */
+import { AUDIT_BLOCK } from '../archive/series.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 const PANEL_AUDIT = `CREATE TABLE panel_audit (
@@ -70,7 +71,14 @@ END`,
       reencryption: { skipsTable: true },
     },
     audit_entries: {
-      retention: 'forever',
+      retention: {
+        archive: {
+          series: 'audit',
+          key: AUDIT_BLOCK,
+          time: 'wall_ms',
+          lookups: ['subject', "entry ->> '$.detail.patient'", "entry ->> '$.detail.candidates'"],
+        },
+      },
       merge: { order: 315, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: [],

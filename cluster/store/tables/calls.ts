@@ -1,4 +1,5 @@
 /** The tables that call control writes: CDRs, emergency triggers, callbacks and seat logins (cluster/store/cdr). */
+import { withCall } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 /** The conditions of three partial indexes, which list the rows whose numbers are not encrypted yet. */
@@ -123,7 +124,7 @@ export const CALLS_TABLES = defineTables({
   },
   tables: {
     calls: {
-      retention: { custom: "The site's CDR retention period. A call that was recorded is never deleted." },
+      retention: withCall('opened_wall_ms', 'number_hashes', 'party_hash'),
       merge: {
         order: 300,
         since: 'MAX(opened_wall_ms, COALESCE(disposition_wall_ms, 0)) >= ?',
@@ -135,7 +136,7 @@ export const CALLS_TABLES = defineTables({
       hashes: { columns: ['number_hashes', 'party_hash'], fields: ['calls.caller', 'calls.dialled'] },
     },
     call_steps: {
-      retention: 'withCall',
+      retention: withCall('wall_ms'),
       merge: { order: 302, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['call_steps.number'],
@@ -147,13 +148,13 @@ export const CALLS_TABLES = defineTables({
       encrypted: [],
     },
     trigger_log: {
-      retention: 'withCall',
+      retention: withCall('wall_ms'),
       merge: { order: 307, since: 'wall_ms >= ?', separate: ['undone_wall_ms'], version: [] },
       restore: 'records',
       encrypted: [],
     },
     queue_entries: {
-      retention: 'withCall',
+      retention: withCall('arrived_wall_ms'),
       merge: { order: 308, since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
       restore: 'records',
       encrypted: ['queue_entries.number'],

@@ -1,4 +1,5 @@
 /** The tables of consent forms (docs/developer/consents.md). `summary` and `sealed` are encrypted. */
+import { keyColumn } from '../archive/series.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const CONSENTS_TABLES = defineTables({
@@ -72,7 +73,15 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: [],
     },
     consents: {
-      retention: { expire: [{ days: 90, after: 'expires_wall_ms', where: "state = 'sent'" }] },
+      retention: {
+        archive: {
+          series: 'consents',
+          key: keyColumn('id'),
+          time: 'created_wall_ms',
+          lookups: ['patient_ref'],
+        },
+        expire: [{ days: 90, after: 'expires_wall_ms', where: "state = 'sent'" }],
+      },
       merge: {
         order: 113,
         since: 'changed_wall_ms >= ?',
@@ -89,7 +98,14 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: [],
     },
     consent_documents: {
-      retention: 'forever',
+      retention: {
+        archive: {
+          series: 'documents',
+          key: keyColumn('consent_id'),
+          time: 'created_wall_ms',
+          lookups: ['sha256'],
+        },
+      },
       merge: {
         order: 333,
         since: 'COALESCE(signed_wall_ms, created_wall_ms) >= ?',

@@ -1,5 +1,6 @@
 /** Lists the files of this folder. The migrations and the table catalogue both derive from this list. */
 import { ACCOUNTS_TABLES } from './accounts.js';
+import { ARCHIVE_TABLES } from './archive.js';
 import { AUDIT_TABLES } from './audit.js';
 import { BACKUPS_TABLES } from './backups.js';
 import { CALLS_TABLES } from './calls.js';
@@ -66,4 +67,5 @@ export const FEATURE_TABLES = [
   CHANGES_TABLES,
   TRIAGE_TABLES,
   CONTACT_LIMIT_TABLES,
+  ARCHIVE_TABLES,
 ] as const;

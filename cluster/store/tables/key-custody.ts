@@ -1,4 +1,5 @@
 /** Approval keys, legal holds and the records of expiry (web-admin/features/recording/keys and retention). */
+import { keyColumn, withCall } from '../archive/series.js';
 import { endedBy, greatest } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -134,7 +135,14 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     key_destruction_calls: {
-      retention: 'forever',
+      retention: {
+        archive: {
+          series: 'destructions',
+          key: keyColumn('call_id'),
+          time: '(SELECT destroyed_wall_ms FROM key_destructions WHERE fingerprint = key_destruction_calls.fingerprint)',
+          lookups: ['fingerprint'],
+        },
+      },
       merge: {
         order: 117,
         since: 'fingerprint IN (SELECT fingerprint FROM key_destructions WHERE destroyed_wall_ms >= ?)',
@@ -152,7 +160,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     expired_recordings: {
-      retention: 'forever',
+      retention: withCall('started_wall_ms'),
       // A destruction that was only planned is not merged, because this site may have placed a hold since.
       merge: { order: 115, since: 'erased_wall_ms >= ?', version: ['erased_wall_ms'] },
       restore: 'records',

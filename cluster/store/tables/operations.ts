@@ -1,4 +1,5 @@
 /** Drills, promotions and other operations (ops/runner), their signed reports, and the drill schedule. */
+import { keyColumn } from '../archive/series.js';
 import { DAY_MS } from '../../base/durations.js';
 import { findJsonField, greatest } from '../compare-rows.js';
 import { defineTables } from '../table-rules.js';
@@ -48,7 +49,13 @@ export const OPERATIONS_TABLES = defineTables({
       },
     },
     operation_reports: {
-      retention: 'forever',
+      retention: {
+        archive: {
+          series: 'reports',
+          key: keyColumn('operation_id'),
+          time: `(SELECT ${OPERATION_START} FROM operations WHERE operation_id = operation_reports.operation_id)`,
+        },
+      },
       merge: 'review',
       restore: 'records',
       encrypted: [],

@@ -1,4 +1,5 @@
 /** The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields. */
+import { CALL_OF_PART, withCall } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
@@ -37,21 +38,21 @@ export const RECORDINGS_TABLES = defineTables({
   },
   tables: {
     recording_parts: {
-      retention: { custom: 'Until the recording expires and is erased.' },
+      retention: withCall('started_wall_ms'),
       merge: { order: 311, since: 'started_wall_ms >= ?', version: ['duration_ms'] },
       restore: 'records',
       encrypted: [],
       reencryption: { skipsTable: true },
     },
     recording_copies: {
-      retention: { custom: 'Until the recording expires and is erased.' },
+      retention: { archive: { series: 'calls', key: CALL_OF_PART, isSnapshot: true } },
       merge: { order: 312, since: OF_RECENT_PART, version: [] },
       restore: 'records',
       encrypted: [],
       reencryption: { skipsTable: true },
     },
     recording_keys: {
-      retention: { custom: 'Until the recording expires and is erased.' },
+      retention: { archive: { series: 'calls', key: CALL_OF_PART } },
       merge: { order: 313, since: OF_RECENT_PART, version: [] },
       restore: 'records',
       encrypted: [],

@@ -1,4 +1,5 @@
 /** The tables of the reports (docs/developer/reports.md). All but `agent_states` are derived from other tables. */
+import { quarterHourOf } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 /** Changes are tracked by quarter hour, because the midnight of every time zone is the start of one. */
@@ -185,19 +186,21 @@ export const REPORTS_TABLES = defineTables({
   },
   tables: {
     agent_states: {
-      retention: { withCallsOf: 'from_wall_ms' },
+      retention: {
+        archive: { series: 'activity', key: quarterHourOf('from_wall_ms'), time: 'from_wall_ms' },
+      },
       merge: { order: 303, since: 'from_wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: [],
     },
     report_periods: {
-      retention: { withCallsOf: 'start_wall_ms' },
+      retention: { expire: [{ days: 400, after: 'start_wall_ms', where: 'changes <= rolled_up' }] },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_segments: {
-      retention: { withCallsOf: 'wall_ms' },
+      retention: { archive: { series: 'activity', key: quarterHourOf('wall_ms'), time: 'wall_ms' } },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

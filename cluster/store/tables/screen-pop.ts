@@ -1,4 +1,5 @@
 /** The patient that an agent chose for a call or a conversation, and the agents' notes. */
+import { withCall } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 export const SCREEN_POP_TABLES = defineTables({
@@ -31,13 +32,13 @@ export const SCREEN_POP_TABLES = defineTables({
   },
   tables: {
     call_patients: {
-      retention: 'withCall',
+      retention: withCall('wall_ms', 'patient_ref'),
       merge: { order: 304, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     call_notes: {
-      retention: 'withCall',
+      retention: withCall('wall_ms', 'patient_ref'),
       merge: { order: 305, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',
       encrypted: ['call_notes.text'],

@@ -1,4 +1,5 @@
 /** The survey tables (docs/developer/surveys.md). `sealed` is encrypted. */
+import { keyColumn } from '../archive/series.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const SURVEYS_TABLES = defineTables({
@@ -40,7 +41,7 @@ export const SURVEYS_TABLES = defineTables({
   tables: {
     survey_responses: {
       retention: {
-        custom: 'Personal data is erased after 180 days. The row stays, unless its link was never sent.',
+        archive: { series: 'surveys', key: keyColumn('contact_id'), time: 'offered_wall_ms' },
       },
       merge: { order: 328, since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
       restore: 'records',

@@ -1,4 +1,5 @@
 /** The tables of tickets and voicemail (docs/developer/tickets.md). */
+import { keyColumn } from '../archive/series.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -95,7 +96,14 @@ export const TICKETS_TABLES = defineTables({
   },
   tables: {
     tickets: {
-      retention: 'forever',
+      retention: {
+        archive: {
+          series: 'tickets',
+          key: keyColumn('ticket_id'),
+          time: 'created_wall_ms',
+          lookups: ['contact_id', 'patient_ref', 'phone_hash'],
+        },
+      },
       merge: {
         order: 320,
         since: 'MAX(changed_wall_ms, COALESCE(escalated_wall_ms, 0)) >= ?',
@@ -107,7 +115,7 @@ export const TICKETS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['tickets.phone'] },
     },
     ticket_events: {
-      retention: 'forever',
+      retention: { archive: { series: 'tickets', key: keyColumn('ticket_id') } },
       merge: { order: 321, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['ticket_events.text'],

@@ -102,8 +102,7 @@ spec('the table catalogue', { deadlineMs: DEADLINE_MS }, (it, before) => {
         hashes?.version,
         reencryption?.skipsColumn,
       ];
-      if (retention === 'withCall') named.push('call_id');
-      if (typeof retention === 'object' && 'withCallsOf' in retention) named.push(retention.withCallsOf);
+      if (typeof retention === 'object' && 'archive' in retention) named.push(retention.archive.key.column);
       const { columns } = schema.find((table) => table.name === name)!;
       for (const column of named.flatMap((some) => some ?? []))
         assert.ok(columns.includes(column), `${name}.${column}`);
