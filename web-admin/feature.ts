@@ -2,6 +2,7 @@
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { Grant } from '#cluster/contracts/key-vault.js';
+import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
 import type { RiskWarning } from './features/patients/screen-pop/api.js';
 import type { UpgradeCheck } from './features/site/upgrade/checks.js';
@@ -29,6 +30,8 @@ export interface Feature extends Hooks {
 interface Hooks {
   /** Each entry needs the texts `operationStep.<name>Before` and `operationStep.<name>After`. */
   readonly upgradeChecks?: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>>;
+  /** The feature's files that are copied to the backup target, and return in a rebuild. */
+  readonly backedUpFiles?: (parts: RouteParts) => readonly ImmutableFiles[];
   readonly onAccountChanged?: (parts: RouteParts, saved: AccountRecord, by: string) => Promise<void>;
   readonly onAgentRemoved?: (parts: RouteParts, agentId: string) => Promise<void>;
   /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */

@@ -1,4 +1,5 @@
-/** The backup keys and the schedule. The backups themselves are files (ops/backup). */
+/** The backup keys, the schedule and the target. The backups themselves are files (ops/backup). */
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const BACKUPS_TABLES = defineTables({
@@ -13,8 +14,38 @@ export const BACKUPS_TABLES = defineTables({
 )`,
       'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
     ],
+    49: [
+      'CREATE TABLE backup_target (target_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
+      'CREATE TABLE backup_progress (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
+      // The recordings that cannot be copied to the target yet, or not yet be removed from it.
+      `CREATE TABLE backup_retries (
+  call_id TEXT NOT NULL PRIMARY KEY,
+  state TEXT NOT NULL,
+  since_wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER NOT NULL
+)`,
+      'CREATE INDEX backup_retries_due ON backup_retries (due_wall_ms)',
+      ...trackChanges('backup_target'),
+      ...trackChanges('backup_progress'),
+    ],
   },
   tables: {
+    backup_target: {
+      retention: 'bounded',
+      merge: 'review',
+      // A restore must not send later backups to a destination that has been given up.
+      restore: 'never',
+      encrypted: ['backup_target.sealed'],
+      // Otherwise a writer could have the whole store sent elsewhere.
+      seal: { key: ['target_id'] },
+    },
+    backup_progress: { retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
+    backup_retries: {
+      retention: { custom: 'Until the recording is on the backup target, or has left it.' },
+      merge: 'ignore',
+      restore: 'records',
+      encrypted: [],
+    },
     backup_keys: {
       retention: 'forever',
       merge: 'review',

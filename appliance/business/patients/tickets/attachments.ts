@@ -150,6 +150,18 @@ export function listFiles({
   return store.readReplica(['SELECT sha256, wall_ms, removed_wall_ms FROM ticket_attachments']);
 }
 
+/** Lists the files whose name starts with a hexadecimal digit, including the removed ones. */
+export function listFilesOfDigit(
+  { store }: DataContext,
+  digit: string,
+): Promise<readonly { sha256: string; bytes: number; addedWallMs: number; removedWallMs: number | null }[]> {
+  return store.scan([
+    `SELECT sha256, bytes, wall_ms AS addedWallMs, removed_wall_ms AS removedWallMs FROM ticket_attachments
+      WHERE sha256 BETWEEN ?1 AND ?1 || 'g'`,
+    digit,
+  ]);
+}
+
 /** Returns a text that changes whenever a file is added or removed. */
 export async function summariseFiles({ store }: DataContext): Promise<string> {
   return JSON.stringify(

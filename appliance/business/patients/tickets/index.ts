@@ -5,6 +5,7 @@ export {
   detachFile,
   getAttachment,
   listFiles,
+  listFilesOfDigit,
   openAttachment,
   summariseFiles,
 } from './attachments.js';

@@ -5,15 +5,21 @@
  * After a switch of the cryptography profile, each node re-encrypts its own copies. A file keeps its name and its key, so
  * older backups of the store still match it.
  */
-import { open } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import { convertProfile, listFiles, summariseFiles } from '#appliance/business/patients/tickets/index.js';
+import {
+  convertProfile,
+  listFiles,
+  listFilesOfDigit,
+  summariseFiles,
+} from '#appliance/business/patients/tickets/index.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import { hashedCollection, HashedFolder } from '#cluster/files/hashed-files.js';
 import { pullFile, syncFiles, type Collection } from '#cluster/files/replicate.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
+import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
 /** An upload does not wait longer than this for the other nodes. */
@@ -120,6 +126,19 @@ export class AttachmentFiles {
     this.#missing = failures.filter(({ file }) => (missingSince.get(file) ?? 0) < overdueWallMs).length;
     this.#synced = failures.length === 0 ? state : '';
     return failures.length === 0 ? IDLE : AGAIN;
+  }
+
+  forBackup(): ImmutableFiles {
+    return {
+      kind: 'attachments',
+      list: (firstDigit) => listFilesOfDigit(this.#parts.context, firstDigit),
+      open: async (sha256) => {
+        const content = await this.find(sha256);
+        return content && [content];
+      },
+      has: async (sha256) => (await this.findLocal(sha256)) !== undefined,
+      add: async (_sha256, path) => this.put(await readFile(path)),
+    };
   }
 
   async #readProfile(sha256: string): Promise<CryptoProfile> {

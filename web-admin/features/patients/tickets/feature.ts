@@ -1,5 +1,6 @@
 import type { Feature } from '#web-admin/feature.js';
 import { TICKETS_API } from './api.js';
+import { AttachmentFiles } from './attachment-files.js';
 import { messages } from './messages.js';
 import { addTicketRoutes } from './routes.js';
 
@@ -7,5 +8,6 @@ export const tickets: Feature = {
   api: TICKETS_API,
   setUp: addTicketRoutes,
   messages,
+  backedUpFiles: (parts) => [new AttachmentFiles(parts).forBackup()],
   errorStatus: { TICKET_CHANGED: 409, TICKET_NOT_FOUND: 404 },
 };

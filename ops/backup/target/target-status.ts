@@ -1,0 +1,87 @@
+/** What is on the backup target and what is not. One node writes it to the store, and every node reads it. */
+import type { Store } from '#cluster/store/store.js';
+import type { Failure } from '../../runner/plan.js';
+
+/** What the target lacks of one kind of data. */
+export interface Coverage {
+  /** `store`, `keys`, `recordings`, or the kind of an `ImmutableFiles`. Its text is `backupKind.<kind>`. */
+  readonly kind: string;
+  /** The number of backups, vaults, recordings or files that wait to be copied. */
+  readonly pending: number;
+  /** 0 where the size is unknown. */
+  readonly pendingBytes: number;
+  /** Since when the oldest of them has been waiting. Null if none is. */
+  readonly oldestWallMs: number | null;
+  /** Why they wait, if the cause is not the target. */
+  readonly problem: string | null;
+}
+
+export interface TargetStatus {
+  /** When a node last tried to copy. It is written at least once an hour. */
+  readonly checkedWallMs: number;
+  /** Why the target could not be used then. */
+  readonly failure: Failure | null;
+  readonly kinds: readonly Coverage[];
+  /** When the newest backup of the store on the target was made. */
+  readonly storeWallMs: number | null;
+  /** Until when Object Lock keeps an export that holds a destroyed key. Null if the target has no such export. */
+  readonly destroyedKeysWallMs: number | null;
+}
+
+/** The result of the last trial restore from the target. */
+export interface TrialStatus {
+  readonly wallMs: number;
+  readonly problem: string | null;
+}
+
+/** The progress of the files that follow a rebuild. */
+export interface HistoryStatus {
+  readonly startedWallMs: number;
+  readonly endedWallMs: number | null;
+  /** The target's folders that are finished, out of `folders`. A folder is a day's recordings, or a share of the other files. */
+  readonly foldersDone: number;
+  readonly folders: number;
+  /** The last finished folder, after which any node continues. */
+  readonly lastFolder: string;
+  readonly restored: number;
+  readonly restoredBytes: number;
+  /** Recordings and files that are missing or damaged on the target. */
+  readonly unreadable: number;
+  readonly problem: string | null;
+}
+
+interface Progress {
+  readonly status: TargetStatus;
+  readonly trial: TrialStatus;
+  readonly history: HistoryStatus;
+  /** How far each recorder's change log has been copied, for the target that was saved at this time. */
+  readonly cursors: {
+    readonly savedWallMs: number;
+    readonly byNode: Readonly<Record<string, { readonly logId: string; readonly position: number }>>;
+  };
+}
+
+/**
+ * Reads the local replica. Without a target there is no `status`, and nothing has a backup off the nodes.
+ * @throws STORE_...
+ */
+export async function findProgress<Name extends keyof Progress>(
+  store: Store,
+  name: Name,
+): Promise<Progress[Name] | undefined> {
+  const [row] = await store.readReplica<{ value: string }>([
+    'SELECT value FROM backup_progress WHERE name = ?',
+    name,
+  ]);
+  return row && (JSON.parse(row.value) as Progress[Name]);
+}
+
+/** @throws STORE_... */
+export function saveProgress<Name extends keyof Progress>(
+  store: Store,
+  name: Name,
+  value: Progress[Name],
+): Promise<void> {
+  const sql = 'INSERT OR REPLACE INTO backup_progress (name, value) VALUES (?, ?)';
+  return store.write([[sql, name, JSON.stringify(value)]]);
+}
