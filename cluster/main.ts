@@ -16,7 +16,6 @@ import { serveRpc } from './base/local-rpc.js';
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
-import { votersOf } from './base/site-layout.js';
 import { implement, socketClient, type Handlers } from './base/contract.js';
 import {
   NODE_SERVICE_CONTRACT,
@@ -199,7 +198,7 @@ async function openEpochs(
   const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
   const { rqliteRaft: raftPort } = site.ports;
   const peers = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full');
-  const topology = { own, peers, raftPort, raftLoopback: raftLoopback(site, node) };
+  const topology = { own, peers, raftPort, raftLoopback: raftLoopback(site, node), isSingle: site.layout === 'single' };
   const files = epochFiles(node);
   const file = new EpochFile(files.epoch, topology);
   await file.open();
@@ -258,11 +257,11 @@ async function openSiteRole(
   isPartnerFull: () => boolean,
 ): Promise<SiteRoleMonitor | undefined> {
   if (own.location === 'dr') return undefined;
-  // A DR node without a vote cannot be promoted, so this node need not wait to hear from it.
-  const drSite = votersOf(site.nodes).filter(({ location }) => location === 'dr');
+  const drSite = site.nodes.filter(({ location }) => location === 'dr');
   const watch = new SiteRoleMonitor({
     file: siteRoleFile(node),
     hasDrSite: drSite.length > 0,
+    startsAlone: site.layout === 'single',
     wasFenced: keeper.report().isFenced,
     isPartnerFull,
     clock,

@@ -147,16 +147,22 @@ export class DrControl {
    * @throws DR_NOT_PROMOTED, and the errors of `assertMayFailBack`.
    */
   async advance(phase: Exclude<DrPhase, 'promoting'>): Promise<void> {
-    const { file, lease = file } = this.#options;
+    const { file, lease = file, layout, keeper } = this.#options;
     const status = await this.status();
     assertIsDrNode(status);
+    const isSingle = layout === 'single';
+    if (isSingle && phase === 'waiting' && status.own.phase !== 'waiting') {
+      assertMayFailBack(status, 'voter');
+      await keeper.giveUpVote();
+    }
     await lease.update((state) => {
       if (state.phase === phase) return state;
       if (state.phase === 'waiting') throw drErrors.DR_NOT_PROMOTED();
       if (phase === 'serving') return state.phase === 'promoting' ? { ...state, phase } : state;
       assertMayFailBack(status, phase === 'returning' ? 'replica' : 'voter');
       // The restart as an ordinary voter also moves the leadership to the primary site.
-      return { ...state, phase, storeMode: phase === 'waiting' ? 'voter' : state.storeMode };
+      const standbyMode = isSingle ? 'replica' : 'voter';
+      return { ...state, phase, storeMode: phase === 'waiting' ? standbyMode : state.storeMode };
     });
     await this.publishRole();
   }

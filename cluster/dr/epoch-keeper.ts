@@ -11,7 +11,7 @@ import type { Log } from '../base/log.js';
 import type { EpochReport, PeerStatus } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import { decideAfterReport, raftIdOf, type StoreTopology } from './epoch-state.js';
+import { decideAfterReport, isLaunchCurrent, raftIdOf, type StoreTopology } from './epoch-state.js';
 import { HOLD_UNFINISHED, planEndMerge } from './held-work.js';
 import { salvageRecords } from './salvage.js';
 
@@ -44,6 +44,7 @@ const RESTART_INTERVAL_MS = 15_000;
 const STORE_TIMEOUT_MS = 1500;
 /** Holding a large broadcast changes a row for each recipient. */
 const WRITE_TIMEOUT_MS = 120_000;
+const REMOVE_TIMEOUT_MS = 3000;
 
 export class EpochKeeper {
   readonly #options: EpochKeeperOptions;
@@ -98,14 +99,14 @@ export class EpochKeeper {
 
   /** Queries a peer and follows its report. Never rejects. */
   async query(peer: Peer): Promise<EpochReport | undefined> {
-    const { file, queryPeer, onFenceChanged, clock, log } = this.#options;
+    const { file, topology, queryPeer, onFenceChanged, clock, log } = this.#options;
     const report = await queryPeer(peer);
     if (report === undefined) return undefined;
     const clockAheadMs = report.wallMs === 0 ? 0 : Math.round(report.wallMs - clock.wallMs());
     this.#heard.set(peer.id, { report, atMs: clock.monotonicMs(), clockAheadMs });
     const before = file.state;
     try {
-      await file.update((state) => decideAfterReport(state, report, peer.location === 'dr'));
+      await file.update((state) => decideAfterReport(state, report, peer.location === 'dr', topology.isSingle));
     } catch (error) {
       this.#noteProblem(error);
     }
@@ -114,6 +115,17 @@ export class EpochKeeper {
       log.warn({ epoch }, 'the store of this node is outdated; joining the new epoch');
     if (isFenced !== before.isFenced) onFenceChanged(isFenced);
     return report;
+  }
+
+  /**
+   * Removes this node from the Raft group, which leaves the primary node of a single site as its only voter. Safe to repeat.
+   * @throws STORE_UNAVAILABLE, STORE_NO_LEADER
+   */
+  async giveUpVote(): Promise<void> {
+    const { file, topology, storeOf } = this.#options;
+    // Once removed, this node's rqlited knows no leader, so a repeated request must go to the other node.
+    for (const { id } of topology.peers)
+      await storeOf(id).removeMember(raftIdOf(topology.own.id, file.state), REMOVE_TIMEOUT_MS);
   }
 
   #noteProblem(error: unknown): void {
@@ -159,7 +171,7 @@ export class EpochKeeper {
   async #ensureLaunched(): Promise<boolean> {
     const { file, launchedFile, restartStore, clock } = this.#options;
     const { launch } = file;
-    if ((await findFileText(launchedFile))?.trim() === launch) return true;
+    if (isLaunchCurrent((await findFileText(launchedFile))?.trim() ?? '', launch)) return true;
     const nowMs = clock.monotonicMs();
     if (this.#restart?.launch !== launch || nowMs - this.#restart.atMs >= RESTART_INTERVAL_MS) {
       this.#restart = { launch, atMs: nowMs };

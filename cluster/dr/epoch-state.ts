@@ -8,6 +8,8 @@
  *       its store:  voter       sole          sole        sole          sole            voter
  *
  *     other nodes:  voter ──higher epoch──► salvage ──merged──► replica ──failback──► voter
+ *
+ * In the single layout the DR node ends a failback as a replica, so that the primary node is the only voter again.
  */
 import { epochPorts, salvagePorts } from '../base/epoch-ports.js';
 import type { DrPhase, EpochState } from '../contracts/node-service.js';
@@ -26,8 +28,11 @@ export const FIRST_EPOCH: EpochState = {
   replicatedWallMs: 0,
 };
 
-/** Returns the state of a node that has heard from another node. */
-export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNode: boolean): EpochState {
+/**
+ * Returns the state of a node that has heard from another node.
+ * @param isSingle The layout is single.
+ */
+export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNode: boolean, isSingle = false): EpochState {
   if (other.epoch < own.epoch) return own;
   const isFenced = isFromDrNode ? !isPrimarySiteActive(other.phase) : own.isFenced;
   if (other.epoch > own.epoch) {
@@ -44,7 +49,7 @@ export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNo
   // The DR node itself, when it has been rebuilt, follows the voters of the primary site.
   const mayVote = isFromDrNode
     ? other.phase === 'returning' || !isFenced
-    : other.storeMode === 'voter' && !other.isFenced;
+    : !isSingle && other.storeMode === 'voter' && !other.isFenced;
   const storeMode = own.storeMode === 'replica' && mayVote ? 'voter' : own.storeMode;
   return storeMode === own.storeMode && isFenced === own.isFenced ? own : { ...own, isFenced, storeMode };
 }
@@ -60,6 +65,8 @@ export interface StoreTopology {
   readonly raftPort: number;
   /** The address at which rqlited listens behind its Raft guard. */
   readonly raftLoopback: string;
+  /** The layout is single, whose DR node votes only while it is promoted. */
+  readonly isSingle?: boolean;
 }
 
 /**
@@ -67,14 +74,16 @@ export interface StoreTopology {
  * peers to recover with or `-`, and flags that override the configured ones. Empty in epoch 0.
  */
 export function renderLaunch(state: EpochState, topology: StoreTopology): string {
-  const { own, peers, raftPort, raftLoopback } = topology;
-  const { epoch, folderEpoch, storeMode } = state;
+  const { own, peers, raftPort, raftLoopback, isSingle = false } = topology;
+  const { epoch, folderEpoch, storeMode, isFenced } = state;
   if (epoch === 0) return '';
   const salvage = salvagePorts(raftPort);
   const { voter, replica } = epochPorts(raftPort, epoch);
   const port = String({ voter, sole: voter, replica, salvage: salvage.raft }[storeMode]);
   const [id, address] = [raftIdOf(own.id, state), `${own.address}:${port}`];
   const isAlone = storeMode === 'sole' || storeMode === 'salvage';
+  // After a failback, the only voter of a single site must start without its DR node.
+  const joins = !isAlone && !(isSingle && storeMode === 'voter' && !isFenced);
   return [
     folderEpoch === 0 ? '.' : `epoch-${String(folderEpoch)}`,
     isAlone ? JSON.stringify([{ id, address, non_voter: false }]) : '-',
@@ -83,10 +92,15 @@ export function renderLaunch(state: EpochState, topology: StoreTopology): string
     `-raft-adv-addr=${address}`,
     // Two empty nodes must never bootstrap a cluster of their own.
     '-bootstrap-expect=0',
-    `-join=${isAlone ? '' : peers.map((peer) => `${peer.address}:${String(voter)}`).join(',')}`,
+    `-join=${joins ? peers.map((peer) => `${peer.address}:${String(voter)}`).join(',') : ''}`,
     // rqlited exits after its last attempt, and a quorum may be missing for days.
-    ...(isAlone ? [] : ['-join-attempts=100000000', '-join-interval=2s']),
+    ...(joins ? ['-join-attempts=100000000', '-join-interval=2s'] : []),
     ...(storeMode === 'replica' ? ['-raft-non-voter'] : []),
     ...(storeMode === 'salvage' ? [`-http-addr=${own.address}:${String(salvage.http)}`] : []),
   ].join(' ');
+}
+
+/** Returns whether an rqlited that was started from `launched` needs no restart for `launch`. One that has joined already needs no list to join. */
+export function isLaunchCurrent(launched: string, launch: string): boolean {
+  return launched === launch || (launch.endsWith(' -join=') && launched.startsWith(launch));
 }

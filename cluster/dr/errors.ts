@@ -8,8 +8,8 @@ export const drErrors = defineErrors({
     retryable: false,
   },
   DR_LAYOUT_UNSUPPORTED: {
-    message: 'promotion is not available in the layout {layout}',
-    action: 'Restore a node of the primary site. The DR site accepts emergency calls meanwhile.',
+    message: 'this site of the layout {layout} has no DR node to promote',
+    action: 'Add a DR node to the site. Without one, a lost site is restored from a backup.',
     retryable: false,
   },
   DR_NOT_READY: {

@@ -9,7 +9,7 @@
  *   store nor registers with carriers. A running node is also isolated while the DR site is being promoted, or may be
  *   (rule 24).
  * - Full: the partner kept running, the DR site reports that it is not serving, or two operators have confirmed that it
- *   is not.
+ *   is not. The primary node of a single site has no partner to vouch for it, so it waits only briefly (docs/adr/0079).
  * - Fenced: the DR site has reported that it serves the hospital. As when isolated, but new calls from carriers are
  *   also rejected, except emergencies. Connected and waiting calls continue. This lasts until the DR site reports that
  *   it is waiting, or it is unreachable and two operators confirm that it is not serving.
@@ -32,13 +32,15 @@ export interface SiteRoleView {
   readonly drSite: DrRole | undefined;
   /** Two operators have just confirmed that the DR site is not serving. */
   readonly isConfirmed: boolean;
+  /** The node of a single site knows of no promotion, and has waited long enough for its DR node. */
+  readonly hasWaitedEnough?: boolean;
 }
 
 export function decideSiteRole(view: SiteRoleView): SiteRole {
-  const { before, hasDrSite, isPartnerFull, drSite, isConfirmed } = view;
+  const { before, hasDrSite, isPartnerFull, drSite, isConfirmed, hasWaitedEnough = false } = view;
   // The DR site's own report overrides the partner and the operators, who may not know of the promotion.
   if (drSite === 'serving') return 'fenced';
   if (drSite === 'promoting') return before === 'fenced' ? 'fenced' : 'isolated';
   if (drSite === 'waiting' || isConfirmed || !hasDrSite) return 'full';
-  return before === 'isolated' && isPartnerFull ? 'full' : before;
+  return before === 'isolated' && (isPartnerFull || hasWaitedEnough) ? 'full' : before;
 }

@@ -14,6 +14,8 @@ export interface SiteRoleMonitorOptions {
    */
   readonly hasReported: () => Promise<boolean>;
   readonly hasDrSite: boolean;
+  /** Whether the node stops waiting for a DR site that does not respond after it has booted. */
+  readonly startsAlone?: boolean;
   /** Whether the node was fenced before it booted. */
   readonly wasFenced?: boolean;
   readonly isPartnerFull: () => boolean;
@@ -33,6 +35,9 @@ const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { isolated: 500, fe
  * The panel's alarm has the same delay.
  */
 const STARTING_MS = 10_000;
+
+/** Several queries, so that one lost packet does not hide a promotion. The node accepts calls meanwhile. */
+const START_ALONE_MS = 5000;
 
 /** A node accepts calls for this long after the DR site has begun to, because the carrier must first learn of that. */
 const OVERLAP_MS = 4000;
@@ -99,6 +104,7 @@ export class SiteRoleMonitor {
   #isConfirmed = false;
   #hasHeardOfPromotion = false;
   #overlapEndMs = 0;
+  #waitEndMs = Infinity;
   readonly #stopping = new AbortController();
   #waking = new AbortController();
 
@@ -121,7 +127,8 @@ export class SiteRoleMonitor {
 
   /** Resolves once the other processes can read the role. */
   async start(): Promise<void> {
-    const { file, hasReported, wasFenced } = this.#options;
+    const { file, hasReported, wasFenced, startsAlone, clock } = this.#options;
+    if (startsAlone === true && wasFenced !== true) this.#waitEndMs = clock.monotonicMs() + START_ALONE_MS;
     const atBoot = wasFenced === true ? 'fenced' : 'isolated';
     this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : atBoot);
     this.#decide(undefined);
@@ -144,6 +151,8 @@ export class SiteRoleMonitor {
     const { hasDrSite, isPartnerFull, clock } = this.#options;
     const nowMs = clock.monotonicMs();
     const drSite = answer ?? (this.#hasHeardOfPromotion ? 'serving' : undefined);
+    // Silence means nothing once the DR site has been heard.
+    if (drSite !== undefined) this.#waitEndMs = Infinity;
     if (drSite === 'promoting' || (drSite === 'serving' && this.#role === 'full'))
       this.#overlapEndMs = nowMs + OVERLAP_MS;
     const isOverlap = drSite === 'serving' && nowMs < this.#overlapEndMs;
@@ -153,6 +162,7 @@ export class SiteRoleMonitor {
       drSite: isOverlap ? ('promoting' as const) : drSite,
       isPartnerFull: isPartnerFull(),
       isConfirmed: this.#isConfirmed,
+      hasWaitedEnough: nowMs >= this.#waitEndMs,
     };
     this.#role = decideSiteRole(view);
     this.#isConfirmed = false;

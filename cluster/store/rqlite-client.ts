@@ -156,6 +156,23 @@ export class RqliteClient implements StorePort {
   }
 
   /**
+   * Removes a member from the Raft group. Succeeds if there is no such member.
+   * @throws STORE_UNAVAILABLE, STORE_NO_LEADER
+   */
+  async removeMember(raftId: string, deadlineMs: number): Promise<void> {
+    await this.#request(deadlineMs, ({ client }) =>
+      client.fetch({
+        uri: 'remove',
+        httpMethod: 'DELETE',
+        body: { id: raftId },
+        timeout: deadlineMs,
+        retries: 0,
+        maxRedirects: 0,
+      }),
+    );
+  }
+
+  /**
    * Extracts the results, requiring exactly one per statement. rqlite reports a request-level failure (leader lost or
    * unreachable) with status 200, an error and an empty list (measured with 8.26.8 by killing the leader under load);
    * the outcome is then unknown. Only an error inside a result concerns its statement.

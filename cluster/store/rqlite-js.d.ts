@@ -2,7 +2,7 @@
 declare module 'rqlite-js' {
   interface FetchOptions {
     readonly uri: string;
-    readonly httpMethod: 'GET' | 'POST';
+    readonly httpMethod: 'GET' | 'POST' | 'DELETE';
     readonly body?: unknown;
     readonly query?: Readonly<Record<string, unknown>>;
     /** Milliseconds. */

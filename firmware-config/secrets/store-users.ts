@@ -15,8 +15,8 @@ const PERMISSIONS: Readonly<Record<StoreUser | typeof JOIN_USER, readonly string
   business: ['query', 'execute'],
   admin: ['query', 'execute', 'backup'],
   recorder: ['query', 'execute'],
-  // The node service merges an outdated replica after a promotion.
-  node: ['status', 'ready', 'query', 'execute'],
+  // The node service merges an outdated replica after a promotion. In the single layout, it gives up its vote at failback.
+  node: ['status', 'ready', 'query', 'execute', 'remove'],
   operator: ['query', 'backup', 'status', 'ready'],
   [JOIN_USER]: ['join', 'join-read-only'],
 };

@@ -190,3 +190,45 @@ spec('the store in a full-site drill', { deadlineMs: 120_000 }, (it) => {
     assert.is(await readInherited(d), 'm1:unknown');
   });
 });
+
+spec('the store of a single site with a DR node', { deadlineMs: 180_000 }, (it) => {
+  it('is promoted and failed back twice, and needs no DR node afterwards', async (t) => {
+    const { a, d } = await EpochNode.startSite(t, 'single');
+    await eventually('the tables exist', () =>
+      applyMigrations(a.store, { nowWallMs: 0, deadlineMs: TIMEOUT_MS }),
+    );
+    await write(a, putCall('before'));
+    await hasCalls(d, 'before:1');
+    await assertRejects(d.control.promote('early', false), /still responds/);
+
+    for (const round of [1, 2]) {
+      await d.powerOff();
+      await write(a, putCall('unreplicated', round));
+      await a.powerOff();
+      await d.powerOn();
+      await d.control.promote(`round${String(round)}`, false);
+      await write(d, putCall('during', round));
+      await d.control.advance('serving');
+
+      await a.powerOn();
+      for (const phase of ['returning', 'handingBack'] as const)
+        await eventually(`the phase is ${phase}`, () => d.control.advance(phase));
+      await eventually('the fence is lifted', async () => {
+        assert.is((await a.control.status()).own.isFenced, false);
+      });
+      await eventually('the phase is waiting', () => d.control.advance('waiting'));
+      await eventually('the DR node has rejoined', async () => {
+        const { storeMode, isStoreReady } = (await d.control.status()).own;
+        assert.equal([storeMode, isStoreReady], ['replica', true]);
+      });
+
+      await Promise.all([a.powerOff(), d.powerOff()]);
+      await a.powerOn();
+      await write(a, putCall('later', round));
+      await d.powerOn();
+      const all = `before:1 during:${String(round)} later:${String(round)} unreplicated:${String(round)}`;
+      for (const node of [a, d]) await hasCalls(node, all);
+      assert.is((await d.control.status()).own.storeMode, 'replica');
+    }
+  });
+});

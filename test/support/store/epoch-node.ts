@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
-import { salvagePorts } from '#cluster/base/epoch-ports.js';
+import { lastEpochRaftPort, salvagePorts } from '#cluster/base/epoch-ports.js';
 import { openLog } from '#cluster/base/log.js';
 import { DrControl } from '#cluster/dr/dr-control.js';
 import { EpochFile } from '#cluster/dr/epoch-file.js';
@@ -47,12 +47,21 @@ export class EpochNode {
     t.defer(() => this.powerOff());
   }
 
-  static async startSite(t: TestContext): Promise<Readonly<Record<Member['id'], EpochNode>>> {
+  /** A single site has no node b. */
+  static async startSite(
+    t: TestContext,
+    layout: 'pair+dr' | 'single' = 'pair+dr',
+  ): Promise<Readonly<Record<Member['id'], EpochNode>>> {
     const port = await findFreePortRange(12);
     const site = new Map<string, EpochNode>();
-    for (const own of NODES) site.set(own.id, new EpochNode(t, own, port, site));
+    for (const own of NODES.filter(({ id }) => layout !== 'single' || id !== 'b'))
+      site.set(own.id, new EpochNode(t, own, port, site));
     for (const node of site.values()) await node.powerOn();
     return Object.fromEntries(site) as Record<Member['id'], EpochNode>;
+  }
+
+  get #isSingle(): boolean {
+    return !this.#site.has('b');
   }
 
   get control(): DrControl {
@@ -73,7 +82,8 @@ export class EpochNode {
     const [own, raftPort] = [this.#own, this.#port + 1];
     const topology = {
       own,
-      peers: NODES.filter(({ id }) => id !== own.id),
+      peers: NODES.filter(({ id }) => id !== own.id && this.#site.has(id)),
+      isSingle: this.#isSingle,
       raftPort,
       raftLoopback: own.address,
     };
@@ -107,7 +117,7 @@ export class EpochNode {
     const control = new DrControl({
       nodeId: own.id,
       isDrNode: own.location === 'dr',
-      layout: 'pair+dr',
+      layout: this.#isSingle ? 'single' : 'pair+dr',
       file,
       keeper,
       readOtherSite: () => keeper.peers(),
@@ -127,9 +137,24 @@ export class EpochNode {
     await this.#end('SIGKILL');
   }
 
+  /** As firmware-config/services/rqlited-arguments.ts has it. */
+  #membership(): readonly string[] {
+    const { address, location } = this.#own;
+    const at = (host: string, port = this.#port + 1): string => `${host}:${String(port)}`;
+    if (!this.#isSingle)
+      return [`-raft-addr=${at(address)}`, '-bootstrap-expect=3', `-join=${NODES.map((node) => at(node.address)).join(',')}`];
+    if (location === 'site') return [`-raft-addr=${at(address)}`];
+    return [
+      `-raft-addr=${at(address, lastEpochRaftPort(this.#port + 1))}`,
+      '-raft-non-voter',
+      '-join-attempts=1000',
+      '-join-interval=500ms',
+      `-join=${at(NODES[0].address)}`,
+    ];
+  }
+
   #spawn(): void {
     const { id, address } = this.#own;
-    const raftPort = String(this.#port + 1);
     mkdirSync(`${this.#folder}/rqlite`, { recursive: true });
     const [program, ...args] = launchRqlited(
       { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` },
@@ -137,10 +162,8 @@ export class EpochNode {
         RQLITED,
         `-node-id=${id}`,
         `-http-addr=${address}:${String(this.#port)}`,
-        `-raft-addr=${address}:${raftPort}`,
         ...TIMERS,
-        '-bootstrap-expect=3',
-        `-join=${NODES.map((node) => `${node.address}:${raftPort}`).join(',')}`,
+        ...this.#membership(),
         `${this.#folder}/rqlite`,
       ],
     );

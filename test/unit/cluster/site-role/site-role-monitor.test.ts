@@ -20,6 +20,7 @@ class Node {
   drSite: DrRole | undefined;
   hasReported = false;
   wasFenced = false;
+  startsAlone = false;
   clock: Clock = clock;
   readonly logged: string[] = [];
   checks = 0;
@@ -39,6 +40,7 @@ class Node {
       file: this.file,
       hasDrSite: true,
       wasFenced: this.wasFenced,
+      startsAlone: this.startsAlone,
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isPartnerFull: () => this.isPartnerFull,
@@ -139,6 +141,41 @@ spec('site role monitor', (it) => {
     const monitor = await node.start(t);
     monitor.confirm();
     await node.isFull();
+  });
+});
+
+spec('the primary node of a single site', (it) => {
+  /** Boots a node, and returns a function that lets 12 s pass and returns the node's role. */
+  async function boot(t: TestContext, state: Partial<Pick<Node, 'drSite' | 'wasFenced'>>) {
+    const time = new FakeClock();
+    const node = Object.assign(await Node.make(t), state, { startsAlone: true, clock: time });
+    const monitor = await node.start(t);
+    const settle = async (): Promise<string> => {
+      const endMs = time.monotonicMs() + 12_000;
+      while (time.monotonicMs() < endMs) {
+        await waitFor('the monitor sleeps', () => time.pendingTimers > 0);
+        await time.advance(1000);
+      }
+      return monitor.siteRole;
+    };
+    return { node, monitor, settle };
+  }
+
+  it('starts without its DR node after a short wait, and is fenced when it hears of a promotion', async (t) => {
+    const { node, monitor, settle } = await boot(t, {});
+    assert.is(monitor.siteRole, 'isolated');
+    assert.is(await settle(), 'full');
+    node.drSite = 'serving';
+    assert.is(await settle(), 'fenced');
+    node.drSite = undefined;
+    assert.is(await settle(), 'fenced');
+  });
+
+  it('never starts alone once it knows of a promotion', async (t) => {
+    assert.is(await (await boot(t, { wasFenced: true })).settle(), 'fenced');
+    const { node, settle } = await boot(t, { drSite: 'promoting' });
+    node.drSite = undefined;
+    assert.is(await settle(), 'isolated');
   });
 });
 

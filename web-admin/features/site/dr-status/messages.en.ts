@@ -18,7 +18,7 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.oneNode': 'One node fails',
   'drStatus.oneNode.text': 'The partner takes over its calls automatically. No committed data is lost.',
   'drStatus.oneNode.single':
-    'There is no takeover. Calls drop, and the hospital cannot be reached until the node is back. Ask the carrier to forward calls to another number while the trunk is down.',
+    'There is no takeover. Calls drop, and the hospital cannot be reached until the node is back or a DR node is promoted. Ask the carrier to forward calls to another number while the trunk is down.',
   'drStatus.oneNode.pair':
     'The partner takes over its calls automatically. Until both nodes run again, changes cannot be saved and CDRs wait on the node’s disk.',
   'drStatus.noDrNode':
@@ -28,7 +28,7 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.siteData.single':
     'The DR node holds an asynchronous copy and has no vote. Whatever has not reached it is lost.',
   'drStatus.siteCalls.single':
-    'Calls in progress drop. The DR node answers emergency calls only. It cannot be promoted in this layout: rebuild the node from a backup.',
+    'Calls in progress drop. Until two people promote it, the DR node answers emergency calls only. A primary node that cannot reach the promoted DR node serves as well, so keep it off until the WAN works.',
   'drStatus.siteData': 'Primary site lost: data',
   'drStatus.siteData.pair+dr':
     'The RPO is not 0. The two on-premises nodes can commit a write alone, so whatever has not reached the DR site is lost. That amount grows while the WAN is down.',

@@ -22,7 +22,7 @@ const MIB = 1024 * 1024;
 const STORE_COPIES = 5;
 const SPARE_BYTES = 128 * MIB;
 
-/** Returns undefined in the layout `single`, whose DR node cannot be promoted. */
+/** Returns undefined in the layout `single`, for which the DR drills are not built. */
 export function findDrNodeId({ nodes }: Pick<SiteSnapshot, 'nodes'>): string | undefined {
   if (nodes.filter(({ location }) => location === 'site').length < 2) return undefined;
   return nodes.find(({ location, role }) => location === 'dr' && role === 'full')?.nodeId;

@@ -40,7 +40,7 @@ export const en: Record<keyof typeof zh, string> = {
   'promotion.advice.promoteOverride':
     'The primary site still responds, so an ordinary promotion is refused. An override fences it: connected calls continue there, and new ordinary calls are rejected.',
   'promotion.advice.failback':
-    'When the nodes of the primary site return, they catch up by themselves. Once both are ready, fail back at a quiet time.',
+    'When the nodes of the primary site return, they catch up by themselves. Once all are ready, fail back at a quiet time.',
   'promotion.ask.promote': 'Request promotion',
   'promotion.ask.promoteOverride': 'Request promotion with override',
   'promotion.ask.failback': 'Request failback',
@@ -148,7 +148,7 @@ export const en: Record<keyof typeof zh, string> = {
   'finding.remainingDrCalls': 'Remaining calls: {value}',
   'error.DR_WRONG_NODE': 'This works only on the DR node.',
   'error.DR_LAYOUT_UNSUPPORTED':
-    'Promotion is not available in this layout. Restore a node of the primary site; the DR site accepts emergency calls meanwhile.',
+    'This site has no DR node to promote. Add one, or restore a lost site from a backup.',
   'error.DR_ALREADY_PROMOTED': 'The DR site has already been promoted. No second promotion is needed.',
   'error.DR_NOT_PROMOTED': 'The DR site is on standby, so there is nothing to fail back.',
   'error.DR_SITE_ANSWERS':

@@ -34,7 +34,7 @@ export const zh = {
     '广域网中断与主站点故障在这里看起来一样，请先致电医院核实。一人申请，另一人登录后在本页批准。切换不可撤销，只能通过回切恢复。',
   'promotion.advice.promoteOverride':
     '主站点仍有响应，因此拒绝普通切换。强制切换会隔离主站点：已接通的通话继续，新的普通来电被拒绝。',
-  'promotion.advice.failback': '主站点的节点恢复后会自动同步。两个节点都就绪后，请选择话务较少的时段回切。',
+  'promotion.advice.failback': '主站点的节点恢复后会自动同步。全部就绪后，请选择话务较少的时段回切。',
   'promotion.ask.promote': '申请切换',
   'promotion.ask.promoteOverride': '申请强制切换',
   'promotion.ask.failback': '申请回切',
@@ -135,7 +135,7 @@ export const zh = {
   'finding.remainingDrCalls': '剩余通话：{value}',
   'error.DR_WRONG_NODE': '此操作只能在灾备节点上执行。',
   'error.DR_LAYOUT_UNSUPPORTED':
-    '此部署方式尚不支持灾备切换，请恢复主站点的节点。在此期间灾备站点仍接听急救电话。',
+    '本站点没有可切换的灾备节点。请添加灾备节点；站点损毁时须从备份恢复。',
   'error.DR_ALREADY_PROMOTED': '灾备站点已经切换，无需再次切换。',
   'error.DR_NOT_PROMOTED': '灾备站点处于待命状态，无需回切。',
   'error.DR_SITE_ANSWERS': '主站点仍有响应，未做任何更改。如仍需切换，请申请强制切换。',

@@ -116,13 +116,13 @@ function Replicas({ replicas }: DrStatus): ReactNode {
 
 export default function DrStatusPage(): ReactNode {
   const t = useTexts();
-  const { account, settings } = useSite();
+  const { account } = useSite();
   const query = useApi('GET /api/dr-status', { refetchInterval: REFRESH_MS });
   const hasDrNode = query.data?.replicas.some(({ location }) => location === 'dr') ?? true;
   return (
     <>
       <PageHead title={t('nav.drStatus')}>
-        {hasRole(account, ...OPERATION_READERS) && hasDrNode && settings.layout !== 'single' ? (
+        {hasRole(account, ...OPERATION_READERS) && hasDrNode ? (
           <Button href="#/promotion">{t('nav.promotion')}</Button>
         ) : null}
       </PageHead>
