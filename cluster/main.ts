@@ -198,7 +198,13 @@ async function openEpochs(
   const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
   const { rqliteRaft: raftPort } = site.ports;
   const peers = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full');
-  const topology = { own, peers, raftPort, raftLoopback: raftLoopback(site, node), isSingle: site.layout === 'single' };
+  const topology = {
+    own,
+    peers,
+    raftPort,
+    raftLoopback: raftLoopback(site, node),
+    isSingle: site.layout === 'single',
+  };
   const files = epochFiles(node);
   const file = new EpochFile(files.epoch, topology);
   await file.open();

@@ -53,6 +53,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
@@ -128,7 +129,7 @@ interface Parts extends Configs {
 
 async function openJournal({ node, clock, rng, log }: Parts, seals: Seals): Promise<Outbox> {
   const { store } = seals.options;
-  const files = new DiskJournalFiles(`${panelFiles(node).folder}/journal`);
+  const files = new DiskJournalFiles(dataPath(node.paths, 'admin/journal'));
   const outbox = await Outbox.open({ files, clock, log });
   const writer = new BatchingWriter({
     outbox,

@@ -2,9 +2,8 @@
 import { every } from '#cluster/base/every.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import { STATUS_CONTRACT, type BusinessStatus } from '#cluster/contracts/business.js';
-import type { Changes, Job } from '#cluster/jobs/job.js';
+import type { Changes } from '#cluster/jobs/job.js';
 import { Scheduler } from '#cluster/jobs/scheduler.js';
-import { findExpiryWallMs } from '#cluster/store/clock-guard.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from './base/feature.js';
 
 export interface Business {
@@ -20,22 +19,6 @@ export interface Business {
 const NO_STORE_ALARM_MS = 30_000;
 const CONNECTION_INTERVAL_MS = 5000;
 
-function retentionJob({ store, clock }: FeatureContext, features: readonly Feature[]): Job {
-  return {
-    name: 'retention',
-    scope: 'site',
-    cron: '*/5 * * * *',
-    run: async () => {
-      if ((await findExpiryWallMs(store, clock)) === undefined) return;
-      // One feature's failure must not keep the data of the others.
-      const errors: unknown[] = [];
-      for (const feature of features)
-        await feature.deleteExpired?.().catch((error: unknown) => errors.push(error));
-      if (errors.length > 0) throw errors[0];
-    },
-  };
-}
-
 /** @throws TypeError if two features serve a method of the same name. */
 function methodsOf(features: readonly Feature[], socket: keyof FeatureRpc): RpcMethods {
   const entries = features.flatMap(({ rpc }) => Object.entries(rpc?.[socket] ?? {}));
@@ -50,7 +33,7 @@ export function composeBusiness(
   changes: Changes,
 ): Business {
   const { nodeId, isServing, clock, log } = context;
-  const jobs = [...features.flatMap((feature) => feature.jobs ?? []), retentionJob(context, features)];
+  const jobs = features.flatMap((feature) => feature.jobs ?? []);
   const scheduler = new Scheduler(jobs, { changes, isResponsible: isServing, clock, log });
   const stopping = new AbortController();
   const status = (): BusinessStatus => {

@@ -1,5 +1,5 @@
 /** The features of the business process. Only this file knows them all. */
-import { deleteExpiredRows } from './base/expired-rows.js';
+import { retentionJob } from './base/expired-rows.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import type { SendCheck } from './base/send-check.js';
 import { ChatFeature } from './channels/chat/feature.js';
@@ -72,6 +72,6 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     triageModel,
     triage,
     new RiskFeature(context),
-    { deleteExpired: () => deleteExpiredRows(context) },
+    { jobs: [retentionJob(context)] },
   ];
 }

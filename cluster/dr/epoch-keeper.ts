@@ -106,7 +106,9 @@ export class EpochKeeper {
     this.#heard.set(peer.id, { report, atMs: clock.monotonicMs(), clockAheadMs });
     const before = file.state;
     try {
-      await file.update((state) => decideAfterReport(state, report, peer.location === 'dr', topology.isSingle));
+      await file.update((state) =>
+        decideAfterReport(state, report, peer.location === 'dr', topology.isSingle),
+      );
     } catch (error) {
       this.#noteProblem(error);
     }

@@ -32,7 +32,12 @@ export const FIRST_EPOCH: EpochState = {
  * Returns the state of a node that has heard from another node.
  * @param isSingle The layout is single.
  */
-export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNode: boolean, isSingle = false): EpochState {
+export function decideAfterReport(
+  own: EpochState,
+  other: EpochState,
+  isFromDrNode: boolean,
+  isSingle = false,
+): EpochState {
   if (other.epoch < own.epoch) return own;
   const isFenced = isFromDrNode ? !isPrimarySiteActive(other.phase) : own.isFenced;
   if (other.epoch > own.epoch) {

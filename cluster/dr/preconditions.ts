@@ -10,7 +10,8 @@ const CLOCK_TOLERANCE_MS = 30_000;
 
 /** @throws DR_WRONG_NODE, DR_LAYOUT_UNSUPPORTED */
 export function assertIsDrNode({ nodeId, isDrNode, layout, peers }: DrStatus): void {
-  if (layout === 'pair' || (layout === 'single' && peers.length === 0)) throw drErrors.DR_LAYOUT_UNSUPPORTED({ layout });
+  if (layout === 'pair' || (layout === 'single' && peers.length === 0))
+    throw drErrors.DR_LAYOUT_UNSUPPORTED({ layout });
   if (!isDrNode) throw drErrors.DR_WRONG_NODE({ node: nodeId });
 }
 

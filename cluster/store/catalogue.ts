@@ -30,3 +30,8 @@ export function findMergeRule(name: string): MergeRule | undefined {
 export const ENCRYPTED_FIELDS = [...new Set(TABLES.flatMap(({ encrypted }) => encrypted))];
 
 export const BEFORE_RESTORE = TABLES.flatMap(({ beforeRestore }) => beforeRestore ?? []);
+
+/** The rows of the other tables are derived or describe the present, and some code relies on their deletion. */
+export function honoursHolds({ merge, restore }: Pick<TableRules, 'merge' | 'restore'>): boolean {
+  return merge !== 'ignore' || restore !== 'never';
+}

@@ -1,4 +1,5 @@
 /** What a file in tables/ declares about each of its tables (docs/adr/0075-table-catalogue.md). */
+import type { ManualText } from '../base/manual-text.js';
 import type { ArchiveRule } from './archive/series.js';
 import type { Row, Statement } from './store-port.js';
 
@@ -38,27 +39,45 @@ export interface TableRules<Field extends string = string> {
 }
 
 /**
- * - forever: the table grows, and nothing expires.
+ * The manual's retention schedule is generated from these (test/support/retention-schedule.ts).
+ *
+ * - forever: the table grows, and nothing expires, for the reason given.
  * - bounded: its size follows from the site's settings or its work in progress, not from its age.
  * - archive: closed records move to the archive, where they expire with their series (archive/series.ts). Rows that are
  *   never closed may `expire` in the store.
- * - expire: the business process deletes the rows that match one of the rules.
- * - custom: the feature's own code or a trigger deletes the rows, as the text describes.
+ * - expire: the business process deletes the rows that match one of the rules. The note explains their conditions.
+ * - with: a trigger deletes a row with its parent in that table.
+ * - custom: the feature's own code deletes the rows, as the text describes.
  */
 type Retention =
-  | 'forever'
+  | { readonly forever: ManualText }
   | 'bounded'
-  | { readonly archive: ArchiveRule; readonly expire?: readonly ExpiryRule[] }
-  | { readonly expire: readonly ExpiryRule[] }
-  | { readonly custom: string };
+  | { readonly archive: ArchiveRule; readonly expire?: readonly ExpiryRule[]; readonly note?: ManualText }
+  | { readonly expire: readonly ExpiryRule[]; readonly note?: ManualText }
+  | { readonly with: string }
+  | { readonly custom: ManualText };
 
-/** Matches the rows whose time `after` is more than `days` ago and that meet `where`, in which `?1` is the current time. */
+/**
+ * Matches the rows whose time `after` is more than `days` ago and that meet `where`, in which `?1` is the current time.
+ *
+ * Unless both a failback and a restore ignore the table, a legal hold keeps a row: a hold on a call if the row's `call_id` or `contact_id`
+ * names it, and a hold on a period if that overlaps the row's time, from `created_wall_ms` (if it has one) to `after`.
+ */
 export type ExpiryRule = (
-  | { readonly days: number; readonly after: string; readonly where?: string }
+  | {
+      /** A number, or an SQL expression that reads a setting. */
+      readonly days: number | { readonly sql: string };
+      readonly after: string;
+      /** `after` is a date such as 2026-03-01, instead of milliseconds. */
+      readonly isDate?: true;
+      readonly where?: string;
+    }
   | { readonly where: string }
 ) & {
-  /** The primary key of a table WITHOUT ROWID. */
+  /** The columns of the primary key of a table WITHOUT ROWID, separated by commas. */
   readonly key?: string;
+  /** Assignments that are made instead of deleting the row. They must make `where` false. */
+  readonly erase?: string;
 };
 
 export interface MergeRule {

@@ -1,14 +1,11 @@
-/**
- * Nightly CDR maintenance: closes CDRs that were never ended, deletes those past the retention period, and removes old
- * session revocations.
- */
+/** Nightly CDR maintenance: closes CDRs that were never ended, and deletes those past the retention period. */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { Job } from '#cluster/jobs/job.js';
 import type { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 
 export interface CdrTaskOptions {
-  readonly records: Pick<RqliteRecordUpkeep, 'closeAbandoned' | 'deleteOld' | 'deleteRevocations'>;
+  readonly records: Pick<RqliteRecordUpkeep, 'closeAbandoned' | 'deleteOld'>;
   /** Retention period from the site configuration. */
   readonly keepYears: number;
   readonly isOurs: () => boolean;
@@ -20,8 +17,6 @@ export interface CdrTaskOptions {
 const YEAR_MS = 366 * DAY_MS;
 /** rtpengine ends every call after at most a day (`media.finalTimeoutSeconds`). */
 const CALL_MS_MAX = DAY_MS + HOUR_MS;
-/** No session lasts this long, and panels do not query older revocations. */
-const SESSION_MS_MAX = 2 * DAY_MS;
 /** Covers more than a day's calls, and limits the data lost if the clock is years ahead for one night. */
 const BATCHES_MAX = 100;
 /** Pause between batches, which leaves the store available to other clients. */
@@ -42,7 +37,6 @@ export function callRecordsTask({
       const nowWallMs = await findExpiryWallMs();
       if (nowWallMs === undefined) return;
       await records.closeAbandoned(nowWallMs - CALL_MS_MAX, nowWallMs);
-      await records.deleteRevocations(nowWallMs - SESSION_MS_MAX);
       for (let batches = 0; batches < BATCHES_MAX && isOurs(); batches += 1) {
         if (!(await records.deleteOld(nowWallMs - keepYears * YEAR_MS))) return;
         await clock.sleep(PAUSE_MS);

@@ -30,8 +30,6 @@ export interface Feature {
   readonly statusFields?: Partial<BusinessStatus>;
   /** Starts to probe, reopen or close its connections to other systems. Every node calls it every five seconds. */
   checkConnections?(): void;
-  /** Applies the `custom` retention of its tables. Every serving node calls it every five minutes. */
-  deleteExpired?(): Promise<void>;
   /** Finishes what must not be interrupted, and stops the job runners that the feature has created. */
   stop?(): Promise<void>;
 }

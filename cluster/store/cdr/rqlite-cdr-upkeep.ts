@@ -1,6 +1,6 @@
 /**
  * Housekeeping for CDRs that no call control manages any more: old ones, and open ones whose node lost its disk or
- * never returned. Also removes old session revocations. Every operation is idempotent and may run on two nodes at once.
+ * never returned. Every operation is idempotent and may run on two nodes at once.
  *
  * A CDR must never be deleted while it is open or its recording still exists.
  */
@@ -82,15 +82,5 @@ export class RqliteRecordUpkeep {
     ]);
     await store.execute([...reportRows, ...CALL_TABLES.map(forget)], deadlineMs);
     return old.length === BATCH;
-  }
-
-  /**
-   * Deletes revocations older than `beforeWallMs`. An account's revocation is kept as long as the account exists.
-   * @throws The store's error.
-   */
-  async deleteRevocations(beforeWallMs: number): Promise<void> {
-    const { store, deadlineMs } = this.#options;
-    const where = 'before_wall_ms < ? AND subject NOT IN (SELECT account_id FROM accounts)';
-    await store.execute([[`DELETE FROM session_revocations WHERE ${where}`, beforeWallMs]], deadlineMs);
   }
 }

@@ -42,7 +42,12 @@ export const ACCOUNTS_TABLES = defineTables({
   },
   tables: {
     accounts: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'The audit log names them. A former employee’s account is disabled.',
+          zh: '审计日志引用账号；离职人员的账号只停用。',
+        },
+      },
       merge: {
         order: 104,
         since: ALWAYS,
@@ -66,7 +71,15 @@ export const ACCOUNTS_TABLES = defineTables({
       seal: { key: ['node_id'] },
     },
     session_revocations: {
-      retention: { custom: "Two days, but an account's revocation stays as long as the account." },
+      retention: {
+        expire: [
+          { days: 2, after: 'before_wall_ms', where: 'subject NOT IN (SELECT account_id FROM accounts)' },
+        ],
+        note: {
+          en: 'No session lasts longer. An account’s own revocation stays.',
+          zh: '会话不会超过此时长；针对账号的吊销记录保留。',
+        },
+      },
       merge: { order: 108, since: ALWAYS, version: ['before_wall_ms'] },
       restore: 'protections',
       encrypted: [],
@@ -77,7 +90,15 @@ export const ACCOUNTS_TABLES = defineTables({
       },
     },
     approvals: {
-      retention: 'forever',
+      retention: {
+        expire: [
+          { days: 3653, after: 'requested_wall_ms', where: `approval_id NOT GLOB '${OVERRIDE_ID_PREFIX}*'` },
+        ],
+        note: {
+          en: 'Reviews of console overrides stay. The audit log keeps every decision.',
+          zh: '控制台单人操作的复核记录保留；每项决定仍保存在审计日志中。',
+        },
+      },
       merge: {
         order: 106,
         since: ALWAYS,

@@ -90,14 +90,24 @@ export const ARCHIVE_TABLES = defineTables({
   // lacks the entry still has the record.
   tables: {
     archive_files: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'One row for each file. It shows that a file existed, and when it was removed.',
+          zh: '每个归档文件一条记录，证明文件曾经存在及其删除情况。',
+        },
+      },
       merge: 'ignore',
       restore: 'protections',
       encrypted: [],
       reencryption: { skipsTable: true },
     },
     archive_claims: {
-      retention: { custom: 'Until the record has left the store, or its file has been replaced.' },
+      retention: {
+        custom: {
+          en: 'Until the record has left the store, or its file has been replaced.',
+          zh: '保留至记录移出数据库，或其归档文件被替换。',
+        },
+      },
       merge: 'ignore',
       restore: 'protections',
       encrypted: [],

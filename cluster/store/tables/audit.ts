@@ -85,7 +85,12 @@ END`,
       reencryption: { skipsTable: true },
     },
     audit_heads: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They prove that the audit log has not been altered.',
+          zh: '用于证明审计日志未被篡改。',
+        },
+      },
       merge: { order: 314, since: ALWAYS, key: ['log_id', 'size', 'root_hash'], version: [] },
       restore: 'records',
       encrypted: [],

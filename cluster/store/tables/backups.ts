@@ -41,13 +41,20 @@ export const BACKUPS_TABLES = defineTables({
     },
     backup_progress: { retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
     backup_retries: {
-      retention: { custom: 'Until the recording is on the backup target, or has left it.' },
+      retention: {
+        custom: {
+          en: 'Until the recording is on the backup target, or has left it.',
+          zh: '保留至录音已复制到备份目标，或已从中删除。',
+        },
+      },
       merge: 'ignore',
       restore: 'records',
       encrypted: [],
     },
     backup_keys: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'An old backup cannot be opened without its key.', zh: '旧备份须用其密钥才能打开。' },
+      },
       merge: 'review',
       restore: 'separately',
       encrypted: ['backup_keys.sealed'],

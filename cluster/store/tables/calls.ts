@@ -142,7 +142,7 @@ export const CALLS_TABLES = defineTables({
       encrypted: ['call_steps.number'],
     },
     open_voicemails: {
-      retention: { custom: 'Until the message is handled or its CDR is deleted.' },
+      retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

@@ -104,7 +104,10 @@ export const CAMPAIGNS_TABLES = defineTables({
   },
   tables: {
     campaign_recipients: {
-      retention: { expire: [{ days: 180, after: 'changed_wall_ms', where: "+state <> 'waiting'" }] },
+      retention: {
+        expire: [{ days: 180, after: 'changed_wall_ms', where: "+state <> 'waiting'" }],
+        note: { en: 'Not while the recipient is waiting.', zh: '等待中的对象不删除。' },
+      },
       // The recipients come first. A campaign that only the old site has started would otherwise contact them again.
       merge: {
         order: 201,
@@ -133,6 +136,10 @@ export const CAMPAIGNS_TABLES = defineTables({
               AND NOT EXISTS (SELECT 1 FROM campaign_counts WHERE campaign_id = campaigns.id AND count > 0)`,
           },
         ],
+        note: {
+          en: 'Only ended campaigns whose recipients are gone.',
+          zh: '仅删除已结束且对象已清理的任务。',
+        },
       },
       merge: { order: 202, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
@@ -141,7 +148,10 @@ export const CAMPAIGNS_TABLES = defineTables({
       encrypted: [],
     },
     campaign_counts: {
-      retention: { expire: [{ where: 'campaign_id NOT IN (SELECT id FROM campaigns) AND count = 0' }] },
+      retention: {
+        expire: [{ where: 'campaign_id NOT IN (SELECT id FROM campaigns) AND count = 0' }],
+        note: { en: 'With the campaign.', zh: '随任务一并删除。' },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

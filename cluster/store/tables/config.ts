@@ -38,7 +38,10 @@ export const CONFIG_TABLES = defineTables({
   tables: {
     config_versions: {
       retention: {
-        custom: 'Kinds that change in small steps keep their last 50 versions, and the others all.',
+        custom: {
+          en: 'Settings that change in small steps keep their last 50 versions, and the others all.',
+          zh: '频繁小幅修改的设置保留最近 50 个版本，其余设置保留全部版本。',
+        },
       },
       merge: 'review',
       restore: 'separately',

@@ -67,7 +67,9 @@ export const CONSENTS_TABLES = defineTables({
   },
   tables: {
     consent_templates: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They hold the wording that patients have signed.', zh: '保存患者签署时的文本。' },
+      },
       merge: { order: 112, since: ALWAYS, version: [] },
       restore: 'records',
       encrypted: [],

@@ -1,7 +1,11 @@
 /** Tables of web chats and SMS conversations. `phone`, `bot` and `sealed` are encrypted. */
 import { defineTables } from '../table-rules.js';
 
+export const CONVERSATION_DAYS_DEFAULT = 180;
+
 const NEXT_REVISION = 'revision = (SELECT MAX(revision) + 1 FROM conversations)';
+const RETENTION_DAYS = `IFNULL((SELECT json ->> 'retentionDays' FROM config_versions WHERE kind = 'chat' AND is_active = 1),
+  ${String(CONVERSATION_DAYS_DEFAULT)})`;
 
 export const CONVERSATIONS_TABLES = defineTables({
   migrations: {
@@ -68,7 +72,13 @@ export const CONVERSATIONS_TABLES = defineTables({
   },
   tables: {
     conversations: {
-      retention: { custom: 'The `retentionDays` of the chat settings, from the end of the conversation.' },
+      retention: {
+        expire: [{ days: { sql: RETENTION_DAYS }, after: 'changed_wall_ms', where: "state = 'ended'" }],
+        note: {
+          en: 'From the end of the conversation. The period is in the web chat settings, 180 days by default.',
+          zh: '自会话结束起算；期限在在线咨询设置中配置，默认 180 天。',
+        },
+      },
       merge: { order: 326, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
       restore: 'records',
       beforeRestore:
@@ -79,7 +89,7 @@ export const CONVERSATIONS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['conversations.phone'] },
     },
     conversation_messages: {
-      retention: { custom: 'The `retentionDays` of the chat settings, from the end of the conversation.' },
+      retention: { with: 'conversations' },
       merge: { order: 327, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['conversation_messages.sealed'],

@@ -138,7 +138,12 @@ export const HIS_TABLES = defineTables({
   },
   tables: {
     his_patients: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'One card for each patient. Archived records name it, and it holds deaths and requests not to be contacted.',
+          zh: '每位患者一张档案卡；归档记录引用该卡，卡中还记有死亡和拒绝联系的信息。',
+        },
+      },
       merge: {
         order: 118,
         since: 'changed_wall_ms >= ?',
@@ -150,7 +155,9 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_patients.fields'],
     },
     his_lookup: {
-      retention: 'forever',
+      retention: {
+        custom: { en: 'As long as the patient’s card has the value.', zh: '保留至患者档案卡中不再有该值。' },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
@@ -160,6 +167,7 @@ export const HIS_TABLES = defineTables({
         expire: [
           { days: 400, after: 'changed_wall_ms', where: `(COALESCE(day, 0) + 1) * ${String(DAY_MS)} <= ?1` },
         ],
+        note: { en: 'Not before the date of the appointment or result.', zh: '不早于预约或结果本身的日期。' },
       },
       merge: {
         order: 119,
@@ -177,6 +185,7 @@ export const HIS_TABLES = defineTables({
           { where: 'id <= (SELECT MAX(id) FROM his_messages) - 50000' },
           { days: 7, after: 'wall_ms' },
         ],
+        note: { en: 'At most 50,000 messages.', zh: '最多保留 50,000 条。' },
       },
       merge: 'ignore',
       restore: 'never',
@@ -191,6 +200,7 @@ export const HIS_TABLES = defineTables({
     his_outbox: {
       retention: {
         expire: [{ days: 30, after: 'due_wall_ms', where: "state IN ('done', 'failed', 'discarded')" }],
+        note: { en: 'Only finished writes.', zh: '仅删除已结束的写入。' },
       },
       merge: { order: 200, since: 'MAX(created_wall_ms, due_wall_ms) >= ?', rank: OUTBOX_RANK, version: [] },
       restore: 'records',
@@ -208,6 +218,10 @@ export const HIS_TABLES = defineTables({
               ORDER BY reason, wall_ms DESC LIMIT -1 OFFSET 10000)`,
           },
         ],
+        note: {
+          en: 'At most 10,000 invalid or unsupported messages.',
+          zh: '无效或不支持的消息最多保留 10,000 条。',
+        },
       },
       merge: { order: 317, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'], pageRows: 10 },
       restore: 'records',
@@ -226,7 +240,13 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_patients.fields', 'his_items.fields'],
     },
     his_removals: {
-      retention: { expire: [{ days: 400, after: 'wall_ms', where: 'person IS NULL' }] },
+      retention: {
+        expire: [{ days: 400, after: 'wall_ms', where: 'person IS NULL' }],
+        note: {
+          en: 'The note that a card was given to another person stays.',
+          zh: '档案卡改属他人的记录保留。',
+        },
+      },
       merge: { order: 121, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: [],
@@ -241,6 +261,7 @@ export const HIS_TABLES = defineTables({
             where: 'id NOT IN (SELECT id FROM his_reviews WHERE sealed IS NOT NULL)',
           },
         ],
+        note: { en: 'Only once the entry in the review list is closed.', zh: '仅在待核对条目关闭后删除。' },
       },
       merge: { order: 319, since: 'wall_ms >= ?', pageRows: 2, version: [] },
       restore: 'records',

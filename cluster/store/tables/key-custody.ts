@@ -83,27 +83,33 @@ export const KEY_CUSTODY_TABLES = defineTables({
   },
   tables: {
     approval_keys: {
-      retention: 'forever',
+      retention: { forever: { en: 'They verify old approvals.', zh: '用于验证以往的审批签名。' } },
       merge: { order: 105, since: ALWAYS, version: ['revoked_wall_ms'] },
       restore: 'protections',
       encrypted: [],
       seal: { key: ['credential_id'], merge: endedBy('revoked_wall_ms') },
     },
     approval_key_endorsements: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They show who vouched for an approval key.', zh: '记录审批密钥的担保人。' },
+      },
       merge: 'review',
       restore: 'records',
       encrypted: [],
     },
     retention_changes: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They show which periods applied when.', zh: '证明各时期适用的保存期限。' },
+      },
       merge: 'review',
       restore: 'records',
       beforeRestore: "DELETE FROM retention_changes WHERE state = 'pending'",
       encrypted: [],
     },
     legal_holds: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They show why a record outlived its period.', zh: '证明记录超期保存的依据。' },
+      },
       merge: {
         order: 101,
         since: ALWAYS,
@@ -122,14 +128,16 @@ export const KEY_CUSTODY_TABLES = defineTables({
       },
     },
     raised_classes: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They show why a recording outlived its period.', zh: '证明录音超期保存的依据。' },
+      },
       merge: { order: 102, since: ALWAYS, version: [] },
       restore: 'protections',
       encrypted: [],
       seal: { key: ['call_id', 'retention_class'] },
     },
     rewrapped_calls: {
-      retention: { custom: 'Until the recording expires and is erased.' },
+      retention: { custom: { en: 'Until the recording is erased.', zh: '保留至录音被删除。' } },
       merge: 'review',
       restore: 'records',
       encrypted: [],
@@ -153,7 +161,12 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     key_destructions: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'The destruction certificates: one for each vault, class and quarter.',
+          zh: '销毁证明：每个密钥库、类别和季度各一份。',
+        },
+      },
       merge: { order: 116, since: 'destroyed_wall_ms >= ?', version: ['destroyed_wall_ms'] },
       restore: 'records',
       beforeRestore: 'DELETE FROM key_destructions WHERE certificate IS NULL',

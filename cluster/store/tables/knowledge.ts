@@ -47,7 +47,12 @@ export const KNOWLEDGE_TABLES = defineTables({
   },
   tables: {
     article_versions: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They show which advice was in force at the time of a call.',
+          zh: '证明通话当时有效的知识内容。',
+        },
+      },
       merge: { order: 306, since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
       restore: 'records',
       encrypted: [],

@@ -28,7 +28,7 @@ export const MONITORING_TABLES = defineTables({
       seal: { key: ['channel_id'] },
     },
     alerts: {
-      retention: 'forever',
+      retention: { expire: [{ days: 1096, after: 'raised_wall_ms' }] },
       merge: 'review',
       restore: 'records',
       beforeRestore:

@@ -32,7 +32,12 @@ export const OPERATIONS_TABLES = defineTables({
   },
   tables: {
     operations: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They list the signed reports of drills, promotions and restores.',
+          zh: '是演练、灾备切换和恢复的签名报告的目录。',
+        },
+      },
       merge: 'review',
       restore: 'records',
       beforeRestore: "DELETE FROM operations WHERE state IN ('running', 'undoing')",

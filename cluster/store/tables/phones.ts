@@ -26,7 +26,10 @@ export const PHONES_TABLES = defineTables({
   },
   tables: {
     provisioning_requests: {
-      retention: { custom: 'Seven days for a phone that was not served. A served phone keeps one row.' },
+      retention: {
+        expire: [{ days: 7, after: 'seen_wall_ms', where: 'is_served = 0 AND approved_until_wall_ms < ?1' }],
+        note: { en: 'A phone that was served keeps one row.', zh: '已下发配置的话机保留一条记录。' },
+      },
       merge: 'review',
       restore: 'never',
       encrypted: [],

@@ -65,19 +65,30 @@ export const QUALIFICATIONS_TABLES = defineTables({
   },
   tables: {
     licences: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They show who was qualified to take a past call.',
+          zh: '证明以往通话的坐席具备资质。',
+        },
+      },
       merge: { order: 322, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: ['licences.sealed'],
     },
     courses: {
-      retention: 'forever',
+      retention: { forever: { en: 'Training records name them.', zh: '培训记录引用课程。' } },
       merge: { order: 323, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     course_attempts: {
-      retention: 'forever',
+      retention: {
+        expire: [{ days: 1827, after: 'wall_ms', where: 'NOT is_passed' }],
+        note: {
+          en: 'Only failed attempts. A pass shows who was qualified to take a past call.',
+          zh: '仅删除未通过的记录；通过记录用于证明坐席资质。',
+        },
+      },
       merge: { order: 324, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],

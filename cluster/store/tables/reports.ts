@@ -75,6 +75,10 @@ const DAY_MEASURES = [
   ...numbered('hour', 24),
 ];
 
+/** Ten years. They grow with the agents and departments, and would fill the store in the end. */
+const rollUpRetention = (key: string) =>
+  ({ expire: [{ days: 3653, after: 'day', isDate: true, key }] }) as const;
+
 export const REPORTS_TABLES = defineTables({
   migrations: {
     27: [
@@ -206,31 +210,31 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_days: {
-      retention: 'forever',
+      retention: rollUpRetention('day, department, agent, channel'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_labels: {
-      retention: 'forever',
+      retention: rollUpRetention('day, department, agent, channel, dimension, label'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_half_hours: {
-      retention: 'forever',
+      retention: rollUpRetention('day, slot, department, channel'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_agent_days: {
-      retention: 'forever',
+      retention: rollUpRetention('day, agent'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_trunk_days: {
-      retention: 'forever',
+      retention: rollUpRetention('day, trunk'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

@@ -68,7 +68,19 @@ export const RISK_TABLES = defineTables({
   tables: {
     risk_numbers: {
       retention: {
-        expire: [{ days: 400, after: 'changed_wall_ms', where: 'list IS NULL', key: 'number_key' }],
+        expire: [
+          // The row stays for a time, so that a restore does not revive the entry.
+          {
+            where: 'expires_wall_ms <= ?1',
+            erase: "list = NULL, sealed = '', expires_wall_ms = NULL",
+            key: 'number_key',
+          },
+          { days: 400, after: 'changed_wall_ms', where: 'list IS NULL', key: 'number_key' },
+        ],
+        note: {
+          en: 'Only numbers that are on no list. An entry leaves its list at the time set for it.',
+          zh: '仅删除已不在名单中的号码；条目到设定时间后移出名单。',
+        },
       },
       merge: { order: 329, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
       restore: 'records',
@@ -96,7 +108,12 @@ export const RISK_TABLES = defineTables({
       hashes: { columns: ['number_key', 'subject'], fields: ['risk_events.number'] },
     },
     risk_packs: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They show which rules were in force when an event was raised.',
+          zh: '证明风险事件发生时适用的规则。',
+        },
+      },
       merge: { order: 331, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],

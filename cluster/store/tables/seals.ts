@@ -29,7 +29,12 @@ export const SEALS_TABLES = defineTables({
   },
   tables: {
     sealed_rows: {
-      retention: { custom: "Until a later version replaces it, or its row leaves the seal's window." },
+      retention: {
+        custom: {
+          en: 'Until a later version replaces it, or its row grants nothing any more.',
+          zh: '保留至被新版本取代，或对应记录不再授予任何权限。',
+        },
+      },
       // The panels verify these versions, decide between them, and then update the plain rows.
       merge: {
         order: 100,

@@ -45,14 +45,18 @@ export const SHARING_TABLES = defineTables({
   },
   tables: {
     sharing_partners: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They show to whom data was disclosed.', zh: '证明数据曾提供给哪些机构。' },
+      },
       merge: { order: 107, since: ALWAYS, version: ['removed_wall_ms', 'changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
       seal: { key: ['partner_id'], merge: endedBy('removed_wall_ms') },
     },
     sharing_agreements: {
-      retention: 'forever',
+      retention: {
+        forever: { en: 'They are the legal basis of past disclosures.', zh: '是以往数据提供的法律依据。' },
+      },
       merge: { order: 110, since: ALWAYS, version: ['revoked_wall_ms', 'changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
@@ -65,7 +69,12 @@ export const SHARING_TABLES = defineTables({
       },
     },
     sharing_consents: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'They are the legal basis of past disclosures, and a withdrawal must stay in force.',
+          zh: '是以往数据提供的法律依据，且撤回须持续有效。',
+        },
+      },
       merge: { order: 111, since: ALWAYS, version: ['withdrawn_wall_ms'] },
       restore: 'records',
       encrypted: ['sharing_consents.sealed'],

@@ -64,7 +64,12 @@ export const SITE_TABLES = defineTables({
       encrypted: [],
     },
     site_merges: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'One row for each promotion and old node.',
+          zh: '每次灾备切换的每个原节点各一条记录。',
+        },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

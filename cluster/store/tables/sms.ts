@@ -108,7 +108,12 @@ export const SMS_TABLES = defineTables({
       encrypted: ['sms_messages.sealed'],
     },
     sms_opt_outs: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'An opt-out applies until the patient reverses it.',
+          zh: '退订在患者撤销之前持续有效。',
+        },
+      },
       merge: { order: 103, since: ALWAYS, version: ['wall_ms', 'is_opted_out'] },
       restore: 'records',
       encrypted: ['sms_messages.sealed'],

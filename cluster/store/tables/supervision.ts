@@ -39,7 +39,7 @@ export const SUPERVISION_TABLES = defineTables({
       encrypted: [],
     },
     quality_reviews: {
-      retention: 'forever',
+      retention: { expire: [{ days: 1096, after: 'call_wall_ms' }] },
       merge: { order: 309, since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
       restore: 'records',
       encrypted: ['quality_reviews.comment'],

@@ -1,6 +1,10 @@
 /** The survey tables (docs/developer/surveys.md). `sealed` is encrypted. */
 import { keyColumn } from '../archive/series.js';
+import { DAY_MS } from '../../base/durations.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
+
+/** An outside service keeps an answer for 30 days after its link has expired. */
+const IS_LINK_EXPIRED = `expires_wall_ms + is_outside * ${String(30 * DAY_MS)} < ?1`;
 
 export const SURVEYS_TABLES = defineTables({
   migrations: {
@@ -42,6 +46,22 @@ export const SURVEYS_TABLES = defineTables({
     survey_responses: {
       retention: {
         archive: { series: 'surveys', key: keyColumn('contact_id'), time: 'offered_wall_ms' },
+        expire: [
+          // This is also the longest `repeatAfterDays`.
+          {
+            days: 180,
+            after: 'offered_wall_ms',
+            where: 'sealed IS NOT NULL',
+            erase: 'sealed = NULL, phone_hash = NULL, patient_ref = NULL',
+          },
+          {
+            where: `score IS NULL AND contact_id IN (SELECT contact_id FROM survey_links WHERE state = 'new' AND ${IS_LINK_EXPIRED})`,
+          },
+        ],
+        note: {
+          en: 'The scores stay. A survey whose link was never sent is deleted.',
+          zh: '评分保留；链接从未发出的调查将被删除。',
+        },
       },
       merge: { order: 328, since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
       restore: 'records',
@@ -49,7 +69,17 @@ export const SURVEYS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['survey_responses.sealed'], property: 'phone' },
     },
     survey_links: {
-      retention: { custom: 'Until the link has expired.' },
+      retention: {
+        expire: [
+          {
+            where: `${IS_LINK_EXPIRED} AND NOT (state = 'new' AND EXISTS (SELECT 1 FROM survey_responses response WHERE response.contact_id = survey_links.contact_id AND score IS NULL))`,
+          },
+        ],
+        note: {
+          en: 'When the link expires, or 30 days later if an outside service has it.',
+          zh: '链接过期时删除；使用外部调查服务的链接延后 30 天。',
+        },
+      },
       merge: { order: 207, since: ALWAYS, rank: "state = 'sent'", version: [] },
       restore: 'never',
       encrypted: ['survey_links.sealed'],

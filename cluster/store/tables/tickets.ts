@@ -121,7 +121,12 @@ export const TICKETS_TABLES = defineTables({
       encrypted: ['ticket_events.text'],
     },
     ticket_attachments: {
-      retention: 'forever',
+      retention: {
+        forever: {
+          en: 'The list of files. A node deletes a file only when it is listed as removed.',
+          zh: '附件清单；只有清单中标为已删除的文件，节点才会删除。',
+        },
+      },
       merge: { order: 114, since: ALWAYS, version: ['removed_wall_ms'] },
       restore: 'records',
       encrypted: ['ticket_attachments.sealed'],
@@ -133,7 +138,7 @@ export const TICKETS_TABLES = defineTables({
       encrypted: [],
     },
     voicemail_grants: {
-      retention: 'forever',
+      retention: { forever: { en: 'They show who was allowed to listen.', zh: '证明何人曾获准收听留言。' } },
       merge: { order: 109, since: ALWAYS, version: ['revoked_wall_ms'] },
       restore: 'records',
       encrypted: [],

@@ -44,7 +44,10 @@ export const TRIAGE_TABLES = defineTables({
       encrypted: ['triage_cases.text'],
     },
     triage_examples: {
-      retention: { expire: [{ days: 365, after: 'changed_wall_ms', where: 'text IS NULL' }] },
+      retention: {
+        expire: [{ days: 365, after: 'changed_wall_ms', where: 'text IS NULL' }],
+        note: { en: 'Only removed examples.', zh: '仅删除已移除的示例。' },
+      },
       merge: { order: 386, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: ['triage_examples.text'],
@@ -52,6 +55,7 @@ export const TRIAGE_TABLES = defineTables({
     triage_versions: {
       retention: {
         expire: [{ days: 365, after: 'wall_ms', where: `id <> (SELECT id ${LATEST_TRIAGE_VERSION})` }],
+        note: { en: 'The latest version stays.', zh: '最新版本保留。' },
       },
       merge: { order: 387, since: 'wall_ms >= ?', version: [], pageRows: 2 },
       restore: 'records',

@@ -89,22 +89,4 @@ spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
       assert.equal(await ids(table), ['after a power cut', 'recorded', 'talking'], table);
     assert.is(await upkeep.deleteOld(150), false);
   });
-
-  it('deletes old session revocations but keeps those of accounts', async (t) => {
-    const { client: store } = await startRqlited(t);
-    await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
-    const ended = ['session-1', 'account-1', 'session-2'].map(
-      (subject, index) => ['INSERT INTO session_revocations VALUES (?, ?)', subject, 10 + index] as const,
-    );
-    const account =
-      "INSERT INTO accounts (account_id, name, revision, json) VALUES ('account-1', 'li', 1, '{}')";
-    await store.execute([...ended, [account]], DEADLINE_MS);
-    await new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS }).deleteRevocations(12);
-    const left = await store.query(
-      ['SELECT subject FROM session_revocations ORDER BY 1'],
-      'strong',
-      DEADLINE_MS,
-    );
-    assert.equal(left, [{ subject: 'account-1' }, { subject: 'session-2' }]);
-  });
 });

@@ -15,8 +15,7 @@ import { PanelSession } from '#test/support/site/panel-session.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
-const [single, pair] = [exampleSite('single'), exampleSite('pair+dr')] as [SiteConfig, SiteConfig];
-const nodes = [...single.nodes, ...pair.nodes.filter(({ location }) => location === 'dr')];
+const nodes = (exampleSite('pair+dr') as SiteConfig).nodes.filter(({ id }) => id !== 'b');
 const { box } = makeTestBox({
   isAllDay: true,
   hasDemoLogin: true,
@@ -86,7 +85,8 @@ spec('a single site with a DR node', { deadlineMs: 150_000 }, (it, before) => {
     lab = await CallLab.open(box);
     t.defer(() => lab.close());
     await untilRole('full');
-    for (const role of ['operations', 'dutyManager'] as const) await PanelSession.logIn(box, SERVICE_ADDRESSES.a, role);
+    for (const role of ['operations', 'dutyManager'] as const)
+      await PanelSession.logIn(box, SERVICE_ADDRESSES.a, role);
     await sendCallsTo(SERVICE_ADDRESSES.a);
     phone = await lab.plugIn('8005', { fallbacks: [{ address: DR_ADDRESSES.d, port: 5060 }] });
     await lab.logIn(phone, '1005');

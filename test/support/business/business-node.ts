@@ -12,6 +12,7 @@ import { openLog } from '#cluster/base/log.js';
 import type { BusinessContract, SelfServiceContract } from '#cluster/contracts/business.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
+import { confirmClock } from '#cluster/store/clock-guard.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
@@ -115,7 +116,8 @@ export class BusinessNode {
   readonly business: Business;
   readonly features: readonly Feature[];
   readonly changes: ChangeFeed;
-  readonly #ranWallMs = new Map<string | Feature, number>();
+  readonly #ranWallMs = new Map<string, number>();
+  readonly #healthyStore: Store;
   isServing = true;
   /** `replicaOnly` is a store without a leader. `lost` also stands for a node that has died. */
   storeState: 'up' | 'replicaOnly' | 'lost' = 'up';
@@ -128,6 +130,7 @@ export class BusinessNode {
     key: DataKeyPort = dataKey,
     signal?: ChangeSignal,
   ) {
+    this.#healthyStore = new Store(store, this.clock);
     // This error is not retried, which keeps the tests short.
     const fail = (): Promise<never> => Promise.reject(clusterErrors.STORE_CLOSED());
     const faulty: StorePort = {
@@ -164,17 +167,20 @@ export class BusinessNode {
   /** Runs every job once, in place of the scheduler. Infrequent work runs only if the clock has moved on far enough. */
   async tick(): Promise<void> {
     const runJobs = async (feature: Feature): Promise<void> => {
-      for (const { name, scope, pauseMs = 0, run } of feature.jobs ?? [])
-        if ((scope !== 'site' || this.isServing) && this.#isDue(name, pauseMs))
-          await run().catch(ignoreOutage);
+      for (const { name, scope, pauseMs = 0, run } of feature.jobs ?? []) {
+        const isRetention = name === 'retention';
+        if (scope === 'site' && !this.isServing) continue;
+        if (!this.#isDue(name, isRetention ? RETENTION_INTERVAL_MS : pauseMs)) continue;
+        // A shifted clock stands for time that has really passed.
+        if (isRetention) await confirmClock(this.#healthyStore, this.clock);
+        await run().catch(ignoreOutage);
+      }
       feature.checkConnections?.();
-      if (this.isServing && this.#isDue(feature, RETENTION_INTERVAL_MS))
-        await feature.deleteExpired?.().catch(ignoreOutage);
     };
     await Promise.all(this.features.map(runJobs));
   }
 
-  #isDue(work: string | Feature, pauseMs: number): boolean {
+  #isDue(work: string, pauseMs: number): boolean {
     const isDue = Math.abs(this.clock.wallMs() - (this.#ranWallMs.get(work) ?? 0)) >= pauseMs;
     if (isDue) this.#ranWallMs.set(work, this.clock.wallMs());
     return isDue;

@@ -142,7 +142,11 @@ export class EpochNode {
     const { address, location } = this.#own;
     const at = (host: string, port = this.#port + 1): string => `${host}:${String(port)}`;
     if (!this.#isSingle)
-      return [`-raft-addr=${at(address)}`, '-bootstrap-expect=3', `-join=${NODES.map((node) => at(node.address)).join(',')}`];
+      return [
+        `-raft-addr=${at(address)}`,
+        '-bootstrap-expect=3',
+        `-join=${NODES.map((node) => at(node.address)).join(',')}`,
+      ];
     if (location === 'site') return [`-raft-addr=${at(address)}`];
     return [
       `-raft-addr=${at(address, lastEpochRaftPort(this.#port + 1))}`,

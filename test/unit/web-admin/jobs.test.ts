@@ -43,7 +43,6 @@ spec('CDR maintenance task', (it) => {
       isOurs: () => deleted.length < turns,
       records: {
         closeAbandoned: async (beforeWallMs) => void closed.push((nowWallMs - beforeWallMs) / DAY_MS),
-        deleteRevocations: () => Promise.resolve(),
         deleteOld: async (beforeWallMs) => deleted.push((nowWallMs - beforeWallMs) / DAY_MS) < batches,
       },
     }).run();

@@ -132,10 +132,6 @@ export class CampaignsFeature implements Feature {
     };
   }
 
-  async deleteExpired(): Promise<void> {
-    await this.#findWork();
-  }
-
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all([this.#sender.stop(), this.#selector.stop()]);

@@ -1,5 +1,6 @@
 /** Keeps the web chat's settings, which are versioned in the store. */
 import { isIPv4 } from 'node:net';
+import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
@@ -25,7 +26,7 @@ const INITIAL: ChatSettings = {
   colour: '#0b6b74',
   hasLookups: true,
   openChatsMax: 1000,
-  retentionDays: 180,
+  retentionDays: CONVERSATION_DAYS_DEFAULT,
 };
 
 /** Checks what the schema cannot express. */

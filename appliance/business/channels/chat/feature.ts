@@ -1,6 +1,5 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
 import { nowOf } from '#cluster/base/clock.js';
-import { DAY_MS } from '#cluster/base/durations.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import {
   CHAT_CONTRACT,
@@ -32,7 +31,7 @@ const PRESENCE_PAUSE_MS = 30_000;
 const LISTENER_SILENT_MS = 30_000;
 const BOT_IDLE_MS = 30 * 60_000;
 
-const UNCHANGED = 'SELECT id FROM conversations WHERE state = ? AND changed_wall_ms < ? LIMIT 200';
+const UNCHANGED = "SELECT id FROM conversations WHERE state = 'bot' AND changed_wall_ms < ? LIMIT 200";
 
 export class ChatFeature implements Feature {
   readonly #context: FeatureContext;
@@ -128,18 +127,6 @@ export class ChatFeature implements Feature {
     };
   }
 
-  async deleteExpired(): Promise<void> {
-    const nowWallMs = nowOf(this.#context.clock);
-    const find = (): Promise<readonly string[]> =>
-      this.#findUnchanged('ended', nowWallMs - this.#settings.active.settings.retentionDays * DAY_MS);
-    if ((await find()).length === 0) return;
-    // A replica that is behind may lack a change to a longer period.
-    await this.#settings.readAtLeader();
-    await this.#parts.conversations.write([
-      [`DELETE FROM conversations WHERE id IN ${LISTED}`, JSON.stringify(await find())],
-    ]);
-  }
-
   /** While chats are open, stores which browsers are still there, and ends the chats that were left with the bot. */
   async #notePresence(): Promise<number> {
     const nowWallMs = nowOf(this.#context.clock);
@@ -163,16 +150,14 @@ export class ChatFeature implements Feature {
     return this.#chats;
   }
 
-  async #findUnchanged(state: 'bot' | 'ended', sinceWallMs: number): Promise<readonly string[]> {
-    return (await this.#context.store.readReplica([UNCHANGED, state, sinceWallMs])).map((row) =>
-      String(row['id']),
-    );
+  async #findUnchanged(sinceWallMs: number): Promise<readonly string[]> {
+    return (await this.#context.store.readReplica([UNCHANGED, sinceWallMs])).map((row) => String(row['id']));
   }
 
   async #planIdle(nowWallMs: number): Promise<readonly Statement[]> {
     const sinceWallMs = nowWallMs - BOT_IDLE_MS;
     const isIdle: Statement = ["state = 'bot' AND changed_wall_ms < ?", sinceWallMs];
-    return (await this.#findUnchanged('bot', sinceWallMs)).flatMap((id) =>
+    return (await this.#findUnchanged(sinceWallMs)).flatMap((id) =>
       planEndConversation(this.#context.dataKey, id, 'timeout', nowWallMs, isIdle),
     );
   }

@@ -160,11 +160,6 @@ export class SurveysFeature implements Feature {
     return renderSurveyPage(page, { language: acceptLanguage, values: values ?? [] });
   }
 
-  async deleteExpired(): Promise<void> {
-    await this.#links.deleteExpired();
-    await this.#responses.erasePersonalData();
-  }
-
   stop(): Promise<void> {
     return this.#delivery.stop();
   }

@@ -26,8 +26,6 @@ export interface Link extends Sealed {
 }
 
 const FIELD = 'survey_links.sealed';
-/** An outside service keeps an answer for this long after its link has expired. */
-const FETCHED_LATE_MS = 30 * DAY_MS;
 const LINKS = `SELECT contact_id, expires_wall_ms, link.sealed, answered_wall_ms, patient_ref
   FROM survey_links link JOIN survey_responses USING (contact_id)`;
 const IS_UNSENT = "state = 'new' AND expires_wall_ms > ?";
@@ -118,22 +116,6 @@ export class SurveyLinks {
   async hasOutsideLinks(): Promise<boolean> {
     const sql = "SELECT 1 FROM survey_links WHERE state = 'sent' AND is_outside LIMIT 1";
     return (await this.#context.store.readReplica([sql])).length > 0;
-  }
-
-  /** Deletes the expired links. A survey whose link was never sent does not count as offered. */
-  async deleteExpired(): Promise<void> {
-    const { store } = this.#context;
-    const isExpired = `expires_wall_ms + is_outside * ${String(FETCHED_LATE_MS)} < ?`;
-    const expired = `SELECT contact_id FROM survey_links WHERE ${isExpired}`;
-    const nowWallMs = nowOf(this.#context.clock);
-    if ((await store.readReplica([`${expired} LIMIT 1`, nowWallMs])).length === 0) return;
-    await store.write([
-      [
-        `DELETE FROM survey_responses WHERE score IS NULL AND contact_id IN (${expired} AND state = 'new')`,
-        nowWallMs,
-      ],
-      [`DELETE FROM survey_links WHERE ${isExpired}`, nowWallMs],
-    ]);
   }
 
   #linksOf(rows: readonly Row[]): readonly Link[] {

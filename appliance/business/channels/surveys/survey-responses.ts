@@ -47,8 +47,6 @@ interface LowScore extends Omit<Contact, 'agent' | 'phone'> {
 
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 export const BATCH = 50;
-/** After this time only the scores remain. It is also the longest `repeatAfterDays`. */
-const PERSONAL_DATA_MS = 180 * DAY_MS;
 const FIELD = 'survey_responses.sealed';
 const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score, answers, sealed,
   questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
@@ -172,17 +170,6 @@ export class SurveyResponses {
         ["UPDATE survey_responses SET ticket = 'opened' WHERE contact_id = ?", row.contactId],
       ]),
     );
-  }
-
-  /** Erases the numbers, patient references and comments of old surveys. */
-  async erasePersonalData(): Promise<void> {
-    const { store, clock } = this.#context;
-    const old =
-      'SELECT contact_id FROM survey_responses WHERE sealed IS NOT NULL AND offered_wall_ms < ? LIMIT 2000';
-    const beforeWallMs = nowOf(clock) - PERSONAL_DATA_MS;
-    if ((await store.readReplica([old, beforeWallMs])).length === 0) return;
-    const erase = 'UPDATE survey_responses SET sealed = NULL, phone_hash = NULL, patient_ref = NULL';
-    await store.write([[`${erase} WHERE contact_id IN (${old})`, beforeWallMs]]);
   }
 
   #ticketOf({ contactId, ...row }: LowScore): NewTicket {

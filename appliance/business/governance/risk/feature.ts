@@ -1,5 +1,5 @@
 /**
- * Applies the risk rules to new records, opens cases and deletes old data (docs/developer/risk.md). Every serving node
+ * Applies the risk rules to new records and opens cases (docs/developer/risk.md). Every serving node
  * does all of it. Each write is conditional, so it takes effect once.
  */
 import { nowOf } from '#cluster/base/clock.js';
@@ -22,7 +22,6 @@ const LATE_MS = 10 * MINUTE_MS;
 const BATCH = 100;
 /** Forged caller IDs must not bury the staff in tickets. Further events are only listed. */
 const CASES_PER_RULE_AND_DAY = 20;
-const EXPIRED_ROWS_MAX = 5000;
 
 const MISSING_CASES = `FROM risk_events WHERE wall_ms > ?2 AND has_case
   AND NOT EXISTS (SELECT 1 FROM tickets WHERE ticket_id = 'risk-' || event_id)`;
@@ -80,16 +79,6 @@ export class RiskFeature implements Feature {
         run: () => this.#detect(),
       },
     ];
-  }
-
-  /** Takes expired entries off their list. Their rows stay for a time, so that a restore does not revive them. */
-  async deleteExpired(): Promise<void> {
-    const { store, clock } = this.#context;
-    const nowWallMs = nowOf(clock);
-    const expired = 'SELECT number_key FROM risk_numbers WHERE expires_wall_ms <= ? LIMIT ?';
-    const remove = `UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL WHERE number_key IN (${expired})`;
-    if ((await store.readReplica([expired, nowWallMs, 1])).length > 0)
-      await store.write([[remove, nowWallMs, EXPIRED_ROWS_MAX]]);
   }
 
   async #detect(): Promise<number> {

@@ -134,8 +134,7 @@ export const zh = {
   'finding.unmergedRows': '与旧副本不一致且未合并，请核对：{value}',
   'finding.remainingDrCalls': '剩余通话：{value}',
   'error.DR_WRONG_NODE': '此操作只能在灾备节点上执行。',
-  'error.DR_LAYOUT_UNSUPPORTED':
-    '本站点没有可切换的灾备节点。请添加灾备节点；站点损毁时须从备份恢复。',
+  'error.DR_LAYOUT_UNSUPPORTED': '本站点没有可切换的灾备节点。请添加灾备节点；站点损毁时须从备份恢复。',
   'error.DR_ALREADY_PROMOTED': '灾备站点已经切换，无需再次切换。',
   'error.DR_NOT_PROMOTED': '灾备站点处于待命状态，无需回切。',
   'error.DR_SITE_ANSWERS': '主站点仍有响应，未做任何更改。如仍需切换，请申请强制切换。',

@@ -20,7 +20,6 @@ const PER_SECOND_MAX = { address: 10, all: 50 };
 /** Further unknown devices of the same second share one commit, so that a flood cannot occupy the store. */
 const NOTES_PER_SECOND_MAX = 3;
 const WAITING_MAX = 500;
-const WAITING_KEPT_MS = 7 * 86_400_000;
 const USER_AGENT_LENGTH_MAX = 120;
 const HOST = /^[A-Za-z0-9.-]{1,253}(:\d{1,5})?$/;
 
@@ -33,8 +32,8 @@ const APPROVE = `INSERT INTO ${TABLE} (mac, address, user_agent, seen_wall_ms, a
   SET is_served = 0, approved_key = excluded.approved_key, approved_until_wall_ms = excluded.approved_until_wall_ms`;
 const END_APPROVALS = `UPDATE ${TABLE} SET approved_until_wall_ms = 0 WHERE mac = ?`;
 const FORGET_OTHER_ADDRESSES = `DELETE FROM ${TABLE} WHERE mac = ? AND address <> ? AND is_served = 1`;
-const PRUNE = `DELETE FROM ${TABLE} WHERE is_served = 0 AND approved_until_wall_ms < ? AND (seen_wall_ms < ? OR rowid NOT IN
-  (SELECT rowid FROM ${TABLE} WHERE is_served = 0 ORDER BY seen_wall_ms DESC LIMIT ${String(WAITING_MAX)}))`;
+const PRUNE = `DELETE FROM ${TABLE} WHERE is_served = 0 AND approved_until_wall_ms < ? AND rowid NOT IN
+  (SELECT rowid FROM ${TABLE} WHERE is_served = 0 ORDER BY seen_wall_ms DESC LIMIT ${String(WAITING_MAX)})`;
 const LIST = `SELECT mac, address, user_agent AS userAgent, seen_wall_ms AS seenWallMs,
     CASE WHEN is_served = 1 THEN 'provisioned' WHEN approved_until_wall_ms > ? THEN 'approved' ELSE 'waiting' END AS state
   FROM ${TABLE} ORDER BY seen_wall_ms DESC`;
@@ -88,7 +87,7 @@ export class Provisioning {
       nowMs,
       isServed,
     ];
-    if (!isAllowed) await this.#noteWaiting(note(0), [PRUNE, nowMs, nowMs - WAITING_KEPT_MS]);
+    if (!isAllowed) await this.#noteWaiting(note(0), [PRUNE, nowMs]);
     if (phone === undefined || file === undefined) throw deviceErrors.PROVISIONING_NO_FILE({});
     if (file.hasSecrets) {
       identity.audit('', 'phoneProvisioned', phone.id, 'done', { mac, deviceAddress: address });

@@ -9,9 +9,9 @@ async function expire(brokenTable?: string) {
   const clock = new FakeClock();
   const emptied: unknown[] = [];
   const port: StorePort = {
-    query: async (_statement, level) => (level === 'none' ? [{}] : []),
+    query: async (_statement, level) => (level === 'none' ? [{ wallMs: clock.wallMs() }] : []),
     execute: async (statements) => {
-      const table = statements[0]?.[0].split(' ')[2];
+      const table = /^(?:DELETE FROM|UPDATE) (\w+)/.exec(statements[0]![0])?.[1];
       if (table === brokenTable) throw new Error('timed out');
       emptied.push(table);
     },
