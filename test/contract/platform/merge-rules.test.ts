@@ -5,17 +5,13 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import {
-  addSampleRows,
-  listFilled,
-  query,
-  readAllRows,
-  SAMPLE_TEXT,
-} from '#test/support/store/sample-rows.js';
+import { addSampleRows, listFilled, query, readAllRows } from '#test/support/store/sample-rows.js';
 
 const DEADLINE_MS = 180_000;
 /** A trigger moves each row to `audit_inbox`. */
 const ALWAYS_EMPTY = ['panel_audit'];
+/** Triggers count the merge's own writes in these. */
+const COUNTERS = ['change_revisions', 'risk_revision'];
 
 /** Accounts are merged by their content: a disabled one wins. */
 const ACCOUNT = { revision: 1, changedWallMs: 1, roles: [], departments: [] };
@@ -67,20 +63,23 @@ async function findRankedPair(
 /** The versions differ in what orders them, and in one column of content if the table has one. */
 async function planDivergence(store: StorePort, table: Table, sample: Row): Promise<Divergence> {
   if (table.name === 'accounts') return { table, ...ACCOUNT_VERSIONS };
-  const { version = [], separate = [], rank = '' } = findMergeRule(table.name) ?? {};
+  const { version = [], separate = [], rank = '', isJoined } = findMergeRule(table.name) ?? {};
   const [info] = await query(store, 'SELECT sql FROM sqlite_master WHERE name = ?', table.name);
   const isFree = (column: string): boolean =>
     ![...table.key, ...version, ...separate].includes(column) &&
     !rank.includes(column) &&
     !String(info?.['sql']).includes(`CHECK (${column} `);
   const free = table.columns.filter(isFree);
-  const content = free.findLast((column) => sample[column] === SAMPLE_TEXT) ?? free.at(-1);
+  const lastText = free.findLast((column) => String(sample[column]).startsWith('{"wallMs"'));
+  const content = isJoined === undefined ? (lastText ?? free.at(-1)) : 'fields';
   const ranked = rank === '' ? [] : await findRankedPair(store, table, rank);
   const versionOf = (step: number): Row => ({
     ...Object.fromEntries([...version, ...separate.slice(0, 1)].map((column) => [column, 2 + step])),
     ...(content !== undefined && {
       [content]: typeof sample[content] === 'string' ? `{"wallMs":${String(10 + step)}}` : 10 + step,
     }),
+    ...(isJoined !== undefined && { changed_wall_ms: 10 + step }),
+    ...(table.name === 'his_removals' && { wall_ms: 10 + step }),
     ...ranked[step],
   });
   return { table, earlier: versionOf(0), later: versionOf(1) };
@@ -137,6 +136,7 @@ spec('the merge rule of every table', { deadlineMs: DEADLINE_MS }, (it, before) 
     const samples = await readAllRows(outdated);
     const divergences: Divergence[] = [];
     for (const table of await readTables(current)) {
+      if (COUNTERS.includes(table.name)) continue;
       const [sample] = samples.get(table.name) ?? [];
       const divergence = sample && (await planDivergence(outdated, table, sample));
       // A row that consists of its key has only one version.
@@ -166,14 +166,19 @@ spec('the merge rule of every table', { deadlineMs: DEADLINE_MS }, (it, before) 
         const isJoined = rule?.isJoined?.(row ?? {}) === true;
         const isOrdered =
           rule !== undefined && !isJoined && (rule.version.length > 0 || rule.rank !== undefined);
+        // `dropRemoved` keeps the later removal.
+        const isLaterKept = isOrdered || name === 'his_removals';
         const [separate] = rule?.separate ?? [];
         const expected = {
-          ...(isOrdered ? later : pick(own, later)),
+          ...(isLaterKept ? later : pick(own, later)),
           ...(separate !== undefined && pick(later, { [separate]: null })),
         };
         // The business process joins the versions later, so the old site's must have been kept for it.
         const isKept =
-          !isJoined || merged.get('his_conflicts')?.some(({ fields }) => fields === later['fields']);
+          !isJoined ||
+          merged
+            .get('his_conflicts')
+            ?.some(({ ref, fields }) => ref === row?.['ref'] && fields === later['fields']);
         const isListed = merge !== 'review' || listed.includes(name);
         const isWon = JSON.stringify(pick(row, expected)) === JSON.stringify(expected);
         return isWon && (atOld === 'earlier' || isKept === true) && isListed ? [] : [{ name, row, expected }];

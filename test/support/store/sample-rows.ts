@@ -4,9 +4,7 @@ import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 
 const DEADLINE_MS = 30_000;
 /** These rows would erase or replace the sample rows of other tables if they had the same keys. */
-const UNRELATED = new Set(['expired_recordings', 'his_removals', 'sms_receipts']);
-
-export const SAMPLE_TEXT = '{"wallMs":1}';
+const UNRELATED = ['expired_recordings', 'his_removals', 'his_items', 'his_conflicts', 'sms_receipts'];
 
 export const query = (store: StorePort, ...statement: Statement): Promise<readonly Row[]> =>
   store.query(statement, 'weak', DEADLINE_MS);
@@ -17,14 +15,14 @@ export const run = (store: StorePort, sqls: readonly string[]): Promise<void> =>
     DEADLINE_MS,
   );
 
-/** Every number is 1, and every text is the same JSON object or the first value that a CHECK lists for its column. */
+/** Every number is 1, and every text is a JSON object or the first value that a CHECK lists for its column. */
 export async function addSampleRows(store: StorePort): Promise<void> {
   const columns = await query(
     store,
     "SELECT t.name AS tab, t.sql, c.name, c.type FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'",
   );
   const inserts = TABLES.map(({ name: table }) => {
-    const text = UNRELATED.has(table) ? `'{"wallMs":2}'` : `'${SAMPLE_TEXT}'`;
+    const text = `'{"wallMs":${String(2 + UNRELATED.indexOf(table))}}'`;
     const values = columns
       .filter(({ tab }) => tab === table)
       .map(({ sql, name, type }) => {
