@@ -72,6 +72,11 @@ export const businessErrors = defineErrors({
     action: 'Add an interface with that use in the panel.',
     retryable: false,
   },
+  HIS_UNAVAILABLE: {
+    message: 'the HIS did not answer the query: {problem}',
+    action: 'Try again. If it keeps failing, check the interface on the HIS page.',
+    retryable: true,
+  },
   HIS_STILL_REFUSED: {
     message: 'the message is still refused: {problem}',
     action: 'Correct the cause and try again, or discard the message and have it sent again.',

@@ -61,7 +61,11 @@ export interface ControlDirectory {
   readonly agents: readonly (Omit<TelephonyAgent, 'pinHash'> & Revised)[];
   readonly trunks: readonly Pick<TelephonyTrunk, TrunkField | 'drWay' | 'isEmergencyTrunk' | 'backupFor'>[];
   readonly reasons: readonly { readonly code: string; readonly names: Names }[];
-  readonly dispositions: readonly { readonly code: string; readonly names: Names }[];
+  readonly dispositions: readonly {
+    readonly code: string;
+    readonly names: Names;
+    readonly filledInFor?: readonly string[];
+  }[];
   /** The keyword rules that have names. Absent in older releases. */
   readonly enquiries?: readonly { readonly code: string; readonly names: Names }[];
   readonly wrapUpMs?: number;

@@ -23,6 +23,13 @@ export interface Patient {
   readonly deathDate?: string;
 }
 
+/** A first-time patient, to whom the HIS has not given an ID yet. */
+export interface NewPatient extends Required<Pick<Patient, 'name' | 'idNumber' | 'birthDate'>> {
+  readonly sex: 'female' | 'male';
+  /** In national format. */
+  readonly phone: string;
+}
+
 export interface HisDepartment {
   /** The HIS's code, which need not match a Wardline department. */
   readonly code: string;

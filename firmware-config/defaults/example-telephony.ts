@@ -126,8 +126,8 @@ export function exampleTelephony(layout: Layout = 'pair+dr', lan = '10.77.0'): u
       { code: '3', names: { zh: '处理工单', en: 'Ticket work' } },
     ],
     dispositions: [
-      { code: '1', names: { zh: '已解决', en: 'Resolved' } },
-      { code: '2', names: { zh: '已预约', en: 'Appointment booked' } },
+      { code: '1', names: { zh: '已解决', en: 'Resolved' }, filledInFor: ['cancel'] },
+      { code: '2', names: { zh: '已预约', en: 'Appointment booked' }, filledInFor: ['book', 'move'] },
       { code: '3', names: { zh: '已转接', en: 'Transferred' } },
       { code: '4', names: { zh: '需要回访', en: 'Follow-up needed' } },
     ],

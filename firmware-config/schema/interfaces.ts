@@ -13,6 +13,7 @@ export const INTERFACE_USES = [
   'appointments',
   'slots',
   'booking',
+  'registration',
   'reports',
   'medication',
   'callNotes',

@@ -8,6 +8,7 @@ export const SOAP_OPERATION_NAMES = [
   'book',
   'confirm',
   'cancel',
+  'register',
   'listReports',
   'listMedication',
   'sendCallNote',
@@ -58,6 +59,7 @@ export const SOAP_OPERATIONS: Readonly<Record<SoapOperationName, SoapOperationKi
   book: { placeholders: [...PATIENT, 'slotId', ...VISIT], requiredFields: ['id'] },
   confirm: { placeholders: [...PATIENT, 'appointmentId', ...VISIT] },
   cancel: { placeholders: [...PATIENT, 'appointmentId', ...VISIT] },
+  register: { placeholders: ['patientName', 'idNumber', 'birthDate', 'sex', 'phone'] },
   listReports: {
     placeholders: PATIENT,
     requiredFields: ['id', 'name', 'time', 'status'],

@@ -3,7 +3,7 @@
  * is the fix that is shown when its value is invalid. The config holds password and PIN hashes, so read access is
  * enough to register as any seat.
  */
-import Type, { type Static } from 'typebox';
+import Type, { type Static, type TProperties } from 'typebox';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { TELEPHONY_DEFAULTS } from './telephony-defaults.js';
 import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
@@ -164,8 +164,8 @@ const FeatureCodesSchema = Type.Object(
   { ...strict, default: {} },
 );
 
-const reasons = (what: string) =>
-  Type.Array(Type.Object({ code: digits(`the code for ${what}`, 16, '1'), names }, strict), {
+const codes = <More extends TProperties>(what: string, more: More) =>
+  Type.Array(Type.Object({ code: digits(`the code for ${what}`, 16, '1'), names, ...more }, strict), {
     default: [],
     maxItems: 100,
     description: 'List at most 100 entries, each with a code and names.',
@@ -331,8 +331,19 @@ export const TelephonyConfigSchema = Type.Object(
       description: 'List at most 5000 agents.',
     }),
     featureCodes: FeatureCodesSchema,
-    notReadyReasons: reasons('the reason'),
-    dispositions: reasons('the disposition'),
+    notReadyReasons: codes('the reason', {}),
+    dispositions: codes('the disposition', {
+      /** The changes after which the appointment desk fills in this disposition. */
+      filledInFor: Type.Optional(
+        Type.Array(
+          Type.Enum(['book', 'move', 'cancel'], { description: 'Use "book", "move" or "cancel".' }),
+          {
+            maxItems: 3,
+            description: 'Use "book", "move" or "cancel".',
+          },
+        ),
+      ),
+    }),
     queues: Type.Array(QueueSchema, {
       default: [],
       maxItems: 200,

@@ -173,3 +173,15 @@ export async function runBench(
   problems.push(...samples.missing().map((metric) => `no sample for the declared metric "${metric}"`));
   return { figures: samples.figures(), problems };
 }
+
+/** Runs `work`, and then the clean-up that it has registered, in reverse order. */
+export async function withCleanUp(
+  work: (defer: (cleanUp: () => unknown) => void) => Promise<void>,
+): Promise<void> {
+  const cleanUps: (() => unknown)[] = [];
+  try {
+    await work((cleanUp) => cleanUps.unshift(cleanUp));
+  } finally {
+    for (const cleanUp of cleanUps) await cleanUp();
+  }
+}

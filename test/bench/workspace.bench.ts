@@ -7,9 +7,9 @@ import { seededRng } from '#cluster/base/rng.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
-import type { Box } from '#ops/lab/box.js';
 import { isOver, rings } from '#test/support/box/call-lab.js';
-import { clock, requestStore } from '#test/support/box/test-box.js';
+import { openSeedWriter } from '#test/support/box/seed-writer.js';
+import { clock } from '#test/support/box/test-box.js';
 import {
   logInToDemo,
   openWorkspaceSite,
@@ -20,7 +20,7 @@ import { measureMixerCores } from '#test/support/media-lab/mixer-load.js';
 import { MAIN_NUMBER } from '#test/support/site/story.js';
 import { seedTickets, TICKET_LIST_QUERIES } from '#test/support/tickets/seed-tickets.js';
 import type { Metrics } from './figures.js';
-import type { BenchContext } from './frame.js';
+import { withCleanUp, type BenchContext } from './frame.js';
 
 export const name = 'workspace';
 export const metrics: Metrics = {
@@ -63,21 +63,6 @@ const QUERIES = [
   'gxy',
   '发热了怎么办',
 ];
-
-function openWriter(box: Box): StorePort {
-  return {
-    execute: async (statements) => {
-      const answer = await requestStore(box, 'a', {
-        path: 'db/execute?transaction',
-        body: statements,
-        user: 'admin',
-        seconds: 60,
-      });
-      if (!answer.startsWith('{"results":[{') || answer.includes('"error"')) throw new Error(answer);
-    },
-    query: () => Promise.reject(new Error('the seeds only write')),
-  };
-}
 
 /** Adds articles of about 600 characters. */
 async function seedArticles(store: StorePort): Promise<void> {
@@ -168,20 +153,10 @@ async function measureControl(
   }
 }
 
-/** Runs `work`, and then the clean-up that it has registered, in reverse order. */
-async function withCleanUp(work: (defer: (cleanUp: () => unknown) => void) => Promise<void>): Promise<void> {
-  const cleanUps: (() => unknown)[] = [];
-  try {
-    await work((cleanUp) => cleanUps.unshift(cleanUp));
-  } finally {
-    for (const cleanUp of cleanUps) await cleanUp();
-  }
-}
-
 export async function run(context: BenchContext): Promise<void> {
   await withCleanUp(async (defer) => {
     const site = await openWorkspaceSite(defer);
-    const store = openWriter(site.box);
+    const store = openSeedWriter(site.box);
     await seedTickets(store, DataKey.parse(site.box.dataKey), TICKETS, clock.wallMs());
     context.log(`${String(TICKETS)} tickets`);
     await seedArticles(store);

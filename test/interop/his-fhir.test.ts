@@ -218,6 +218,15 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     keep(received);
   });
 
+  it('registers a patient once however often it is repeated', async (t) => {
+    const { adapter, received, stored } = await open(t);
+    const details = { name: '欧阳珅', idNumber: '990000199003071234', birthDate: '1990-03-07' };
+    for (const writeId of ['first', 'second'])
+      await adapter.register({ ...details, sex: 'male', phone: '13700000001' }, createExchange({ writeId }));
+    assert.is((await stored('Patient')).length, 4, 'the new patient, and p1 to p3');
+    keep(received);
+  });
+
   it('has written only resources that HAPI FHIR finds valid', async (t) => {
     const resources = [...written];
     const types = new Set(resources.map((one) => (JSON.parse(one) as { resourceType: string }).resourceType));
@@ -227,6 +236,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
       'Communication',
       'Consent',
       'DocumentReference',
+      'Patient',
     ]);
     const invalid = resources[0]!.replace(/"status":"\w+"/, '"status":"maybe"');
     const [control, ...errors] = await validateFhir(t, [invalid, ...resources]);

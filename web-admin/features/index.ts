@@ -38,6 +38,7 @@ export { recordings } from './recording/recordings/feature.js';
 
 export { his } from './patients/his/feature.js';
 export { screenPop } from './patients/screen-pop/feature.js';
+export { desk } from './patients/desk/feature.js';
 export { speech } from './patients/speech/feature.js';
 export { triage } from './patients/triage/feature.js';
 export { consents } from './patients/consents/feature.js';
@@ -70,5 +71,6 @@ export { settings } from './console/settings/feature.js';
 export { setup } from './console/setup/feature.js';
 export { metrics } from './console/metrics/feature.js';
 export { contacts } from './console/contacts/feature.js';
+export { outcomes } from './console/outcomes/feature.js';
 export { workspace } from './console/workspace/feature.js';
 export { approvals } from './console/approvals/feature.js';

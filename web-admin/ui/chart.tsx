@@ -22,7 +22,7 @@ export function Chart({ label, type, categories, series, max, format }: ChartPro
   const style =
     type === 'bar' ? { stack: 'total', barMaxWidth: 24 } : { showSymbol: categories.length <= MARKERS_MAX };
   const option = {
-    color: ['#2fb3a3', '#e0a030', '#7a8ff0'],
+    color: ['#2fb3a3', '#e0a030', '#7a8ff0', '#d877b0'],
     grid: { left: 56, right: 40, top: hasLegend ? 36 : 12, bottom: 24 },
     legend: { show: hasLegend, top: 0 },
     tooltip: { trigger: 'axis', renderMode: 'richText', valueFormatter: format },

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react';
 import type { ApprovalRules } from '../auth/model/approval-actions.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
+import type { Days } from '#cluster/base/calendar.ts';
 import type { EntryName } from './entries.ts';
 import type { FeatureMessages, TextKey, Translator } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
@@ -12,6 +13,7 @@ export interface UiFeature {
   readonly messages?: FeatureMessages;
   readonly pages?: readonly Page[];
   readonly contactParts?: readonly ContactPart[];
+  readonly outcomeCharts?: readonly OutcomeChart[];
   /** Notices above every page. */
   readonly strips?: readonly ComponentType<FrameProps>[];
   readonly approvals?: ApprovalRules;
@@ -90,6 +92,13 @@ export interface ContactPart {
   readonly position: number;
   readonly roles: readonly string[];
   readonly appliesTo?: (contact: ContactSummary) => boolean;
+}
+
+/** A card on the Outcomes page. It reads its feature's own route, which must admit `OUTCOME_READERS`. */
+export interface OutcomeChart {
+  /** Draws the whole card for the chosen days. Wrap it in `lazyPage`. */
+  readonly component: ComponentType<{ readonly days: Days }>;
+  readonly position: number;
 }
 
 /** The usual values of `menuRoles`. */

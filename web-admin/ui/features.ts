@@ -35,6 +35,7 @@ export { recordings } from '../features/recording/recordings/ui/feature.ts';
 
 export { his } from '../features/patients/his/ui/feature.ts';
 export { screenPop } from '../features/patients/screen-pop/ui/feature.ts';
+export { desk } from '../features/patients/desk/ui/feature.ts';
 export { speech } from '../features/patients/speech/ui/feature.ts';
 export { triage } from '../features/patients/triage/ui/feature.ts';
 export { consents } from '../features/patients/consents/ui/feature.ts';
@@ -66,5 +67,6 @@ export { overview } from '../features/console/overview/ui/feature.ts';
 export { settings } from '../features/console/settings/ui/feature.ts';
 export { setup } from '../features/console/setup/ui/feature.ts';
 export { contacts } from '../features/console/contacts/ui/feature.ts';
+export { outcomes } from '../features/console/outcomes/ui/feature.ts';
 export { workspace } from '../features/console/workspace/ui/feature.ts';
 export { approvals } from '../features/console/approvals/ui/feature.ts';

@@ -15,6 +15,9 @@ function combine(features: readonly UiFeature[]) {
     contactParts: features
       .flatMap(({ contactParts = [] }) => contactParts)
       .sort((a, b) => a.position - b.position),
+    outcomeCharts: features
+      .flatMap(({ outcomeCharts = [] }) => outcomeCharts)
+      .sort((a, b) => a.position - b.position),
     strips: features.flatMap(({ strips = [] }) => strips),
     approvals: combineApprovals(features),
     messages: combineMessages(features),

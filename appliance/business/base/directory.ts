@@ -60,7 +60,7 @@ export const DirectoryView = frozen(
       }),
     ),
     reasons: coded,
-    dispositions: coded,
+    dispositions: Type.Array(Type.Object({ code: Type.String(), names, filledInFor: Type.Optional(ids) })),
     enquiries: Type.Optional(coded),
     wrapUpMs: Type.Optional(Type.Number({ description: 'Longest wrap-up after a call.' })),
     oneSided: Type.Optional(

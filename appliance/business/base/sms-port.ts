@@ -34,7 +34,7 @@ export interface PatientMessagesPort {
   sendChange(
     phones: readonly string[],
     key: string,
-    kind: 'book' | 'confirm' | 'cancel',
+    kind: 'book' | 'move' | 'confirm' | 'cancel',
     startWallMs: number,
   ): Promise<void>;
 }

@@ -10,6 +10,7 @@ import { CONFIG_TABLES } from './config.js';
 import { CONSENTS_TABLES } from './consents.js';
 import { CONTACT_LIMIT_TABLES } from './contact-limit.js';
 import { CONVERSATIONS_TABLES } from './conversations.js';
+import { DESK_TABLES } from './desk.js';
 import { DIALER_TABLES } from './dialer.js';
 import { HIS_TABLES } from './his.js';
 import { KEY_CUSTODY_TABLES } from './key-custody.js';
@@ -68,4 +69,5 @@ export const FEATURE_TABLES = [
   TRIAGE_TABLES,
   CONTACT_LIMIT_TABLES,
   ARCHIVE_TABLES,
+  DESK_TABLES,
 ] as const;

@@ -1,5 +1,6 @@
 /** The parts of the demo hospital's data. */
 import { addDemoArticles } from './articles.js';
+import { addDemoBookings } from './bookings.js';
 import { addDemoConsents, addDemoTemplates } from './consents.js';
 import { addDemoHistory } from './history.js';
 import { addDemoQualifications } from './qualifications.js';
@@ -24,6 +25,7 @@ export const DEMO_PARTS = {
   triage: addDemoTriage,
   risk: addDemoRisk,
   surveys: addDemoSurveys,
+  bookings: addDemoBookings,
   history: addDemoHistory,
   rosters: addDemoRosters,
   consents: addDemoConsents,

@@ -65,6 +65,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
   readonly #feed: DemoFeed;
   readonly #fed = new Map<string, Promise<void>>();
   readonly #received: ReceivedMessage[] = [];
+  /** The first-time patients that the site has registered. */
+  readonly #registered: DemoPatient[] = [];
   #mode: HisMode = 'down';
   #server: MllpServer | undefined;
 
@@ -192,7 +194,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
       await this.#clock.sleep(6 * SLOW_MS, this.#stop.signal);
       throw new Error('hung');
     }
-    const { body = '', ...answer } = this.#answer(request, findDemoPatientById(patientId));
+    const patient = findDemoPatientById(patientId) ?? this.#registered.find(({ id }) => id === patientId);
+    const { body = '', ...answer } = this.#answer(request, patient);
     if (this.#mode === 'slow') await this.#clock.sleep(SLOW_MS, this.#stop.signal);
     const head = buildReply({ ...answer, envelope, controlId: createControlId(), timestamp: this.#now() });
     return encodeText(head + body, envelope.charset);
@@ -201,6 +204,7 @@ export class DemoHis implements Handlers<DemoHisContract> {
   #answer(request: Message, patient: DemoPatient | undefined): Answer {
     if (request.type === 'QBP^Q22') return this.#findPatients(request);
     if (request.type === 'SQM^S25' && request.get('QRD').get(9) === 'SSA') return this.#findSlots(request);
+    if (request.type === 'ADT^A28') return this.#addPatient(request);
     if (patient === undefined) return refuse('PID-3', 'unknown patient');
     if (request.type === 'MDM^T02') return {};
     if (request.header.get(9) === 'SRM') return this.#change(request, patient);
@@ -214,15 +218,39 @@ export class DemoHis implements Handlers<DemoHisContract> {
 
   #findPatients(request: Message): Answer {
     const query = request.get('QPD');
-    const patients = findDemoPatients(query.get(3, 2));
+    const number = query.get(3, 2);
+    const patients = findDemoPatients(number);
     // Reports cannot be queried, so they are sent for each patient who turns up.
     for (const patient of patients) this.#feedOnce(patient).catch(() => undefined);
+    const found = [...patients, ...this.#registered.filter(({ phones }) => phones.includes(number))];
     const segments = [
-      segment('QAK', { 1: query.get(2), 2: patients.length === 0 ? 'NF' : 'OK' }),
+      segment('QAK', { 1: query.get(2), 2: found.length === 0 ? 'NF' : 'OK' }),
       segment('QPD', { 1: query.get(1), 2: query.get(2), 3: query.field(3).components() }),
-      ...patients.map(patientSegment),
+      ...found.map(patientSegment),
     ];
     return { type: ['RSP', 'K22', 'RSP_K21'], body: segments.join('') };
+  }
+
+  #addPatient(request: Message): Answer {
+    const pid = request.get('PID');
+    const [idNumber, name] = [pid.get(3), pid.get(5)];
+    if (this.#registered.some((one) => one.idNumber === idNumber))
+      return refuse('PID-3', 'a patient has this resident ID');
+    const patient: DemoPatient = {
+      index: 0,
+      id: `N${String(9_000_001 + this.#registered.length)}`,
+      family: name.slice(0, 1),
+      given: name.slice(1),
+      sex: pid.get(8) === 'M' ? 'M' : 'F',
+      birthDate: pid.get(7),
+      idNumber,
+      regionCode: '',
+      phones: [pid.get(13)],
+    };
+    this.#registered.push(patient);
+    this.#schedule.addFirstTimePatient(patient);
+    this.#send(registration(patient, this.#now())).catch(() => undefined);
+    return {};
   }
 
   #findSlots(request: Message): Answer {

@@ -47,6 +47,10 @@ export class DemoSchedule {
     return appointments;
   }
 
+  addFirstTimePatient({ id }: DemoPatient): void {
+    this.#appointments.set(id, []);
+  }
+
   /** Returns the free slots from tomorrow on, earliest first. */
   freeSlots(nowWallMs: number): DemoSlot[] {
     const days = Array.from({ length: SLOT_DAYS }, (_, day) => nowWallMs + (day + 1) * DAY_MS);

@@ -24,7 +24,7 @@ export function demoInterface(host: string, source = host): object {
     kind: 'hl7',
     id: 'demo-his',
     name: '示范医院 HIS (demo)',
-    uses: ['patients', 'appointments', 'slots', 'booking', 'callNotes', 'consents'],
+    uses: ['patients', 'appointments', 'slots', 'booking', 'registration', 'callNotes', 'consents'],
     charset: 'gb18030',
     inbound: { port: HL7_PORTS.min, isTls: false, sources: [source] },
     outbound: { host, port: HL7_PORTS.min, isTls: false, receivingApplication: 'DEMO-HIS' },

@@ -55,6 +55,9 @@ class ShiftedClock extends RealClock {
 export async function resetStore(store: StorePort): Promise<void> {
   await applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS });
   const tables = [
+    'bookings',
+    'call_patients',
+    'desk_identity_checks',
     'conversations',
     'campaign_recipients',
     'campaign_counts',

@@ -25,6 +25,8 @@ export const PATIENTS = {
   partner: patientOf(4),
   /** Unknown to the site until the story registers this patient. */
   screenPop: patientOf(30),
+  /** Unknown to the site until this patient calls. */
+  desk: patientOf(31),
 };
 
 /** The systems around the shared site: the demo HIS, the demo SMS centre and the hospital's website. */

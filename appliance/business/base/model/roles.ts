@@ -19,6 +19,14 @@ export const CONFIRMER_ROLES = [
 /** Roles that may take calls. */
 export const AGENT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
 
+/** Roles that may read the Outcomes page, whose figures cover the whole hospital and name no patient. */
+export const OUTCOME_READERS = [
+  'supervisor',
+  'dutyManager',
+  'operations',
+  'complianceOfficer',
+] as const satisfies readonly Role[];
+
 /** Roles that may search, verify and export the audit log. */
 export const AUDIT_READERS = [
   'auditAdministrator',

@@ -9,7 +9,7 @@ import type { SmsFeature } from './feature.js';
 import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './sms-settings.js';
 
 const CODE_TEXT = '您的电话自助服务验证码是{code}，5分钟内有效，请勿告诉任何人。';
-const CHANGES = { book: '预约成功', confirm: '已确认', cancel: '已取消' };
+const CHANGES = { book: '预约成功', move: '改约成功', confirm: '已确认', cancel: '已取消' };
 const NOTICE_VALID_MS = 86_400_000;
 
 export class PatientMessages implements PatientMessagesPort {

@@ -1,4 +1,4 @@
-/** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
+/** Wires the HIS integration: interfaces, patient index, outbox, self-service and appointment desk. */
 import {
   HIS_CONTRACT,
   SELF_SERVICE_CONTRACT,
@@ -7,6 +7,7 @@ import {
   type InterfaceList,
 } from '#cluster/contracts/business.js';
 import { DONE, type Handlers } from '#cluster/base/contract.js';
+import { DESK_CONTRACT } from '#cluster/contracts/desk.js';
 import type { ConsentRecord } from '#cluster/contracts/patient.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
@@ -15,6 +16,8 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { businessErrors } from '../../errors.js';
 import type { BulkParts } from './bulk/bulk-load.js';
+import { AppointmentDesk } from './desk/appointment-desk.js';
+import { SlotSearch } from './desk/slot-search.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
 import { InterfaceConfigs } from './interfaces/interface-configs.js';
@@ -47,6 +50,8 @@ const RECONCILE_PAUSE_MS = 60_000;
 export class HisFeature implements Feature {
   readonly selfService: SelfService;
   readonly outreach: OutreachIndex;
+  readonly slots: SlotSearch;
+  readonly #desk: AppointmentDesk;
   readonly #context: FeatureContext;
   readonly #configs: InterfaceConfigs;
   readonly #keys: IndexKeys;
@@ -117,12 +122,16 @@ export class HisFeature implements Feature {
     this.#table = table;
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
+    const slots = new SlotSearch(context, links);
+    this.slots = slots;
+    this.#desk = new AppointmentDesk(context, { keys, links, directory, table, outbox, slots });
     this.selfService = new SelfService(context, {
       keys,
       links,
       directory,
       identity,
       outbox,
+      slots,
       sendReportLink,
     });
     this.outreach = new OutreachIndex(context, {
@@ -141,7 +150,7 @@ export class HisFeature implements Feature {
 
   get rpc(): FeatureRpc {
     return {
-      panel: serve(HIS_CONTRACT, this.panel),
+      panel: { ...serve(HIS_CONTRACT, this.panel), ...serve(DESK_CONTRACT, this.#desk.handlers) },
       calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers),
     };
   }

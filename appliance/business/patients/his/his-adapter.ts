@@ -10,6 +10,7 @@ import type {
   CallNote,
   ConsentRecord,
   Medication,
+  NewPatient,
   Patient,
   Report,
   Slot,
@@ -140,6 +141,8 @@ export interface HisAdapter {
   book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;
   confirm?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
   cancel?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
+  /** Afterwards `findPatients` returns the patient, with the ID that the HIS has assigned. */
+  register?(patient: NewPatient, exchange: WriteExchange): Promise<void>;
   sendCallNote?(patient: Patient, note: CallNote, exchange: WriteExchange): Promise<void>;
   /** @param pdf In base64. */
   sendConsent?(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void>;

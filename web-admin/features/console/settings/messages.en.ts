@@ -59,6 +59,7 @@ export const en: Record<keyof typeof zh, string> = {
   'settings.reasons': 'Not-ready reasons',
   'settings.dispositions': 'Disposition codes',
   'settings.code': 'Code',
+  'settings.filledInFor': 'Filled in for',
   'settings.addCode': 'Add',
   'settings.seconds': 's',
   'settings.never': 'Off',

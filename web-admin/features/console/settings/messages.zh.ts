@@ -55,6 +55,7 @@ export const zh = {
   'settings.reasons': '示忙原因',
   'settings.dispositions': '话后小结代码',
   'settings.code': '代码',
+  'settings.filledInFor': '自动填写',
   'settings.addCode': '新增',
   'settings.seconds': '秒',
   'settings.never': '不启用',

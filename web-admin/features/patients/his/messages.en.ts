@@ -52,6 +52,7 @@ export const en: Record<keyof typeof zh, string> = {
   'interfaceUse.appointments': 'Appointment query',
   'interfaceUse.slots': 'Free slots',
   'interfaceUse.booking': 'Book, confirm and cancel',
+  'interfaceUse.registration': 'Register first-time patients',
   'interfaceUse.reports': 'Reports',
   'interfaceUse.medication': 'Medication',
   'interfaceUse.callNotes': 'Call notes',
@@ -171,6 +172,7 @@ export const en: Record<keyof typeof zh, string> = {
   'soapOperation.book': 'Book a slot',
   'soapOperation.confirm': 'Confirm an appointment',
   'soapOperation.cancel': 'Cancel an appointment',
+  'soapOperation.register': 'Register a patient',
   'soapOperation.listReports': 'List reports',
   'soapOperation.listMedication': 'List medication',
   'soapOperation.sendCallNote': 'Send a call note',
@@ -250,6 +252,7 @@ export const en: Record<keyof typeof zh, string> = {
   'outboxKind.book': 'Booking',
   'outboxKind.confirm': 'Confirmation',
   'outboxKind.cancel': 'Cancellation',
+  'outboxKind.register': 'Registration',
   'outboxKind.callNote': 'Call note',
   'outboxKind.http': 'HTTP request',
   'outboxState.waiting': 'Next attempt at {time}',
@@ -359,6 +362,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Another user has changed the interfaces. Close this dialog and make your change again.',
   'error.HIS_STILL_REFUSED': 'The message is still refused, and is on no card.',
   'error.HIS_NO_SUCH_INTERFACE': 'This interface no longer exists.',
+  'error.HIS_UNAVAILABLE': 'The HIS is not responding. Try again in a moment.',
   'error.HIS_NOT_FOUND': 'This record has changed or expired. Reload the page.',
 
   'error.OUTBOUND_REFUSED':

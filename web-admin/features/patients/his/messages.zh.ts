@@ -48,6 +48,7 @@ export const zh = {
   'interfaceUse.appointments': '预约查询',
   'interfaceUse.slots': '号源查询',
   'interfaceUse.booking': '预约、确认与取消',
+  'interfaceUse.registration': '初诊建档',
   'interfaceUse.reports': '检查检验报告',
   'interfaceUse.medication': '用药信息',
   'interfaceUse.callNotes': '通话小结回写',
@@ -151,6 +152,7 @@ export const zh = {
   'soapOperation.book': '预约挂号',
   'soapOperation.confirm': '确认预约',
   'soapOperation.cancel': '取消预约',
+  'soapOperation.register': '患者建档',
   'soapOperation.listReports': '查询报告',
   'soapOperation.listMedication': '查询用药',
   'soapOperation.sendCallNote': '回写通话小结',
@@ -227,6 +229,7 @@ export const zh = {
   'outboxKind.book': '预约挂号',
   'outboxKind.confirm': '确认预约',
   'outboxKind.cancel': '取消预约',
+  'outboxKind.register': '建档',
   'outboxKind.callNote': '通话小结',
   'outboxKind.http': 'HTTP 请求',
   'outboxState.waiting': '将于 {time} 重试',
@@ -327,6 +330,7 @@ export const zh = {
   'error.HIS_CONFIG_CHANGED': '接口已被其他用户修改。请关闭对话框后重新修改。',
   'error.HIS_STILL_REFUSED': '消息仍被拒绝，未写入任何卡片。',
   'error.HIS_NO_SUCH_INTERFACE': '该接口已不存在。',
+  'error.HIS_UNAVAILABLE': 'HIS 无响应，请稍后重试。',
   'error.HIS_NOT_FOUND': '该记录已变更或过期，请刷新页面。',
 
   'error.OUTBOUND_REFUSED':

@@ -1,12 +1,26 @@
 /** Decides whose call an agent may see patient data for. Every refusal is audited. */
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
-import { LATE_NOTE_MS, notServed, type AgentCall } from '#appliance/business/patients/screen-pop/index.js';
+import {
+  CallPatients,
+  LATE_NOTE_MS,
+  notServed,
+  type AgentCall,
+} from '#appliance/business/patients/screen-pop/index.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
 import { findServedCall } from './model/served-call.js';
+
+const callPatients = new WeakMap<RouteParts['context'], CallPatients>();
+
+/** Features share one instance, so that each sees an agent's choice of patient before the store has it. */
+export function callPatientsOf({ context }: RouteParts): CallPatients {
+  const patients = callPatients.get(context) ?? new CallPatients(context);
+  callPatients.set(context, patients);
+  return patients;
+}
 
 function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
   const isFromPatient =

@@ -1,6 +1,6 @@
 /** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
 import {
-  CallPatients,
+  type CallPatients,
   findContacts,
   listCallNotes,
   listDrafts,
@@ -17,7 +17,13 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { getHistory } from '../../telephony/calls/routes.js';
 import type { CardView, PatientSummary, PopView } from './api.js';
-import { findCurrentCall, getAnsweredCall, getCallToNote, getServedCall } from './call-access.js';
+import {
+  callPatientsOf,
+  findCurrentCall,
+  getAnsweredCall,
+  getCallToNote,
+  getServedCall,
+} from './call-access.js';
 import { summaryOf } from './model/mask-patient.js';
 import { accessOf, addRecordRoutes } from './record-routes.js';
 
@@ -53,7 +59,7 @@ function addNoteDraftRoutes(routes: RouteRegistry, parts: RouteParts, patients: 
 
 export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, commands, clock, settings } = parts;
-  const patients = new CallPatients(parts.context);
+  const patients = callPatientsOf(parts);
   const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
   const searches = new SearchLimit();
   /** Builds the screen pop, and audits each patient that it shows. */

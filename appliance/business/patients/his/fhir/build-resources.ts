@@ -1,5 +1,5 @@
 /** Builds the FHIR R4 resources that Wardline creates. */
-import type { CallNote, ConsentRecord } from '#cluster/contracts/patient.js';
+import type { CallNote, ConsentRecord, NewPatient } from '#cluster/contracts/patient.js';
 import { present } from '../records.js';
 import type { Reference, Resource } from './resources.js';
 
@@ -30,6 +30,18 @@ export function buildAppointment(write: Write, slot: Resource<'Slot'>, actors: r
     end: slot.end,
     slot: [{ reference: `Slot/${slot.id}` }],
     participant: [subjectOf(write), ...actors].map((actor) => ({ actor, status: 'accepted' })),
+  } as const;
+}
+
+export function buildPatient({ name, idNumber, birthDate, sex, phone }: NewPatient, idNumberSystem: string) {
+  return {
+    resourceType: 'Patient',
+    identifier: [{ system: idNumberSystem, value: idNumber }],
+    active: true,
+    name: [{ use: 'official', text: name }],
+    telecom: [{ system: 'phone', value: phone }],
+    gender: sex,
+    birthDate,
   } as const;
 }
 

@@ -8,6 +8,7 @@ import type {
   CallNote,
   ConsentRecord,
   Medication,
+  NewPatient,
   Patient,
   Report,
   Slot,
@@ -30,6 +31,7 @@ import {
   buildConsent,
   buildConsentDocument,
   buildDocumentReference,
+  buildPatient,
   WRITE_ID_SYSTEM,
 } from './build-resources.js';
 import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change } from './fhir-client.js';
@@ -45,6 +47,7 @@ const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   appointments: 'Appointment',
   slots: 'Slot',
   booking: 'Appointment',
+  registration: 'Patient',
   reports: 'DiagnosticReport',
   medication: 'MedicationRequest',
   callNotes: 'Patient',
@@ -203,7 +206,11 @@ export class FhirAdapter implements HisAdapter {
         : (await prepare(() => this.#client.read('Schedule', scheduleId, exchange))).actor;
     const create = planCreate(buildAppointment({ writeId, patientId }, slot, actors));
     const others = this.#config.updatesSlots ? [planUpdate({ ...slot, status: 'busy' })] : [];
-    const resource = await this.#writeAppointment(create, others, exchange);
+    const resource = await this.#writeAppointment(create, others, exchange).catch(async (error: unknown) => {
+      const isConflict = error instanceof FhirStatusError && [409, 412].includes(error.status);
+      if (isConflict && others.length > 0) await this.#retractBooking(patientId, exchange);
+      throw error;
+    });
     const booked = resource.status === 'booked' ? readAppointment(resource, patientId) : undefined;
     if (booked !== undefined) return booked;
     if (resource.status === 'cancelled')
@@ -241,6 +248,11 @@ export class FhirAdapter implements HisAdapter {
       exchange,
     );
     if (status !== 'cancelled') throw new HisError('unknown', 'the server has not stored the cancellation');
+  }
+
+  /** The create is conditional on the ID number, so an existing patient is neither doubled nor changed. */
+  async register(patient: NewPatient, exchange: WriteExchange): Promise<void> {
+    await this.#client.write(planCreate(buildPatient(patient, this.#config.idNumberSystem)), [], exchange);
   }
 
   /** Both creates are conditional, so an attempt that fails between them can be repeated. */
@@ -340,23 +352,41 @@ export class FhirAdapter implements HisAdapter {
     return [patientId, resource];
   }
 
-  /** When a booking is replayed, the slot may have been taken by its own first attempt. */
-  async #getEarlierBooking(patientId: string, exchange: WriteExchange): Promise<Appointment> {
+  async #findOwnBooking(
+    patientId: string,
+    exchange: WriteExchange,
+  ): Promise<Resource<'Appointment'> | undefined> {
     const { writeId } = exchange;
     const parameters = [
       ['patient', `Patient/${patientId}`],
       ['identifier', token(WRITE_ID_SYSTEM, writeId)],
     ] as const;
-    const resources = await prepare(async () =>
-      (await this.#client.search('Appointment', parameters, exchange))('Appointment'),
-    );
-    const own = resources.find(
+    return (await this.#client.search('Appointment', parameters, exchange))('Appointment').find(
       ({ status, identifier = [] }) =>
         status === 'booked' && identifier.some(({ value }) => value === writeId),
     );
+  }
+
+  /** When a booking is replayed, the slot may have been taken by its own first attempt. */
+  async #getEarlierBooking(patientId: string, exchange: WriteExchange): Promise<Appointment> {
+    const own = await prepare(() => this.#findOwnBooking(patientId, exchange));
     const earlier = own && readAppointment(own, patientId);
     if (earlier === undefined) throw new HisError('refused', 'the slot is no longer free');
     return earlier;
+  }
+
+  /**
+   * A transaction creates before it updates (FHIR R4, 3.1.0.11.2). A server that does not roll back therefore keeps the
+   * appointment of a booking that has lost its slot to another.
+   */
+  async #retractBooking(patientId: string, exchange: WriteExchange): Promise<void> {
+    try {
+      const own = await this.#findOwnBooking(patientId, exchange);
+      if (own !== undefined)
+        await this.#client.write(planUpdate({ ...own, status: 'entered-in-error' }), [], exchange);
+    } catch (error) {
+      throw error instanceof HisError ? new HisError('unknown', error.message) : error;
+    }
   }
 
   /** Returns the appointment as the server has stored it, which need not be what was sent. */

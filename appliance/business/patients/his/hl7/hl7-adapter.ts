@@ -24,6 +24,7 @@ import {
   buildChange,
   buildConsent,
   buildPatientQuery,
+  buildRegistration,
   buildScheduleQuery,
   type Change,
 } from './requests.js';
@@ -74,6 +75,15 @@ function readAppointments(response: Message, patient: Patient, dialect: Dialect)
   });
 }
 
+/** The HIS has changed something, so a response about another patient is not a refusal. */
+function checkChangedPatient(response: Message, patient: Patient, dialect: Dialect): void {
+  try {
+    for (const pid of response.all('PID')) checkSubject(readAnsweredPatient(pid, dialect), patient);
+  } catch (error) {
+    throw error instanceof IdentityError ? new HisError('unknown', error.message) : error;
+  }
+}
+
 function createOperations(
   config: Hl7Config,
   sender: Sender,
@@ -83,6 +93,7 @@ function createOperations(
   const { clock } = context;
   const change = (request: Change, exchange: WriteExchange): Promise<Appointment> =>
     sender.send(buildChange(exchange.writeId, request, dialect), exchange, (response) => {
+      checkChangedPatient(response, request.patient, dialect);
       const sch = response.find('SCH');
       const status = sch === undefined ? undefined : findAppointmentStatus(sch);
       if (status !== undefined && !CONFIRMING_STATUSES[request.kind].includes(status))
@@ -134,6 +145,12 @@ function createOperations(
     cancel: async (patient, slot, exchange) => {
       await change({ kind: 'cancel', patient, slot }, exchange);
     },
+    register: (patient, exchange) =>
+      sender.send(
+        buildRegistration(exchange.writeId, patient, dialect.timestamps.format(clock.wallMs())),
+        exchange,
+        () => undefined,
+      ),
     sendCallNote: (patient, note, exchange) =>
       sender.send(buildCallNote(exchange.writeId, patient, note, dialect), exchange, () => undefined),
     sendConsent: (patient, record, pdf, exchange) =>

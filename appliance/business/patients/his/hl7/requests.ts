@@ -1,5 +1,12 @@
 /** Builds the outbound HL7 v2.5 messages, without their MSH segment (docs/integrator/hl7.md). Pure. */
-import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
+import type {
+  Appointment,
+  CallNote,
+  ConsentRecord,
+  NewPatient,
+  Patient,
+  Slot,
+} from '#cluster/contracts/patient.js';
 import { segment } from '../../../base/hl7/message.js';
 import type { SlotQuery } from '../his-adapter.js';
 import type { Dialect } from './read-records.js';
@@ -108,6 +115,31 @@ export function buildChange(writeId: string, { kind, patient, slot }: Change, di
       }),
       patientSegment(patient, dialect),
       ...resourceSegments(slot.department?.code),
+    ],
+  };
+}
+
+/** PID-3 has only the resident ID, because the HIS assigns the patient ID. */
+export function buildRegistration(
+  writeId: string,
+  { name, idNumber, birthDate, sex, phone }: NewPatient,
+  timestamp: string,
+): Request {
+  return {
+    type: ['ADT', 'A28', 'ADT_A05'],
+    responseType: undefined,
+    controlId: writeId,
+    segments: [
+      segment('EVN', { 1: 'A28', 2: timestamp }),
+      segment('PID', {
+        1: '1',
+        3: [idNumber, '', '', 'CHN', 'NI'],
+        5: name,
+        7: birthDate.replaceAll('-', ''),
+        8: sex === 'male' ? 'M' : 'F',
+        13: phone,
+      }),
+      segment('PV1', { 1: '1', 2: 'N' }),
     ],
   };
 }

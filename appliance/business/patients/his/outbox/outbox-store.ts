@@ -4,17 +4,26 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { InterfaceStatus, OutboxEntry, WriteState } from '#cluster/contracts/business.js';
-import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '#cluster/contracts/patient.js';
+import type { BookingChannel } from '#cluster/contracts/desk.js';
+import type {
+  Appointment,
+  CallNote,
+  ConsentRecord,
+  NewPatient,
+  Patient,
+  Slot,
+} from '#cluster/contracts/patient.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { HisFailure } from '../his-adapter.js';
 
 export type Values = Readonly<Record<string, string>>;
 
-export type Write =
+export type AppointmentWrite =
   | {
       readonly kind: 'confirm' | 'cancel';
       readonly patient: Patient;
@@ -22,7 +31,19 @@ export type Write =
       /** The patient is not notified by SMS. */
       readonly isSilent?: boolean;
     }
-  | { readonly kind: 'book'; readonly patient: Patient; readonly slot: Slot }
+  | {
+      readonly kind: 'book';
+      readonly patient: Patient;
+      readonly slot: Slot;
+      /** Default: `ivr`. */
+      readonly channel?: BookingChannel;
+      /** Makes it a move: this appointment is cancelled once the HIS has confirmed the booking. */
+      readonly replaces?: Appointment;
+    };
+
+export type Write =
+  | AppointmentWrite
+  | { readonly kind: 'register'; readonly newPatient: NewPatient }
   | { readonly kind: 'callNote'; readonly patient: Patient; readonly note: CallNote }
   /** `pdf` is added for each attempt, which keeps the rows small. */
   | {
@@ -39,6 +60,8 @@ export interface NewWrite {
   readonly callId: string;
   /** A hash of what the write changes. A write is not added while another with the same target is unresolved. */
   readonly target: string;
+  /** An unresolved write with one of these targets prevents it as well. */
+  readonly otherTargets?: readonly string[];
   readonly write: Write;
 }
 
@@ -68,11 +91,11 @@ export interface Backlog {
 const FIELD = 'his_outbox.sealed';
 const LIST_MAX = 200;
 /**
- * The writes that prevent another for a target; the parameters are the target and the time. A change that has just been
+ * The writes that prevent another; the parameters are the targets and the time. A change that has just been
  * confirmed counts too, because the other request may have read the appointment before. A slot may be booked again.
  */
-const BLOCKING = `target = ? AND (state IN ('waiting', 'sending', 'unknown')
-  OR (state = 'done' AND kind <> 'book' AND due_wall_ms > ?))`;
+const BLOCKING = `target IN ${LISTED} AND (+state IN ('waiting', 'sending', 'unknown')
+  OR (+state = 'done' AND kind <> 'book' AND due_wall_ms > ?))`;
 const OPEN = "state IN ('waiting', 'sending', 'unknown', 'dead')";
 
 const ADD = `INSERT INTO his_outbox
@@ -93,6 +116,9 @@ const END = `UPDATE his_outbox SET state = ?, failure = ?, problem = ?, due_wall
 const BACKLOG = `SELECT interface_id, SUM(is_active) AS waiting, SUM(NOT is_active) AS dead,
     MIN(iif(is_active, created_wall_ms, NULL)) AS oldest, MIN(iif(is_active, due_wall_ms, NULL)) AS due
   FROM (SELECT *, state IN ('waiting', 'sending') AS is_active FROM his_outbox WHERE ${OPEN}) GROUP BY interface_id`;
+
+const targetsOf = ({ target, otherTargets = [] }: NewWrite): string =>
+  JSON.stringify([target, ...otherTargets]);
 
 function entryOf(row: Row): OutboxEntry {
   return {
@@ -126,35 +152,50 @@ export class OutboxStore {
    * @returns The new write or the one that prevented it, and whether this call holds the claim.
    */
   async add(
-    { id, interfaceId, callId, target, write }: NewWrite,
+    write: NewWrite,
     leaseMs?: number,
   ): Promise<{ readonly stored: StoredWrite | undefined; readonly isClaimed: boolean }> {
-    const { store, dataKey } = this.#context;
+    const { store } = this.#context;
     const claim = randomUUID();
     const nowWallMs = this.#nowWallMs();
-    const [state, attempts] = leaseMs === undefined ? ['waiting', 0] : ['sending', 1];
-    const sealed = dataKey.encrypt(FIELD, JSON.stringify(write));
-    const dueWallMs = nowWallMs + (leaseMs ?? 0);
-    await store.write([
-      [
-        ADD,
-        id,
-        interfaceId,
-        write.kind,
-        callId,
-        target,
-        state,
-        claim,
-        attempts,
-        nowWallMs,
-        dueWallMs,
-        sealed,
-        target,
-        nowWallMs,
-      ],
-    ]);
-    const [row] = await store.read([ADDED, id, target, nowWallMs, id]);
+    await store.write([this.planAdd(write, leaseMs, claim)]);
+    const [row] = await store.read([ADDED, write.id, targetsOf(write), nowWallMs, write.id]);
     return { stored: row && this.#open(row), isClaimed: row?.['claim'] === claim };
+  }
+
+  /** The statement of `add`, for a write that follows from another in the same transaction. */
+  planAdd(added: NewWrite, leaseMs?: number, claim = randomUUID()): Statement {
+    const { id, interfaceId, callId, target, write } = added;
+    const nowWallMs = this.#nowWallMs();
+    const [state, attempts] = leaseMs === undefined ? ['waiting', 0] : ['sending', 1];
+    return [
+      ADD,
+      id,
+      interfaceId,
+      write.kind,
+      callId,
+      target,
+      state,
+      claim,
+      attempts,
+      nowWallMs,
+      nowWallMs + (leaseMs ?? 0),
+      this.#context.dataKey.encrypt(FIELD, JSON.stringify(write)),
+      targetsOf(added),
+      nowWallMs,
+    ];
+  }
+
+  /** Returns the unfinished writes and the dead letters of these targets, oldest first. */
+  async listOpen(targets: readonly string[]): Promise<readonly StoredWrite[]> {
+    const sql = `SELECT * FROM his_outbox INDEXED BY his_outbox_target WHERE target IN ${LISTED} AND ${OPEN}
+      ORDER BY created_wall_ms`;
+    return (await this.#context.store.read([sql, JSON.stringify(targets)])).map((row) => this.#open(row));
+  }
+
+  async wasDone(target: string): Promise<boolean> {
+    const sql = "SELECT 1 FROM his_outbox WHERE target = ? AND +state = 'done' LIMIT 1";
+    return (await this.#context.store.read([sql, target])).length > 0;
   }
 
   /** @returns Undefined if another process was faster. */
@@ -189,10 +230,13 @@ export class OutboxStore {
     return (await this.#context.store.read([sql, this.#nowWallMs(), LIST_MAX])).map((row) => this.#open(row));
   }
 
-  /** Returns the changes to appointments whose outcome became unknown after a time. */
+  /**
+   * Returns up to 20 registrations and changes to appointments whose outcome became unknown after a time. They are drawn
+   * at random, so that those that the HIS never carried out cannot hide the others.
+   */
   async listUnknown(sinceWallMs: number): Promise<readonly StoredWrite[]> {
     const sql = `SELECT * FROM his_outbox WHERE state = 'unknown' AND due_wall_ms > ?
-      AND kind IN ('confirm', 'cancel', 'book') ORDER BY due_wall_ms DESC LIMIT 20`;
+      AND kind IN ('confirm', 'cancel', 'book', 'register') ORDER BY random() LIMIT 20`;
     return (await this.#context.store.read([sql, sinceWallMs])).map((row) => this.#open(row));
   }
 

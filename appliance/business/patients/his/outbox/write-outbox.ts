@@ -3,11 +3,14 @@
  * agent instead. A document or the answer to a reminder is retried until it is a day old. No write is repeated after an
  * unknown outcome, unless an operator replays it.
  */
+import { dayOf } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { OutboxEntry } from '#cluster/contracts/business.js';
 import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
 import { JobRunner } from '#cluster/jobs/job.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -19,11 +22,14 @@ import type { InterfaceLinks } from '../interfaces/interface-links.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexWriter } from '../patients/index-writer.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
+import { changeTarget, isAppointmentWrite, isSameChange, showsEffect } from './appointment-writes.js';
 import type { Ending, NewWrite, OutboxStore, StoredWrite, Values, Write } from './outbox-store.js';
 
 export type Outcome =
   | { readonly outcome: 'done'; readonly values: Values }
-  | { readonly outcome: 'refused' | 'unknown' | 'unavailable' };
+  | { readonly outcome: 'refused' | 'unknown' | 'unavailable' }
+  /** Another change of the same patient or appointment is unresolved. */
+  | { readonly outcome: 'unavailable'; readonly isBlocked: true };
 
 /** Returns the PDF in base64. */
 export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
@@ -50,8 +56,12 @@ const FOLLOW_INTERVAL_MS = 500;
 const SEND_MS_MIN = 200;
 const RETRY_MS = { first: 5000, max: 300_000 };
 const RECORD_ATTEMPTS = 12;
-const RECONCILE_WINDOW_MS = 3_600_000;
+/** The outage that has made an outcome unknown may last a night. */
+const RECONCILE_WINDOW_MS = DAY_MS;
+const COUNT_BOOKING = `INSERT INTO bookings (id, day, channel, is_move, wall_ms) VALUES (?, ?, ?, ?, ?)
+  ON CONFLICT (id) DO NOTHING`;
 const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = {
+  register: 'registration',
   callNote: 'callNotes',
   consent: 'consents',
 };
@@ -64,6 +74,10 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
       events: [],
       values: await supported(adapter.request?.(write.requestId, write.values, exchange)),
     };
+  if (write.kind === 'register') {
+    await supported(adapter.register?.(write.newPatient, exchange));
+    return { events: [] };
+  }
   const { patient } = write;
   const changed = (appointment: Appointment): Confirmation => ({
     events: [{ kind: 'appointment', patientId: patient.id, appointment }],
@@ -84,18 +98,6 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
       await supported(adapter.sendConsent?.(patient, write.record, write.pdf ?? '', exchange));
       return { events: [] };
   }
-}
-
-/** Returns whether an appointment that the HIS has reported shows that the write took effect. */
-function showsEffect(write: Write, { id, status, startWallMs, department }: Appointment): boolean {
-  if (write.kind === 'book')
-    return (
-      (status === 'booked' || status === 'confirmed') &&
-      startWallMs === write.slot.startWallMs &&
-      department?.code === write.slot.department?.code
-    );
-  if (write.kind !== 'confirm' && write.kind !== 'cancel') return false;
-  return id === write.appointment.id && status === (write.kind === 'cancel' ? 'cancelled' : 'confirmed');
 }
 
 function decideEnding(error: unknown, entry: OutboxEntry, isForCaller: boolean, nowWallMs: number): Ending {
@@ -155,6 +157,7 @@ export class WriteOutbox {
     const leaseMs = config.deadlineMs + LEASE_MARGIN_MS;
     const { stored, isClaimed } = await this.#parts.table.add({ ...write, interfaceId: config.id }, leaseMs);
     if (stored === undefined) return { outcome: 'unknown' };
+    if (!isSameChange(stored.write, write.write)) return { outcome: 'unavailable', isBlocked: true };
     if (!isClaimed) return this.#follow(stored, deadline);
     const { state, failure, values } = await this.#attempt(link, stored, deadline);
     return findOutcome(state, failure, values) ?? { outcome: 'unknown' };
@@ -176,8 +179,18 @@ export class WriteOutbox {
   async reconcileRecent(): Promise<boolean> {
     const { clock } = this.#context;
     const recent = await this.#parts.table.listUnknown(Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS);
-    for (const stored of recent) await this.#reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
+    for (const stored of recent) await this.reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
     return recent.length > 0;
+  }
+
+  /**
+   * Marks a write as done if the patient's data shows its effect.
+   * @param deadline For asking the HIS. Without it, only the index is read.
+   */
+  async reconcile(stored: StoredWrite, deadline?: Deadline): Promise<boolean> {
+    if (!(await this.#hasTakenEffect(stored.write, deadline))) return false;
+    await this.#complete(stored, { state: 'done' }, []);
+    return true;
   }
 
   /** Starts no further write, and waits until the outcomes of those in progress are recorded. */
@@ -231,11 +244,10 @@ export class WriteOutbox {
 
   /** Never rejects. If the outcome cannot be recorded, the claim expires and the write becomes a dead letter. */
   async #record(claimed: StoredWrite, ending: Ending, events: readonly HisEvent[]): Promise<void> {
-    const { table, writer } = this.#parts;
     for (let attempt = 1; ; attempt += 1) {
       try {
-        if (ending.state === 'done') await this.#notify(claimed);
-        await table.end(claimed, ending, writer.planAnswer(events));
+        if (ending.state === 'done') await this.#complete(claimed, ending, events);
+        else await this.#parts.table.end(claimed, ending, []);
         return;
       } catch (error) {
         if (attempt >= RECORD_ATTEMPTS || !isOperatingError(error) || !error.retryable) {
@@ -248,17 +260,52 @@ export class WriteOutbox {
     }
   }
 
-  /** Call it before the write is marked as done, so that a node that fails in between loses no notice. */
-  async #notify({ entry, write }: StoredWrite): Promise<void> {
-    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return;
-    if (write.kind !== 'book' && write.isSilent === true) return;
-    const { startWallMs } = write.kind === 'book' ? write.slot : write.appointment;
-    await this.#parts.patientMessages.sendChange(
-      write.patient.phones ?? [],
-      `change ${entry.id}`,
-      write.kind,
-      startWallMs,
-    );
+  /** The patient is notified before the write is marked as done, so that a node that fails in between loses no notice. */
+  async #complete(stored: StoredWrite, ending: Ending, events: readonly HisEvent[]): Promise<void> {
+    const { table, writer, patientMessages } = this.#parts;
+    const { entry, write } = stored;
+    if (isAppointmentWrite(write) && (write.kind === 'book' || write.isSilent !== true)) {
+      const { startWallMs } = write.kind === 'book' ? write.slot : write.appointment;
+      const kind = 'replaces' in write ? 'move' : write.kind;
+      await patientMessages.sendChange(write.patient.phones ?? [], `change ${entry.id}`, kind, startWallMs);
+    }
+    await table.end(stored, ending, [...writer.planAnswer(events), ...this.#planAfterBooking(stored)]);
+    if ('replaces' in write) this.wake();
+  }
+
+  /** Counts a confirmed booking, and queues the cancellation that completes a move. */
+  #planAfterBooking({ entry, write }: StoredWrite): readonly Statement[] {
+    if (write.kind !== 'book') return [];
+    const { table, keys } = this.#parts;
+    const { id, interfaceId, callId, createdWallMs } = entry;
+    const { patient, replaces, channel = 'ivr' } = write;
+    const { timeZone, clock } = this.#context;
+    const day = dayOf(createdWallMs, timeZone);
+    const count: Statement = [COUNT_BOOKING, id, day, channel, replaces !== undefined, nowOf(clock)];
+    if (replaces === undefined) return [count];
+    const cancellation: NewWrite = {
+      id: this.idOf(`moved ${id}`),
+      interfaceId,
+      callId,
+      target: changeTarget(keys, 'cancel', keys.patientRef(patient.id), replaces),
+      write: { kind: 'cancel', patient, appointment: replaces, isSilent: true },
+    };
+    return [count, table.planAdd(cancellation)];
+  }
+
+  async #hasTakenEffect(write: Write, deadline: Deadline | undefined): Promise<boolean> {
+    const { keys, directory } = this.#parts;
+    if (write.kind === 'register') {
+      const { patients } = await directory.findByNumber(write.newPatient.phone, deadline);
+      return patients.some(({ patient }) => patient.idNumber === write.newPatient.idNumber);
+    }
+    if (!isAppointmentWrite(write)) return false;
+    const patient = await directory.latest.find(keys.patientRef(write.patient.id));
+    if (patient === undefined) return false;
+    const items = await (deadline === undefined
+      ? directory.latest.listItems(patient, 'appointment')
+      : (await directory.listItems(patient, 'appointment', deadline)).items);
+    return items.some(({ item }) => showsEffect(write, item));
   }
 
   /** Waits for the process that holds the claim. That process may be dead, so the HIS's own data counts as well. */
@@ -268,26 +315,11 @@ export class WriteOutbox {
       const { entry, failure, values }: StoredWrite = stored;
       const outcome = findOutcome(entry.state, failure, values);
       if (outcome !== undefined) return outcome;
-      if (await this.#reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS)))
-        return { outcome: 'done', values };
+      if (await this.reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS))) return { outcome: 'done', values };
       if (entry.state !== 'sending' || deadline.leftMs < FOLLOW_INTERVAL_MS) break;
       await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
       stored = await this.#parts.table.find(entry.id);
     }
     return { outcome: 'unknown' };
-  }
-
-  /** Marks a write as done if the patient's appointments show its effect. */
-  async #reconcile(stored: StoredWrite, deadline: Deadline): Promise<boolean> {
-    const { table, keys, directory } = this.#parts;
-    const { write } = stored;
-    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return false;
-    const patient = await directory.latest.find(keys.patientRef(write.patient.id));
-    if (patient === undefined) return false;
-    const { items } = await directory.listItems(patient, 'appointment', deadline);
-    if (!items.some(({ item }) => showsEffect(write, item))) return false;
-    await this.#notify(stored);
-    await table.end(stored, { state: 'done' }, []);
-    return true;
   }
 }

@@ -4,6 +4,7 @@ import { foldKeyword } from '#cluster/base/written-text.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
+import { changeTarget } from '../outbox/appointment-writes.js';
 import type { WriteOutbox } from '../outbox/write-outbox.js';
 import { isOpen } from '../records.js';
 import type { IndexConflicts } from './index-conflicts.js';
@@ -162,7 +163,7 @@ export class OutreachIndex {
     if (!keys.isRegistered(number, schedule.patient.phones)) return undefined;
     if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
     if (!isOpen(appointment)) return undefined;
-    const target = keys.hash('target', kind, schedule.ref, appointment.id);
+    const target = changeTarget(keys, kind, schedule.ref, appointment);
     const write = { kind, patient: schedule.patient, appointment, isSilent: kind === 'confirm' };
     return (await outbox.enqueue({ id: outbox.idOf(key), interfaceId, callId, target, write })).id;
   }

@@ -11,12 +11,14 @@ import type {
   WriteResult,
 } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { Patient, Slot } from '#cluster/contracts/patient.js';
+import type { Patient } from '#cluster/contracts/patient.js';
 import { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
+import type { SlotSearch } from '../desk/slot-search.js';
 import { HisError } from '../his-adapter.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
-import type { Write } from '../outbox/outbox-store.js';
+import { bookingTarget, changeTarget } from '../outbox/appointment-writes.js';
+import type { AppointmentWrite } from '../outbox/outbox-store.js';
 import type { Outcome, WriteOutbox } from '../outbox/write-outbox.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexedPatient } from '../patients/index-reader.js';
@@ -38,13 +40,13 @@ interface Parts {
   readonly directory: PatientDirectory;
   readonly identity: IdentityChecks;
   readonly outbox: WriteOutbox;
+  readonly slots: SlotSearch;
   readonly sendReportLink: SendReportLink;
 }
 
 type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
 type Result<Name extends keyof SelfServiceContract> = ResultOf<SelfServiceContract[Name]>;
 type WriteRequest = Params<'cancelAppointment'>;
-type AppointmentWrite = Exclude<Write, { kind: 'callNote' | 'consent' | 'http' }>;
 
 const DEFAULT_DEADLINE_MS = 5000;
 /** The part of a deadline that is kept for the store once the HIS has been asked. */
@@ -52,8 +54,6 @@ const STORE_RESERVE_MS = 800;
 const LISTED_MAX = 5;
 const SLOT_DAYS = 14;
 const REPORT_DAYS = 90;
-/** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
-const SLOT_FIELD = 'his_outbox.sealed';
 
 const UNAVAILABLE = { outcome: 'unavailable' } as const;
 const UNKNOWN = { outcome: 'unknown' } as const;
@@ -186,7 +186,7 @@ export class SelfService {
   }
 
   async #freeSlots({ departmentCode }: Params<'freeSlots'>): Promise<Result<'freeSlots'>> {
-    const { dataKey, clock } = this.#context;
+    const { clock } = this.#context;
     const link = this.#parts.links.findFor('slots');
     const listSlots = link?.adapter.listSlots?.bind(link.adapter);
     if (link === undefined || listSlots === undefined) return UNAVAILABLE;
@@ -197,7 +197,7 @@ export class SelfService {
       .filter(({ startWallMs }) => startWallMs > fromWallMs)
       .toSorted((a, b) => a.startWallMs - b.startWallMs)
       .slice(0, LISTED_MAX)
-      .map((item) => referenced({ item, ref: dataKey.encrypt(SLOT_FIELD, JSON.stringify(item)) }));
+      .map((item) => this.#parts.slots.offer(item));
     return { outcome: 'ok', slots };
   }
 
@@ -213,10 +213,8 @@ export class SelfService {
 
   #book(request: WriteRequest): Promise<WriteResult> {
     return this.#write('verified', request, ({ patient }) => {
-      // `decrypt` would return a text in clear as it is.
-      if (!request.ref.startsWith('enc:')) return 'refused';
-      const slot = JSON.parse(this.#context.dataKey.decrypt(SLOT_FIELD, request.ref)) as Slot;
-      return { kind: 'book', patient, slot };
+      const slot = this.#parts.slots.findOffered(request.ref);
+      return slot === undefined ? 'refused' : { kind: 'book', patient, slot };
     });
   }
 
@@ -238,12 +236,10 @@ export class SelfService {
       if (typeof write === 'string') return { outcome: write };
       const link = links.findFor('booking');
       if (link?.adapter[write.kind] === undefined) return UNAVAILABLE;
-      const target = keys.hash(
-        'target',
-        write.kind,
-        patient.ref,
-        ('slot' in write ? write.slot : write.appointment).id,
-      );
+      const target =
+        write.kind === 'book'
+          ? bookingTarget(keys, patient.ref)
+          : changeTarget(keys, write.kind, patient.ref, write.appointment);
       return { outcome: (await outbox.sendNow(link, { id, callId, target, write }, deadline)).outcome };
     });
   }

@@ -13,6 +13,7 @@ const OPERATIONS_OF_USE: Readonly<Record<InterfaceUse, readonly SoapOperation['n
   appointments: ['listAppointments'],
   slots: ['listSlots'],
   booking: ['book', 'confirm', 'cancel'],
+  registration: ['register'],
   reports: ['listReports'],
   medication: ['listMedication'],
   callNotes: ['sendCallNote'],

@@ -109,6 +109,11 @@ function createOperations(
     },
     confirm: change('confirm'),
     cancel: change('cancel'),
+    register: async ({ name, idNumber, birthDate, sex, phone }, exchange) => {
+      // The codes of GB/T 2261.1.
+      const values = { patientName: name, idNumber, birthDate, sex: sex === 'male' ? '1' : '2', phone };
+      await call('register', values, exchange);
+    },
     listReports: async (patient, exchange) =>
       (await list('listReports', patient, exchange)).flatMap((record) => {
         const status = record.findStatus([

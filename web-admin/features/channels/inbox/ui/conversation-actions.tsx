@@ -13,6 +13,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
+import { useFilledDisposition } from '../../../patients/desk/ui/filled-disposition.tsx';
 import { CallButton } from '../../../patients/tickets/ui/call-button.tsx';
 
 const AGENTS_POLL_MS = 5000;
@@ -20,6 +21,8 @@ const AGENTS_POLL_MS = 5000;
 interface Choice {
   readonly label: string;
   readonly hint?: string;
+  /** Has the focus at first. */
+  readonly isPreselected?: boolean;
   readonly submit: () => Promise<unknown>;
 }
 
@@ -43,11 +46,15 @@ function Choices({
   const client = useQueryClient();
   const list = useRef<HTMLDivElement>(null);
   const { isBusy, notice, send } = useSubmission();
+  const first = Math.max(
+    0,
+    choices.findIndex(({ isPreselected }) => isPreselected),
+  );
   useEffect(() => {
     // The dialog takes the focus for itself when it opens.
-    const timer = window.setTimeout(() => list.current?.querySelector('button')?.focus());
+    const timer = window.setTimeout(() => list.current?.querySelectorAll('button')[first]?.focus());
     return () => window.clearTimeout(timer);
-  }, []);
+  }, [first]);
   const choose = (choice: Choice | undefined): void => {
     if (choice === undefined || isBusy) return;
     send(choice.submit, () => {
@@ -109,6 +116,7 @@ function TransferDialog({ conversation, close }: DialogProps): ReactNode {
 function EndDialog({ conversation: { conversationId }, close }: DialogProps): ReactNode {
   const { t, language } = useI18n();
   const { dispositions } = useSite().directory;
+  const filled = useFilledDisposition(conversationId);
   const end = (disposition: string) => (): Promise<unknown> =>
     callApi('POST /api/conversations/:conversationId/end', {
       params: { conversationId },
@@ -117,7 +125,11 @@ function EndDialog({ conversation: { conversationId }, close }: DialogProps): Re
   const choices =
     dispositions.length === 0
       ? [{ label: t('inbox.end'), submit: end('') }]
-      : dispositions.map(({ code, names }) => ({ label: names[language], submit: end(code) }));
+      : dispositions.map(({ code, names }) => ({
+          label: names[language],
+          submit: end(code),
+          ...(code === filled && { hint: t('desk.preselected'), isPreselected: true }),
+        }));
   return (
     <Dialog title={t('inbox.endTitle')} width={440} close={close}>
       <Choices choices={choices} close={close} />

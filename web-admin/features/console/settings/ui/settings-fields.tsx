@@ -1,11 +1,12 @@
 /** Form fields for the settings: durations in seconds, and code lists. */
 import { InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
-import { Field, TextField } from '#web-admin/ui/fields.tsx';
+import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { LIMITS, type Limited } from '../model/settings-limits.ts';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
+import { codeOptions } from '#web-admin/ui/options.ts';
 
 interface FieldProps {
   readonly name: readonly (string | number)[];
@@ -75,6 +76,16 @@ export function CodeList({ name }: { readonly name: 'notReadyReasons' | 'disposi
             placeholder={t('rule.nameEn')}
             maxLength={64}
           />
+          {name === 'dispositions' && (
+            <SelectField
+              name={[at, 'filledInFor']}
+              mode="multiple"
+              popupMatchSelectWidth={false}
+              aria-label={t('settings.filledInFor')}
+              placeholder={t('settings.filledInFor')}
+              options={codeOptions(t, 'appointmentChange', ['book', 'move', 'cancel'])}
+            />
+          )}
         </>
       )}
     </FormRows>

@@ -14,6 +14,8 @@ import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conve
 import { useInbox, useReplies } from '../../../channels/inbox/ui/use-inbox.ts';
 import { KnowledgePanel } from './knowledge-panel.tsx';
 import { HistoryPanel } from './history-panel.tsx';
+import { DeskPanel } from '../../../patients/desk/ui/desk-panel.tsx';
+import { FilledDisposition } from '../../../patients/desk/ui/filled-disposition.tsx';
 import { NotesPanel } from '../../../patients/screen-pop/ui/notes-panel.tsx';
 import { ScreenPop } from './screen-pop.tsx';
 import { ContactTickets } from '../../../patients/tickets/ui/contact-tickets.tsx';
@@ -81,6 +83,7 @@ function Workspace(): ReactNode {
             callId={shown?.conversationId ?? call?.callId}
             isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
           />
+          <DeskPanel />
           <HistoryPanel />
         </div>
         {shown === undefined ? (
@@ -90,6 +93,7 @@ function Workspace(): ReactNode {
             <NotesPanel />
 
             <WrapUpPanel>
+              <FilledDisposition />
               <SuggestedDisposition />
             </WrapUpPanel>
           </div>

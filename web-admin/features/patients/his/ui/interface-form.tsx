@@ -29,6 +29,7 @@ const ALL_USES: readonly InterfaceUse[] = [
   'appointments',
   'slots',
   'booking',
+  'registration',
   'reports',
   'medication',
   'callNotes',

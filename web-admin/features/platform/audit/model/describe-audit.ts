@@ -62,7 +62,7 @@ const SHOWN_ELSEWHERE = /Before$|^(subject|summary|index)$/;
 
 /**
  * Returns one line for each detail. A detail without a formatter uses the text `auditDetail.<name>` with the parameter
- * `value`, which any feature can define. Without that text it is shown as it is.
+ * `value`, which any feature can define. Without that text it is shown as it is. A text `<name>.<value>` translates the value.
  */
 export function describeAudit(detail: Detail, translator: AuditTranslator): readonly string[] {
   const { t, word } = translator;
@@ -81,7 +81,7 @@ export function describeAudit(detail: Detail, translator: AuditTranslator): read
     .map(([name, value]) =>
       word('auditDetail', name) === name
         ? `${name}: ${value}`
-        : t(`auditDetail.${name}` as TextKey, { value }),
+        : t(`auditDetail.${name}` as TextKey, { value: word(name, value) }),
     );
   return [...formatted, ...others].filter(Boolean);
 }

@@ -1,0 +1,109 @@
+/** Decides for which patient an agent may act: the one on the contact's card, once the caller has identified that patient. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { ServiceContext } from '../../base/context.js';
+import type { AgentCall, CallPatients } from '../screen-pop/index.js';
+import { deskErrors } from './errors.js';
+import { findMethod, type IdentityMethod } from './model/identity-proof.js';
+
+export interface ConfirmedPatient {
+  readonly card: PatientCard;
+  readonly method: IdentityMethod;
+  readonly isRelative: boolean;
+  /** Whether the caller may learn the departments and doctors, which say what the patient is being treated for. */
+  readonly showsDetails: boolean;
+}
+
+const FAILURES_MAX = 5;
+
+/** One statement checks the limit and counts the attempt, so parallel requests gain no attempts. */
+const RECORD = `INSERT INTO desk_identity_checks (id, call_id, account_id, patient_ref, method, is_relative, wall_ms)
+  SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7 WHERE ?5 IS 'registration' OR
+    (SELECT COUNT(*) FROM desk_identity_checks WHERE call_id = ?2 AND method IS NULL) < ${String(FAILURES_MAX)}
+  ON CONFLICT (id) DO NOTHING`;
+const LAST_PASSED = `SELECT method, is_relative FROM desk_identity_checks
+  WHERE call_id = ? AND account_id = ? AND patient_ref IN ${LISTED} ORDER BY rowid DESC LIMIT 1`;
+
+export class CallerIdentity {
+  readonly #context: ServiceContext;
+  readonly #patients: CallPatients;
+
+  constructor(context: ServiceContext, patients: CallPatients) {
+    this.#context = context;
+    this.#patients = patients;
+  }
+
+  /** A check counts only for the agent who has made it, so it is repeated after a transfer. */
+  async find(call: AgentCall): Promise<ConfirmedPatient | undefined> {
+    const { cards, selected: card } = await this.#patients.find(call);
+    if (card === undefined) return undefined;
+    if (card.isVerified) return { card, method: 'smsCode', isRelative: false, showsDetails: true };
+    const [row] = await this.#context.store.readLatest<{ method: IdentityMethod; is_relative: number }>([
+      LAST_PASSED,
+      call.callId,
+      call.account.accountId,
+      JSON.stringify([card.ref, ...card.mergedRefs]),
+    ]);
+    if (row === undefined) return undefined;
+    const isRelative = row.is_relative === 1;
+    // People who share a phone know each other's dates of birth.
+    return { card, method: row.method, isRelative, showsDetails: !isRelative && cards.length === 1 };
+  }
+
+  /** @throws DESK_NOT_CONFIRMED, also if the card has changed to another patient since the page was drawn. */
+  async get(call: AgentCall, patientRef: string): Promise<ConfirmedPatient> {
+    const confirmed = await this.find(call);
+    if (confirmed?.card.ref === patientRef) return confirmed;
+    this.#context.audit(call.account.accountId, 'patientDenied', call.callId, 'refused', {});
+    throw deskErrors.DESK_NOT_CONFIRMED();
+  }
+
+  /**
+   * Compares the caller's answer with every candidate of the contact, and puts the one that it fits on the card.
+   * @throws DESK_ATTEMPTS_USED
+   */
+  async check(
+    call: AgentCall,
+    answer: string,
+    isRelative: boolean,
+  ): Promise<'confirmed' | 'mismatch' | 'ambiguous'> {
+    const { cards } = await this.#patients.find(call);
+    const [match, ...others] = cards.flatMap(({ ref, patient }) => {
+      const method = findMethod(patient, answer);
+      return method === undefined ? [] : { ref, method };
+    });
+    await this.record(call, others.length === 0 ? match : undefined, isRelative);
+    if (match === undefined) return 'mismatch';
+    return others.length === 0 ? 'confirmed' : 'ambiguous';
+  }
+
+  /**
+   * Stores and audits a check.
+   * @param passed Undefined if it has failed.
+   * @throws DESK_ATTEMPTS_USED
+   */
+  async record(
+    { callId, account: { accountId } }: AgentCall,
+    passed: { readonly ref: string; readonly method: IdentityMethod } | undefined,
+    isRelative: boolean,
+  ): Promise<void> {
+    const { store, clock, nextId, audit } = this.#context;
+    const id = nextId();
+    await store.write([
+      [RECORD, id, callId, accountId, passed?.ref ?? null, passed?.method ?? null, isRelative, nowOf(clock)],
+    ]);
+    const isCounted = (await store.read(['SELECT 1 FROM desk_identity_checks WHERE id = ?', id])).length > 0;
+    if (!isCounted || passed === undefined) {
+      audit(accountId, 'callerIdentityChecked', callId, 'refused', {});
+      if (isCounted) return;
+      throw deskErrors.DESK_ATTEMPTS_USED({ count: FAILURES_MAX });
+    }
+    audit(accountId, 'callerIdentityChecked', callId, 'done', {
+      patient: passed.ref,
+      identityMethod: passed.method,
+      deskCaller: isRelative ? 'relative' : 'patient',
+    });
+    this.#patients.choose(callId, passed.ref);
+  }
+}

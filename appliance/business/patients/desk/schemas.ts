@@ -1,0 +1,55 @@
+/** The views of the appointment desk. */
+import Type, { type Static } from 'typebox';
+import { BOOKING_CHANNELS } from '#cluster/contracts/desk.js';
+import { frozen, nullable, type Frozen } from '../../base/schemas.js';
+import { IDENTITY_METHODS } from './model/identity-proof.js';
+
+export const Visit = Type.Object({
+  ref: Type.String(),
+  startWallMs: Type.Number(),
+  department: Type.String({ description: 'Empty if it is withheld, as are the doctor and the location.' }),
+  doctor: Type.String(),
+  location: Type.String(),
+});
+export type Visit = Frozen<Static<typeof Visit>>;
+
+const OpenChange = Type.Object({
+  id: Type.String(),
+  kind: Type.Enum(['book', 'move', 'cancel']),
+  state: Type.Enum(['sending', 'unknown', 'refused']),
+  startWallMs: Type.Number(),
+  canDismiss: Type.Boolean(),
+});
+
+const DeskPatient = Type.Object({
+  ref: Type.String(),
+  name: Type.String(),
+  age: nullable(Type.Integer()),
+  method: Type.Enum([...IDENTITY_METHODS]),
+  isRelative: Type.Boolean(),
+  showsDetails: Type.Boolean({
+    description: 'False if the caller may not be the patient. Appointments then have only their time.',
+  }),
+  appointments: Type.Array(Visit),
+  openChanges: Type.Array(OpenChange, { description: 'The changes that the HIS has not confirmed.' }),
+  isStale: Type.Boolean({ description: 'The HIS did not answer, so the appointments come from the index.' }),
+});
+export type DeskPatient = Frozen<Static<typeof DeskPatient>>;
+
+export const DeskView = frozen(
+  Type.Object({
+    canBook: Type.Boolean(),
+    canCancel: Type.Boolean(),
+    canRegister: Type.Boolean(),
+    patient: nullable(DeskPatient),
+  }),
+);
+export type DeskView = Static<typeof DeskView>;
+
+export const BookingCount = Type.Object({
+  day: Type.String(),
+  channel: Type.Enum([...BOOKING_CHANNELS]),
+  booked: Type.Integer(),
+  moved: Type.Integer(),
+});
+export type BookingCount = Frozen<Static<typeof BookingCount>>;

@@ -1,0 +1,74 @@
+/** Registers a first-time patient. The HIS assigns the patient ID, which is then found by a query for the phone number. */
+import type { ParamsOf } from '#cluster/base/contract.js';
+import { badField } from '#cluster/base/request-errors.js';
+import {
+  findDate,
+  findResidentId,
+  foldKeyword,
+  isValidResidentId,
+  plainText,
+} from '#cluster/base/written-text.js';
+import type { DeskContract, Registration } from '#cluster/contracts/desk.js';
+import type { NewPatient } from '#cluster/contracts/patient.js';
+import type { Deadline } from '../../../base/deadline.js';
+import type { IndexKeys } from '../patients/index-keys.js';
+import type { DeskParts } from './appointment-desk.js';
+
+type Request = ParamsOf<DeskContract['registerPatient']>;
+
+/** The date of birth and the sex are part of a resident ID (GB 11643). */
+function parsePatient(keys: IndexKeys, request: Request): NewPatient {
+  const name = plainText(request.name).trim();
+  const idNumber = findResidentId(request.idNumber) ?? '';
+  const birthDate = findDate(idNumber.slice(6, 14));
+  if (name === '') throw badField('name', 'the name is empty', 'Enter the name as it is on the ID card.');
+  if (!isValidResidentId(idNumber) || birthDate === undefined)
+    throw badField('idNumber', 'the ID number is invalid', 'Read the 18 characters back to the caller.');
+  if (keys.findPhoneKey(request.phone) === undefined)
+    throw badField(
+      'phone',
+      'the number is invalid',
+      'Enter a mobile number, or a number with its area code.',
+    );
+  const sex = Number(idNumber[16]) % 2 === 0 ? 'female' : 'male';
+  return { name, idNumber, birthDate, sex, phone: keys.nationalForm(request.phone) };
+}
+
+/** @throws PANEL_BAD_REQUEST */
+export async function registerPatient(
+  { keys, links, directory, table, outbox }: DeskParts,
+  request: Request,
+  deadline: Deadline,
+): Promise<Registration> {
+  const newPatient = parsePatient(keys, request);
+  const { name, idNumber, phone } = newPatient;
+  /** Returns undefined if the HIS has answered, and no known patient has the ID number. */
+  const lookUp = async (): Promise<Registration | undefined> => {
+    const { isStale } = await directory.findByNumber(phone, deadline);
+    const holders = await Promise.all(
+      keys.idNumberKeys(idNumber).map((key) => directory.latest.findByKey(key)),
+    );
+    const [holder, ...others] = new Map(holders.flat().map((one) => [one.ref, one])).values();
+    if (holder === undefined) return isStale ? { outcome: 'unavailable' } : undefined;
+    const isSame =
+      others.length === 0 &&
+      foldKeyword(holder.patient.name ?? '') === foldKeyword(name) &&
+      keys.isRegistered(phone, holder.patient.phones);
+    return isSame ? { outcome: 'done', patientRef: holder.ref } : { outcome: 'exists' };
+  };
+  const known = await lookUp();
+  const link = links.findFor('registration');
+  if (known !== undefined || link === undefined) return known ?? { outcome: 'unavailable' };
+  const target = keys.hash('target', 'register', idNumber);
+  // A HIS may take a while to list a patient whom it has accepted.
+  if (await table.wasDone(target)) return { outcome: 'unknown' };
+  const { callId, requestKey } = request;
+  const id = outbox.idOf(JSON.stringify(['register', callId, requestKey, newPatient]));
+  const write = { kind: 'register', newPatient } as const;
+  const { outcome } = await outbox.sendNow(link, { id, callId, target, write }, deadline);
+  if (outcome !== 'done') return { outcome };
+  const registered = await lookUp();
+  return registered === undefined || registered.outcome === 'unavailable'
+    ? { outcome: 'unknown' }
+    : registered;
+}

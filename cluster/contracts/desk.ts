@@ -1,0 +1,130 @@
+/** The appointment desk (docs/agent/appointments.md). The panel checks the contact and the caller's identity first. */
+import { method, type Done } from '../base/contract.js';
+import { integer, oneOf, optional, text } from '../base/params.js';
+import type { Referenced } from './business.js';
+import type { Appointment, HisDepartment, Slot } from './patient.js';
+
+/** `ivr` is self-service. In the others, an agent has booked. */
+export const BOOKING_CHANNELS = ['call', 'chat', 'sms', 'ivr'] as const;
+export type BookingChannel = (typeof BOOKING_CHANNELS)[number];
+
+/** What the configured interfaces support. A move needs both `canBook` and `canCancel`. */
+export type DeskAbilities = Readonly<Record<'canBook' | 'canCancel' | 'canRegister', boolean>>;
+
+/** A department, or one of its doctors. */
+export interface Clinic {
+  readonly department: HisDepartment;
+  readonly doctor?: string;
+}
+
+export interface FoundSlots<Item = Slot> {
+  /** Earliest first. */
+  readonly slots: readonly Item[];
+  /** True if the period may have more free slots after the last one. */
+  readonly hasMore: boolean;
+}
+
+/**
+ * - `done`: the HIS has confirmed the change. After a move, the old appointment may still be waiting for its cancellation.
+ * - `refused`: the HIS has declined, usually because the slot was taken.
+ * - `unknown`: the request may have taken effect. It is listed as an `OpenChange` if it was sent, and is never sent again.
+ * - `unavailable`: the HIS cannot be reached, or does not support the change.
+ * - `blocked`: an earlier change of this patient is still open.
+ * - `outdated`: the slot has begun, or the appointment is no longer open.
+ * - `duplicate`: the patient already has an appointment in that department at that time.
+ * - `deceased`: the HIS has recorded the patient's death.
+ *
+ * Only `done` and `unknown` can have changed anything.
+ */
+export const CHANGE_OUTCOMES = [
+  'done',
+  'refused',
+  'unknown',
+  'unavailable',
+  'blocked',
+  'outdated',
+  'duplicate',
+  'deceased',
+] as const;
+export type ChangeOutcome = (typeof CHANGE_OUTCOMES)[number];
+
+/** A change of a patient's appointments that the HIS has not confirmed. */
+export interface OpenChange {
+  readonly id: string;
+  readonly kind: 'book' | 'move' | 'cancel';
+  /** `refused` is the cancellation of a moved appointment, which the patient therefore still has. */
+  readonly state: 'sending' | 'unknown' | 'refused';
+  /** Of the new slot, or of the appointment to cancel. */
+  readonly startWallMs: number;
+  /** True if the HIS has had time to carry it out, and has just answered that it has not. */
+  readonly canDismiss: boolean;
+}
+
+export interface DeskSchedule {
+  /** The future appointments that are booked or confirmed, earliest first. */
+  readonly appointments: readonly Referenced<Appointment>[];
+  readonly openChanges: readonly OpenChange[];
+  readonly isStale: boolean;
+}
+
+/**
+ * - `exists`: the ID number belongs to a patient with another name or phone number.
+ * - `unknown`: the HIS has not answered, or does not list the patient yet. Repeating the request only looks again.
+ */
+export type Registration =
+  | { readonly outcome: 'done'; readonly patientRef: string }
+  | { readonly outcome: 'exists' | 'refused' | 'unknown' | 'unavailable' };
+
+const callId = text(64);
+const patientRef = text(64);
+/** A repeated request has no further effect. */
+const requestKey = text(64);
+
+export const DESK_CONTRACT = {
+  deskAbilities: method({}).returns<DeskAbilities>(),
+  /** Lists the departments and doctors that this node has seen in free slots and in appointments. */
+  clinics: method({}).returns<{ readonly clinics: readonly Clinic[] }>(),
+  /** @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE */
+  findSlots: method({
+    departmentCode: optional(text(200)),
+    doctor: optional(text(200)),
+    fromWallMs: integer(0),
+    toWallMs: integer(0),
+  }).returns<FoundSlots<Referenced<Slot>>>(),
+  /**
+   * Asks the HIS, and resolves the unknown outcomes that its answer shows.
+   * @throws HIS_NOT_FOUND
+   */
+  deskSchedule: method({ patientRef }).returns<DeskSchedule>(),
+  /** Books with `slotRef`, cancels with `appointmentRef`, and moves with both. Answers within 8 s. */
+  changeAppointment: method({
+    callId,
+    requestKey,
+    channel: oneOf(...BOOKING_CHANNELS),
+    patientRef,
+    slotRef: optional(text(4096)),
+    appointmentRef: optional(text(64)),
+  }).returns<{ readonly outcome: ChangeOutcome }>(),
+  /**
+   * Gives up an open change, so that another can be made.
+   * @throws HIS_NOT_FOUND unless it has `canDismiss`.
+   */
+  dismissChange: method({ patientRef, id: text(64) }).returns<Done>(),
+  /**
+   * Registers a patient, unless the HIS has one with this name, ID number and phone number.
+   * @throws PANEL_BAD_REQUEST
+   */
+  registerPatient: method({
+    callId,
+    requestKey,
+    name: text(100),
+    idNumber: text(40),
+    phone: text(40),
+  }).returns<Registration>(),
+};
+
+export type DeskContract = typeof DESK_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends DeskContract {}
+}

@@ -1,0 +1,182 @@
+/** Operates the appointment desk by keyboard, against an in-memory panel, a business process and the demo HIS. */
+import { join } from 'node:path';
+import { FakeClock, RealClock } from '#cluster/base/clock.js';
+import { Store } from '#cluster/store/store.js';
+import { addDemoBookings } from '#ops/lab/demo/bookings.js';
+import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import {
+  connectDeskPanel,
+  openDeskNodes,
+  serveDeskCall,
+  startDemoHis,
+} from '#test/support/business/desk-scene.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { eventually, notYet } from '#test/support/wait.js';
+
+const [CALLER, RIVAL] = [demoPatient(1), demoPatient(2)];
+const [BOOKED, CANCELLED] = [`SRM^S01 ${CALLER.id}`, `SRM^S04 ${CALLER.id}`];
+const ACTIONS_MAX = 6;
+
+async function openScene(t: TestContext) {
+  const { client: store } = await startRqlited(t);
+  const demo = await startDemoHis(t);
+  const nodes = await openDeskNodes(t, store, demo.config);
+  const pages = await PagesBrowser.open({
+    database: store,
+    clock: new FakeClock({ wallMs: Date.now() }),
+    roles: ['agent'],
+    departments: ['reception'],
+    width: 1366,
+    height: 768,
+  });
+  t.defer(() => pages.close());
+  const showCall = await connectDeskPanel(pages.panel, nodes.a);
+  pages.panel.answers.set('controlPhone', { outcome: 'done' });
+  const show = async (phase: 'ringing' | 'talking'): Promise<void> => {
+    await showCall('c1', CALLER.phones[0]!, phase);
+    const { nodes: shown, seats, calls } = pages.panel.live.siteSnapshot();
+    await pages.show({ nodes: shown.slice(0, 1), seats, calls: maskLiveCalls(calls, ['agent']) });
+  };
+  return { ...demo, store, nodes, pages, show };
+}
+
+spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
+  let scene: Awaited<ReturnType<typeof openScene>>;
+  before({ deadlineMs: 120_000 }, async (t) => {
+    scene = await openScene(t);
+  });
+
+  const see = (selector: string, hasText: string | RegExp = ''): Promise<void> =>
+    scene.pages.page.locator(selector, { hasText }).first().waitFor();
+  const press = (keys: string): Promise<void> => scene.pages.page.keyboard.press(keys);
+  const type = (text: string): Promise<void> => scene.pages.page.keyboard.type(text);
+  const screenshot = (name: string): Promise<unknown> =>
+    scene.pages.page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}.png`) });
+  const CHOSEN = '.desk-slots [aria-selected=true]';
+
+  async function takeChosenSlot(): Promise<void> {
+    await see(CHOSEN);
+    await press('Enter');
+    await see('.desk-confirmation button:focus');
+    await press('Enter');
+  }
+
+  /** Goes back from the search box to a button of the appointment with this text. */
+  async function tabTo(button: RegExp, appointment: string): Promise<void> {
+    await see('.desk-finder input:focus');
+    const row = scene.pages.page.locator('.desk-appointments li', { hasText: appointment });
+    await row.waitFor();
+    const focused = row.locator('button:focus', { hasText: button });
+    for (let presses = 0; presses < 8 && (await focused.count()) === 0; presses += 1)
+      await press('Shift+Tab');
+    await press('Enter');
+  }
+
+  const chosenTime = (): Promise<string> => scene.pages.page.locator(`${CHOSEN} time`).innerText();
+  let bookedTime = '';
+
+  it('books in six actions from the ringing call, and fills in the disposition', async () => {
+    const { pages, show, changes } = scene;
+    await pages.goTo('seat');
+    await show('ringing');
+    await see('.patient-card', CALLER.family + CALLER.given);
+    // An action is one shortcut, one key or the text of one field.
+    const keys = 'globalThis.actions';
+    await pages.page.evaluate(`${keys} = []; addEventListener('keydown', ({ key, altKey, target }) => {
+      const isText = key.length === 1 && !altKey;
+      if (key !== 'Alt' && !(isText && ${keys}.at(-1) === target)) ${keys}.push(isText ? target : key);
+    }, true)`);
+
+    await press('Alt+Enter');
+    await eventually('the phone answers', () =>
+      pages.panel.commands.some(({ method }) => method === 'controlPhone'),
+    );
+    await show('talking');
+    await see('button[aria-keyshortcuts="Alt+A"]:enabled');
+    await press('Alt+A');
+    await see('.desk input:focus');
+    await screenshot('desk-identity');
+    await type(CALLER.birthDate);
+    await see('.desk-finder input:focus');
+    await type('gk');
+    await see(CHOSEN, '骨科');
+    bookedTime = await chosenTime();
+    await screenshot('desk-slots');
+    await takeChosenSlot();
+    await see('.desk .ant-alert-success', bookedTime);
+
+    assert.is(await pages.page.evaluate(`${keys}.length`), ACTIONS_MAX);
+    assert.equal(changes(), [BOOKED]);
+    await see('.desk-disposition', '已预约');
+    await see('.desk-appointments li', bookedTime);
+    await screenshot('desk-booked');
+    assert.equal(await findViolations(pages.page), []);
+  });
+
+  it('moves and cancels by keyboard', async () => {
+    await tabTo(/改\s?约/, bookedTime);
+    await see('.desk', '选择新时间');
+    await see(CHOSEN, '骨科');
+    await press('ArrowDown');
+    await see(`${CHOSEN}:nth-child(2)`);
+    const time = await chosenTime();
+    await takeChosenSlot();
+    await see('.desk .ant-alert-success', `改约成功：${time}`);
+    await scene.pages.page
+      .locator('.desk-appointments li', { hasText: bookedTime })
+      .waitFor({ state: 'detached' });
+    await tabTo(/取\s?消/, time);
+    await see('.desk-confirmation button:focus');
+    await screenshot('desk-confirmation');
+    await press('Enter');
+    await see('.desk .ant-alert-success', `已取消：${time}`);
+    assert.equal(scene.changes(), [BOOKED, BOOKED, CANCELLED, CANCELLED]);
+  });
+
+  it('shows the alternatives when another agent has just taken the slot', async (t) => {
+    const { store, nodes } = scene;
+    await see('.desk-finder input:focus');
+    await type('xnk');
+    await see(CHOSEN, '心内科');
+    const lostTime = await chosenTime();
+    const { agent } = await serveDeskCall(t, store, nodes.b, 'c2', RIVAL.phones[0]!);
+    await agent.identify(RIVAL.birthDate);
+    const [slot] = await agent.slots({ departmentCode: 'CARD' });
+    assert.is(await agent.change(await agent.patient(), slot), 'done');
+
+    await takeChosenSlot();
+    await see('.desk .ant-alert-warning', '其他号源');
+    await see(CHOSEN, '心内科');
+    assert.ok((await chosenTime()) !== lostTime);
+    await screenshot('desk-alternatives');
+  });
+
+  it('says that the outcome is unknown while the HIS does not answer', async () => {
+    const { his, changes } = scene;
+    await his.setMode({ mode: 'hung' });
+    const sent = changes().length;
+    await takeChosenSlot();
+    await eventually('the HIS has the request', () => changes().length > sent || notYet(changes()));
+    await his.setMode({ mode: 'up' });
+    await see('.desk .ant-alert-warning', '请勿重复办理');
+    await screenshot('desk-unknown');
+    assert.is(changes().length, sent + 1);
+  });
+
+  it('charts the bookings by channel for a supervisor', async () => {
+    const { pages, store } = scene;
+    const clock = new RealClock();
+    await addDemoBookings({ store: new Store(store, clock), clock, timeZone: 'Asia/Shanghai' });
+    await pages.changeUser(['supervisor']);
+    await pages.goTo('outcomes');
+    await see('.ant-statistic', /人工电话\s*[1-9]/);
+    await see('[role=img][aria-label="各渠道预约量"]');
+    await screenshot('outcomes');
+    assert.equal(await findViolations(pages.page), []);
+  });
+});

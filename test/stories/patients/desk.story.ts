@@ -1,0 +1,41 @@
+import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { PATIENTS } from '#test/support/site/hospital.js';
+import { story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet } from '#test/support/wait.js';
+
+story('an agent books, moves and cancels during a call, and the HIS gets each change once', async (site) => {
+  const { hospital } = site;
+  const caller = PATIENTS.desk;
+  const [{ callId }, agent] = await Promise.all([site.serveCall(caller.phone), site.panel('agent')]);
+  const desk = `calls/${callId}/desk`;
+  const untilSettled = (): Promise<DeskPatient> =>
+    eventually('the HIS has confirmed every change', async () => {
+      const { patient } = await agent.get<DeskView>(desk);
+      return patient?.openChanges.length === 0 ? patient : notYet(patient);
+    });
+  const findBooked = async ({ startWallMs }: Visit): Promise<string | undefined> =>
+    (await untilSettled()).appointments.find((one) => one.startWallMs === startWallMs)?.ref;
+
+  await agent.post(`calls/${callId}/patient/refresh`);
+  const checked = await agent.post(`${desk}/identity`, { answer: caller.birthDate, isRelative: false });
+  assert.equal(checked, { outcome: 'confirmed' });
+  const before = await untilSettled();
+  const change = (requestKey: string, refs: object) =>
+    agent.post(`${desk}/patients/${before.ref}/changes`, { requestKey, ...refs });
+  const { slots } = await agent.post<{ slots: [Visit, Visit] }>(`${desk}/slots`, { departmentCode: 'CARD' });
+  const [first, second] = slots;
+
+  assert.equal(await change('book', { slotRef: first.ref }), { outcome: 'done', disposition: '2' });
+  const moved = await change('move', { slotRef: second.ref, appointmentRef: await findBooked(first) });
+  assert.equal(moved, { outcome: 'done', disposition: '2' });
+  const cancelled = await change('cancel', { appointmentRef: await findBooked(second) });
+  assert.equal(cancelled, { outcome: 'done', disposition: '1' });
+
+  assert.equal((await untilSettled()).appointments, before.appointments);
+  const requests = (await hospital.his.ask('received'))
+    .filter(({ type, patientId }) => type.startsWith('SRM') && patientId === caller.id)
+    .map(({ type }) => type);
+  assert.equal(requests, ['SRM^S01', 'SRM^S01', 'SRM^S04', 'SRM^S04']);
+  for (const notice of [/预约成功/, /改约成功/, /已取消/]) await hospital.untilSms(caller.phone, notice);
+});

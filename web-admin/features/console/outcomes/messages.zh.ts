@@ -1,0 +1,3 @@
+export const zh = {
+  'nav.outcomes': '服务成效',
+};

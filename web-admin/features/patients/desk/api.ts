@@ -1,0 +1,117 @@
+/** API contract for the appointment desk. Patient data needs an answered contact and a confirmed identity. */
+import Type from 'typebox';
+import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { filled, flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { BookingCount, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { CHANGE_OUTCOMES } from '#cluster/contracts/desk.js';
+import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { callParams } from '../../telephony/calls/api.js';
+
+const reference = text(64, 'Enter a reference from the patient card.');
+const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
+const requestKey = text(64, 'Use a new UUID for each request, and the same one to repeat it.');
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Enter a day as YYYY-MM-DD.' });
+const clinicName = Type.Optional(text(200, 'Choose a department or a doctor from the list.'));
+const fromWallMs = Type.Optional(
+  Type.Integer({ minimum: 0, maximum: 2 ** 45, description: 'Enter a time in milliseconds since 1970.' }),
+);
+
+export const DESK_API = {
+  'GET /api/desk/clinics': {
+    summary: 'List the departments and doctors that the HIS has named in slots and appointments',
+    access: AGENT_ROLES,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          department: Type.Object({ code: Type.String(), name: Type.String() }),
+          doctor: Type.Optional(Type.String()),
+        }),
+      ),
+    ),
+  },
+  'GET /api/calls/:callId/desk': {
+    summary: "Get what the HIS supports, and the appointments of the contact's confirmed patient; audited",
+    access: AGENT_ROLES,
+    params: callParams,
+    response: DeskView,
+  },
+  'POST /api/calls/:callId/desk/identity': {
+    summary: "Check the caller's answer against the contact's candidates, and choose that patient; audited",
+    access: AGENT_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        answer: filled(40, 'Enter the date of birth, or the last six characters of the ID number.'),
+        isRelative: flag,
+      },
+      strict,
+    ),
+    response: Type.Object({ outcome: Type.Enum(['confirmed', 'mismatch', 'ambiguous']) }),
+  },
+  'POST /api/calls/:callId/desk/registration': {
+    summary:
+      "Register a first-time patient in the HIS, and make this the contact's patient; limited and audited",
+    access: AGENT_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        requestKey,
+        name: filled(50, 'Enter the name as it is on the ID card.'),
+        idNumber: filled(40, 'Read the 18 characters back to the caller.'),
+        phone: Type.Optional(filled(40, 'Enter a mobile number, or a number with its area code.')),
+        isRelative: flag,
+      },
+      strict,
+    ),
+    response: Type.Object({ outcome: Type.Enum(['done', 'exists', 'refused', 'unknown', 'unavailable']) }),
+  },
+  'POST /api/calls/:callId/desk/slots': {
+    summary: 'Ask the HIS for up to 60 free slots in the 14 days from a time',
+    access: AGENT_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        departmentCode: clinicName,
+        doctor: clinicName,
+        fromWallMs,
+        /** Replaces `departmentCode` with the department of an appointment that is to be moved. */
+        moved: Type.Optional(Type.Object({ patientRef: reference, appointmentRef: reference }, strict)),
+      },
+      strict,
+    ),
+    response: frozen(Type.Object({ slots: Type.Array(Visit), hasMore: Type.Boolean() })),
+  },
+  'POST /api/calls/:callId/desk/patients/:patientRef/changes': {
+    summary: 'Book a slot, cancel an appointment, or with both move it; audited, and safe to repeat',
+    access: AGENT_ROLES,
+    params: patientParams,
+    body: Type.Object(
+      {
+        requestKey,
+        slotRef: Type.Optional(text(4096, 'Choose a slot or an appointment.')),
+        appointmentRef: Type.Optional(reference),
+      },
+      strict,
+    ),
+    response: Type.Object({
+      outcome: Type.Enum([...CHANGE_OUTCOMES]),
+      disposition: nullable(Type.String({ description: 'The code that the settings give this change.' })),
+    }),
+  },
+  'DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id': {
+    summary: 'Give up a change with an unknown outcome that the HIS does not show; audited',
+    access: AGENT_ROLES,
+    params: Type.Object({ ...patientParams.properties, id: reference }, strict),
+    response: Done,
+  },
+  'GET /api/outcomes/bookings': {
+    summary: 'Count the bookings and moves that the HIS has confirmed, by day and channel',
+    access: OUTCOME_READERS,
+    query: Type.Object({ from: day, to: day }, strict),
+    response: frozen(Type.Array(BookingCount)),
+  },
+} as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof DESK_API> {}
+}

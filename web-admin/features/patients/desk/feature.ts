@@ -1,0 +1,11 @@
+import type { Feature } from '#web-admin/feature.js';
+import { DESK_API } from './api.js';
+import { messages } from './messages.js';
+import { addDeskRoutes } from './routes.js';
+
+export const desk: Feature = {
+  api: DESK_API,
+  setUp: addDeskRoutes,
+  messages,
+  errorStatus: { DESK_NOT_CONFIRMED: 403, DESK_ATTEMPTS_USED: 429 },
+};

@@ -1,0 +1,204 @@
+/** The desk once the patient is confirmed: the appointments, the free slots, and the confirmation of a change. */
+import { useQueryClient } from '@tanstack/react-query';
+import { Button, Flex } from 'antd';
+import { useState, type ReactNode } from 'react';
+import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/desk/schemas.ts';
+import type { ChangeOutcome } from '#cluster/contracts/desk.ts';
+import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
+import { dispositionKey, useFilledDisposition } from './filled-disposition.tsx';
+import { SlotFinder } from './slot-finder.tsx';
+import { useVisitTime, VisitText } from './visit-text.tsx';
+
+interface StepProps {
+  readonly callId: string;
+  readonly patient: DeskPatient;
+  /** Reads the appointments, the slots and the patient card again. */
+  readonly reload: () => void;
+}
+
+interface Change {
+  readonly kind: 'book' | 'move' | 'cancel';
+  /** The new slot, or the appointment to cancel. */
+  readonly visit: Visit;
+  readonly moved?: Visit | undefined;
+}
+
+interface Result extends Change {
+  readonly outcome: ChangeOutcome;
+}
+
+function ResultNotice({ result: { kind, visit, outcome } }: { readonly result: Result }): ReactNode {
+  const t = useTexts();
+  const timeOf = useVisitTime();
+  if (outcome === 'done')
+    return <Notice type="success" title={t(`desk.done.${kind}`, { time: timeOf(visit.startWallMs) })} />;
+  const text = kind === 'cancel' && outcome === 'refused' ? 'cancelRefused' : outcome;
+  return <Notice type="warning" title={t(`deskOutcome.${text}`)} />;
+}
+
+function OpenChanges({ callId, patient, reload }: StepProps): ReactNode {
+  const t = useTexts();
+  const timeOf = useVisitTime();
+  const { isBusy, send } = useAction({ reload });
+  const dismiss = (id: string): void =>
+    send(() =>
+      callApi('DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id', {
+        params: { callId, patientRef: patient.ref, id },
+      }),
+    );
+  return patient.openChanges.map(({ id, kind, state, startWallMs, canDismiss }) => (
+    <Notice
+      key={id}
+      type={state === 'sending' ? 'info' : 'warning'}
+      title={t(`deskState.${state}`, { change: t(`appointmentChange.${kind}`), time: timeOf(startWallMs) })}
+      description={
+        canDismiss && (
+          <SmallButton loading={isBusy} onClick={() => dismiss(id)}>
+            {t('desk.dismiss')}
+          </SmallButton>
+        )
+      }
+    />
+  ));
+}
+
+interface ConfirmationProps extends Omit<StepProps, 'reload'> {
+  readonly change: Change;
+  /** @param outcome Undefined if the agent has gone back. */
+  readonly close: (outcome?: ChangeOutcome) => void;
+}
+
+function Confirmation({ callId, patient, change, close }: ConfirmationProps): ReactNode {
+  const t = useTexts();
+  const client = useQueryClient();
+  const { isBusy, notice, send } = useSubmission();
+  const [requestKey] = useState(() => crypto.randomUUID());
+  const { kind, visit, moved } = change;
+  const submit = async (): Promise<ChangeOutcome> => {
+    const refs =
+      kind === 'cancel'
+        ? { appointmentRef: visit.ref }
+        : { slotRef: visit.ref, ...(moved && { appointmentRef: moved.ref }) };
+    try {
+      const { outcome, disposition } = await callApi(
+        'POST /api/calls/:callId/desk/patients/:patientRef/changes',
+        {
+          params: { callId, patientRef: patient.ref },
+          body: { requestKey, ...refs },
+        },
+      );
+      if (disposition !== null) client.setQueryData(dispositionKey(callId), disposition);
+      return outcome;
+    } catch (error) {
+      // The node may have failed after it has sent the request.
+      if (toApiError(error).body.retryable) return 'unknown';
+      throw error;
+    }
+  };
+  return (
+    <div
+      className="desk-confirmation"
+      onKeyDown={(event) => {
+        // An Enter that is still held from choosing the slot must not confirm it.
+        if (event.repeat) event.preventDefault();
+        if (event.key === 'Escape' && !isBusy) close();
+      }}
+    >
+      {moved && (
+        <s className="desk-visit">
+          <VisitText visit={moved} />
+        </s>
+      )}
+      <b className="desk-visit">
+        <VisitText visit={visit} />
+      </b>
+      <p className="hint">{[visit.location, t('desk.readBack')].filter(Boolean).join(' · ')}</p>
+      {notice}
+      <Flex wrap gap={8}>
+        <Button
+          autoFocus
+          type="primary"
+          danger={kind === 'cancel'}
+          loading={isBusy}
+          onClick={() => send(submit, close)}
+        >
+          {t(`desk.confirm.${kind}`, { name: patient.name })}
+        </Button>
+        <Button disabled={isBusy} onClick={() => close()}>
+          {t('desk.back')}
+        </Button>
+      </Flex>
+    </div>
+  );
+}
+
+export function BookingStep({ view, ...step }: StepProps & { readonly view: DeskView }): ReactNode {
+  const { callId, patient, reload } = step;
+  const t = useTexts();
+  const timeOf = useVisitTime();
+  const [moved, setMoved] = useState<Visit>();
+  const [change, setChange] = useState<Change>();
+  const [result, setResult] = useState<Result>();
+  // Keeps the code while the workspace shows another contact.
+  useFilledDisposition(callId);
+  const begin = (next: Change | undefined, nextMoved?: Visit): void => {
+    setResult(undefined);
+    setMoved(nextMoved);
+    setChange(next);
+  };
+  const close = (outcome?: ChangeOutcome): void => {
+    setChange(undefined);
+    if (change === undefined || outcome === undefined) return;
+    setResult({ ...change, outcome });
+    if (outcome === 'done' || outcome === 'unknown') setMoved(undefined);
+    reload();
+  };
+  const isExplained = result?.outcome === 'unknown' && patient.openChanges.length > 0;
+  return (
+    <>
+      {result === undefined || isExplained ? null : <ResultNotice result={result} />}
+      <OpenChanges {...step} />
+      {patient.isStale && <p className="bad-text">{t('patient.hisDown')}</p>}
+      {!patient.showsDetails && <p className="hint">{t('desk.withheld')}</p>}
+      {change !== undefined && (
+        <Confirmation callId={callId} patient={patient} change={change} close={close} />
+      )}
+      {change === undefined && moved === undefined && (
+        <ul className="desk-appointments" aria-label={t('patient.appointments')}>
+          {patient.appointments.length === 0 && <li className="hint">{t('desk.noAppointments')}</li>}
+          {patient.appointments.map((visit) => (
+            <li key={visit.ref}>
+              <VisitText visit={visit} />
+              {view.canBook && view.canCancel && (
+                <SmallButton onClick={() => begin(undefined, visit)}>{t('desk.move')}</SmallButton>
+              )}
+              {view.canCancel && (
+                <SmallButton onClick={() => begin({ kind: 'cancel', visit })}>{t('desk.cancel')}</SmallButton>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+      {change === undefined && moved !== undefined && (
+        <Flex justify="space-between" gap={8}>
+          <b>{t('desk.moving', { time: timeOf(moved.startWallMs) })}</b>
+          <SmallButton onClick={() => setMoved(undefined)}>{t('desk.back')}</SmallButton>
+        </Flex>
+      )}
+      {view.canBook && (
+        <SlotFinder
+          key={moved?.ref}
+          callId={callId}
+          patient={patient}
+          moved={moved}
+          isHidden={change !== undefined}
+          choose={(visit) => begin({ kind: moved === undefined ? 'book' : 'move', visit, moved }, moved)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,108 @@
+/** The appointment desk. While it is open it fills its column, so the chat and the phone's controls stay usable. */
+import './desk.css';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState, type ReactNode } from 'react';
+import type { DeskPatient } from '#appliance/business/patients/desk/schemas.ts';
+import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
+import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
+import { useContact } from '../../screen-pop/ui/use-contact.ts';
+import { BookingStep } from './booking-step.tsx';
+import { IdentityStep } from './identity-step.tsx';
+
+const POLL_MS = 2000;
+
+function PatientLine({
+  patient,
+  leave,
+}: {
+  readonly patient: DeskPatient;
+  readonly leave: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const facts = [
+    patient.age === null ? [] : t('patient.age', { age: patient.age }),
+    t('desk.confirmedBy', { method: t(`identityMethod.${patient.method}`) }),
+    patient.isRelative ? t('desk.byRelative') : [],
+  ];
+  return (
+    <div className="desk-patient">
+      <b>{patient.name === '' ? t('patient.noName') : patient.name}</b>
+      <span className="hint">{facts.flat().join(' · ')}</span>
+      <SmallButton onClick={leave}>{t('desk.otherPatient')}</SmallButton>
+    </div>
+  );
+}
+
+function Desk({ callId }: { readonly callId: string }): ReactNode {
+  const t = useTexts();
+  const client = useQueryClient();
+  const [isIdentifying, setIdentifying] = useState(false);
+  const query = useApi('GET /api/calls/:callId/desk', {
+    params: { callId },
+    refetchInterval: ({ state: { data, status } }) =>
+      (status === 'error' || data?.patient?.openChanges.some(({ state }) => state !== 'refused') === true) &&
+      POLL_MS,
+  });
+  const reload = async (): Promise<void> => {
+    void client.invalidateQueries({ queryKey: ['pop', callId] });
+    // A slot that has just been taken must not stay in the list while the HIS is asked again.
+    void client.resetQueries({ queryKey: ['calls', callId, 'desk', 'slots'] });
+    await query.refetch({ throwOnError: true });
+  };
+  return (
+    <div className="desk">
+      <QueryResult query={query}>
+        {(view) => {
+          const { patient, canBook, canCancel, canRegister } = view;
+          if (!canBook && !canCancel) return <p className="hint">{t('desk.unsupported')}</p>;
+          if (patient === null || isIdentifying) {
+            const done = (): Promise<void> => reload().then(() => setIdentifying(false));
+            return <IdentityStep callId={callId} canRegister={canRegister} done={done} />;
+          }
+          return (
+            <>
+              <PatientLine patient={patient} leave={() => setIdentifying(true)} />
+              <BookingStep
+                key={patient.ref}
+                callId={callId}
+                patient={patient}
+                view={view}
+                // The query shows its own error.
+                reload={() => void reload().catch(() => undefined)}
+              />
+            </>
+          );
+        }}
+      </QueryResult>
+    </div>
+  );
+}
+
+export function DeskPanel(): ReactNode {
+  const t = useTexts();
+  const contact = useContact();
+  const [openedCallId, setOpenedCallId] = useState<string>();
+  const callId = contact?.phase === 'ringing' ? undefined : contact?.callId;
+  const isOpen = callId !== undefined && callId === openedCallId;
+  const toggle = (
+    <ShortcutButton
+      size="small"
+      type={isOpen ? 'default' : 'primary'}
+      keys="Alt+A"
+      label={t(isOpen ? 'common.close' : 'desk.open')}
+      disabled={callId === undefined}
+      onPress={() => setOpenedCallId(isOpen ? undefined : callId)}
+    />
+  );
+  return (
+    <div className={isOpen ? 'desk-panel desk-open' : 'desk-panel'}>
+      <WorkspacePanel title={t('desk.title')} extra={toggle} isCompact={!isOpen}>
+        {isOpen && <Desk key={callId} callId={callId} />}
+      </WorkspacePanel>
+    </div>
+  );
+}
