@@ -53,7 +53,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
-import { dataPath } from '#firmware-config/paths/data-folders.js';
+import { dataPath, storageFolders } from '#firmware-config/paths/data-folders.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
@@ -522,6 +522,7 @@ async function main(): Promise<void> {
       prompts,
       promptFiles: new RecordingFolder(files),
       backupHost: backupHostOf(parts),
+      storageFolders: storageFolders(parts.node.paths),
       attachmentFolder: files.attachments,
       store: new Store(store, clock),
       seals,

@@ -173,3 +173,15 @@ export const DATA_FOLDERS = {
 export function dataPath(paths: Pick<NodeConfig['paths'], 'data'>, name: keyof typeof DATA_FOLDERS): string {
   return `${paths.data}/${name}`;
 }
+
+/** Returns the folders that the panel's storage page measures. */
+export function storageFolders(paths: Pick<NodeConfig['paths'], 'data'>) {
+  return {
+    data: paths.data,
+    recordings: dataPath(paths, 'recordings'),
+    archive: dataPath(paths, 'admin/archive'),
+    attachments: dataPath(paths, 'admin/attachments'),
+    backups: dataPath(paths, 'admin/backups'),
+    audit: dataPath(paths, 'admin/audit'),
+  };
+}

@@ -68,6 +68,7 @@ export { compliance } from './governance/compliance/feature.js';
 
 export { overview } from './console/overview/feature.js';
 export { settings } from './console/settings/feature.js';
+export { storage } from './console/storage/feature.js';
 export { setup } from './console/setup/feature.js';
 export { metrics } from './console/metrics/feature.js';
 export { contacts } from './console/contacts/feature.js';

@@ -49,6 +49,10 @@ export interface PanelDependencies {
   /** The audio of the custom prompts, which backups include. */
   readonly promptFiles: PromptFiles;
   readonly backupHost: BackupHost;
+  /** The data folder, and the folders in it that grow. */
+  readonly storageFolders: Readonly<
+    Record<'data' | 'recordings' | 'archive' | 'attachments' | 'backups' | 'audit', string>
+  >;
   /** Holds the encrypted attachments of tickets. It is created on first use. */
   readonly attachmentFolder: string;
   /** For a feature's own tables (cluster/store/tables). */

@@ -83,6 +83,10 @@ export const CONSENTS_TABLES = defineTables({
           lookups: ['patient_ref'],
         },
         expire: [{ days: 90, after: 'expires_wall_ms', where: "state = 'sent'" }],
+        note: {
+          en: 'Only a form that was never answered, counted from the end of its link.',
+          zh: '仅删除始终未答复的表单，自链接过期起算。',
+        },
       },
       merge: {
         order: 113,
@@ -94,7 +98,10 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: ['consents.sealed', 'consents.summary'],
     },
     consent_links: {
-      retention: { expire: [{ days: 0, after: 'expires_wall_ms' }] },
+      retention: {
+        expire: [{ days: 0, after: 'expires_wall_ms' }],
+        note: { en: 'When the link expires.', zh: '链接过期时删除。' },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

@@ -1,4 +1,4 @@
-/** Alerts and the replica check. `replica_samples` is scratch space in which each replica holds its own rows. */
+/** Alerts, disk use and the replica check. `replica_samples` is scratch space in which each replica holds its own rows. */
 import { defineTables } from '../table-rules.js';
 
 export const MONITORING_TABLES = defineTables({
@@ -17,8 +17,17 @@ export const MONITORING_TABLES = defineTables({
       'CREATE TABLE replica_samples (node TEXT NOT NULL PRIMARY KEY, sample_id TEXT NOT NULL, content TEXT NOT NULL)',
       'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
     ],
+    49: [
+      'CREATE TABLE storage_samples (node TEXT NOT NULL, day TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (node, day))',
+    ],
   },
   tables: {
+    storage_samples: {
+      retention: { expire: [{ days: 180, after: 'day', isDate: true }] },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
     alert_channels: {
       retention: 'bounded',
       merge: 'review',

@@ -198,7 +198,10 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_periods: {
-      retention: { expire: [{ days: 400, after: 'start_wall_ms', where: 'changes <= rolled_up' }] },
+      retention: {
+        expire: [{ days: 400, after: 'start_wall_ms', where: 'changes <= rolled_up' }],
+        note: { en: 'Only once the period is in the totals.', zh: '仅在该时段已汇总后删除。' },
+      },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

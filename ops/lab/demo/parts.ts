@@ -8,6 +8,7 @@ import { addDemoReviews } from './reviews.js';
 import { addDemoRisk } from './risk.js';
 import { addDemoRosters } from './rosters.js';
 import { addDemoSharing } from './sharing.js';
+import { addDemoStorage } from './storage.js';
 import { addDemoSurveys } from './surveys.js';
 import { addDemoTickets } from './tickets.js';
 import { addDemoTriage } from './triage.js';
@@ -28,6 +29,7 @@ export const DEMO_PARTS = {
   bookings: addDemoBookings,
   history: addDemoHistory,
   rosters: addDemoRosters,
+  storage: addDemoStorage,
   consents: addDemoConsents,
   sharing: addDemoSharing,
 };

@@ -7,6 +7,7 @@ import {
   DR_ADDRESSES,
   isStoreReady,
   makeTestBox,
+  NODE_ADDRESSES,
   RELAXED_TIMERS,
   SERVICE_ADDRESSES,
 } from '#test/support/box/test-box.js';
@@ -92,7 +93,7 @@ spec('a single site with a DR node', { deadlineMs: 150_000 }, (it, before) => {
     await lab.logIn(phone, '1005');
     await talk(1);
     await lab.closedRecords(CALLERS, 1, 'a');
-    await waitFor('the DR replica has caught up', () => isStoreReady(box, DR_ADDRESSES.d), WAIT);
+    await waitFor('the DR replica has caught up', () => isStoreReady(box, NODE_ADDRESSES['d']!), WAIT);
   });
 
   it('promotes the DR node, which then serves ordinary calls', async () => {

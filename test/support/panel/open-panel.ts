@@ -13,6 +13,7 @@ import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '#cluster/store/c
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
+import { storageFolders } from '#firmware-config/paths/data-folders.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
@@ -432,6 +433,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       }),
       own: getNode(site, nodeId),
     }),
+    storageFolders: storageFolders({ data: setup.dataFolder ?? NO_FOLDER }),
     attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
     store: new Store(database, clock),
     seals,

@@ -109,8 +109,6 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.hostServiceDown': 'The host service of node {node} is not responding',
   'alarm.hostServiceDown.next':
     'Calls are not affected, but nothing watches the firewall. Run "systemctl restart wardline-host" on the node.',
-  'alarm.runningOut.dataDisk': 'The data disk of node {node} will be full within 30 days',
-  'alarm.runningOut.dataDisk.next': 'Enlarge the disk, or move older recordings to S3.',
   'alarm.runningOut.systemDisk': 'The system disk of node {node} will be full within 30 days',
   'alarm.runningOut.systemDisk.next': 'Find what is growing, such as the logs, or enlarge the disk.',
   'alarm.runningOut.memory': 'Node {node} will run out of memory within 30 days',

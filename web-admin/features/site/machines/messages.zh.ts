@@ -102,8 +102,6 @@ export const zh = {
   'alarm.hostServiceDown': '节点 {node} 的主机服务无响应',
   'alarm.hostServiceDown.next':
     '通话不受影响，但防火墙无人监控。请在该节点上执行 systemctl restart wardline-host。',
-  'alarm.runningOut.dataDisk': '节点 {node} 的数据盘将在 30 天内写满',
-  'alarm.runningOut.dataDisk.next': '请扩容磁盘，或将较早的录音转存到 S3。',
   'alarm.runningOut.systemDisk': '节点 {node} 的系统盘将在 30 天内写满',
   'alarm.runningOut.systemDisk.next': '请查明持续增长的文件（例如日志），或扩容磁盘。',
   'alarm.runningOut.memory': '节点 {node} 的内存将在 30 天内耗尽',

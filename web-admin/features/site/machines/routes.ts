@@ -60,7 +60,10 @@ function addForecastAlarms({ live, settings: { node }, schedule }: RouteParts, s
   live.addAlarms(() => alarms);
   const run = async (): Promise<void> => {
     alarms = (await readForecasts(site, node))
-      .filter(({ daysLeft }) => daysLeft !== null && daysLeft < ALARM_DAYS)
+      // The storage page warns of the data disk earlier, and knows the cause.
+      .filter(
+        ({ resource, daysLeft }) => resource !== 'dataDisk' && daysLeft !== null && daysLeft < ALARM_DAYS,
+      )
       .map(({ resource }) => ({ code: `runningOut.${resource}`, severity: 'warning', params: { node } }));
   };
   // A host service that does not answer has its own alarm.

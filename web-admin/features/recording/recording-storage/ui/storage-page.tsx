@@ -1,9 +1,8 @@
-/** Page that shows where recordings are stored, how fast the disks fill and what has not been copied yet. */
+/** Page that shows where recordings are stored, how many are added and what has not been copied yet. */
 import { Alert, Card, Col, Progress, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { FactList, Page } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { NodeStorage } from '../api.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
@@ -15,11 +14,10 @@ import { S3Settings } from './s3-settings.tsx';
 const REFRESH_MS = 5000;
 
 function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeStorage }): ReactNode {
-  const { t, date } = useTranslator();
+  const t = useTexts();
   if (disk === null)
     return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
-  const { usedBytes, freeBytes, daily, fullWallMs } = disk;
-  const forecast = fullWallMs === null ? t('storage.neverFull') : date(fullWallMs);
+  const { usedBytes, freeBytes, daily } = disk;
   const backlogItems = backlog.map(({ target, parts, bytes, oldestAgeMs }) => ({
     label: target === 's3' ? t('storage.toS3') : t('storage.toNode', { node: target.toUpperCase() }),
     children:
@@ -39,7 +37,6 @@ function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeSt
         items={[
           { label: t('storage.used'), children: bytesText(usedBytes) },
           { label: t('storage.free'), children: bytesText(freeBytes) },
-          { label: t('storage.fullOn'), children: freeBytes === 0 ? t('storage.fullNow') : forecast },
           ...backlogItems,
         ]}
       />

@@ -1,0 +1,18 @@
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { STORAGE_VIEWERS } from '../../../recording/recording-storage/model/roles.ts';
+import { messages } from '../messages.ts';
+
+export const storage: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'storage',
+      entry: 'system',
+      position: 35,
+      title: 'nav.storage',
+      component: lazyPage(() => import('./storage-page.tsx')),
+      roles: STORAGE_VIEWERS,
+    },
+  ],
+};
