@@ -87,6 +87,7 @@ import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 import { PhoneMonitor, type PhoneMonitorOptions } from './agents/phone-monitor.js';
+import { EngineRejections } from './inbound/engine-rejections.js';
 import { RiskLists } from './risk/risk-lists.js';
 import { RiskSync } from './risk/risk-sync.js';
 import { DataKey } from '#cluster/store/data-key.js';
@@ -592,11 +593,23 @@ async function main(): Promise<void> {
   });
   const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
   const risk = openRiskSync(configs, riskLists, store, { clock, log });
+  const rejections = new EngineRejections({
+    engine: socketClient<SipEngineContract>({
+      path: sipEngineFiles(node).adminSocket,
+      deadlineMs: ENGINE_STATUS_TIMEOUT_MS,
+      clock,
+      pool: new Map(),
+    }),
+    inbound: control.inbound,
+    nextCallId: nextId,
+    clock,
+    log,
+  });
   runtimeConfig.start(changes);
   clock.schedule(TRIAGE_WARM_UP_MS, () => {
     control.triggers.warmUp();
   });
-  for (const part of [enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk])
+  for (const part of [enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk, rejections])
     void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
@@ -632,6 +645,7 @@ async function main(): Promise<void> {
     siteRecovery,
     phones,
     risk,
+    rejections,
     stored,
     control,
     signalling,

@@ -201,7 +201,7 @@ export class RunningEngine {
       control: this.#control,
       penalise: (address) => {
         // After a restart or takeover, a guesser must not lock out a phone that shares its address.
-        if (this.engine.hasPhoneAt(address)) transport.vouch(address);
+        if (this.engine.findPhoneAt(address) !== undefined) transport.vouch(address);
         transport.penalise(address);
       },
       vouch: (address) => {

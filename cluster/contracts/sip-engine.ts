@@ -48,6 +48,21 @@ export interface EngineTrace {
   readonly text: string;
 }
 
+/** An initial INVITE from a carrier or a registered phone that the engine ended without an application. */
+export interface RejectedInvite {
+  readonly sipCallId: string;
+  /** The final response; 487 if the caller hung up. */
+  readonly status: number;
+  readonly source: { readonly address: string; readonly port: number; readonly protocol: string };
+  readonly localAddress: string;
+  /** The user of a phone that is registered from the source address. */
+  readonly user: string | undefined;
+  /** The Request-URI. */
+  readonly uri: string;
+  /** The headers that identify the caller and the dialled number, as received. They may be malformed. */
+  readonly headers: Readonly<Record<string, string>>;
+}
+
 type Empty = Record<string, never>;
 
 const ownership = { addressId: text(), generation: integer(0) };
@@ -58,6 +73,8 @@ export const SIP_ENGINE_CONTRACT = {
   connectedContacts: method({}).returns<readonly string[]>(),
   /** Returns the number of failed logins since the last call, for the 20 IP addresses with the most. */
   takeFailedLogins: method({}).returns<Readonly<Record<string, number>>>(),
+  /** Lists the rejected INVITEs. Each stays listed until its Call-ID is passed in `handled`. */
+  rejectedInvites: method({ handled: array(text()) }).returns<readonly RejectedInvite[]>(),
   /**
    * Makes the engine own the dialogs of a service address. `isNotTakenOver` means that the partner had not yet taken over
    * the dialogs that this node handed off.

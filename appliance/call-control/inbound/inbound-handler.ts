@@ -97,6 +97,17 @@ export class InboundHandler {
     });
   }
 
+  /** Gives an emergency call that the SIP engine has rejected a CDR, an alarm and a callback. Ignores other calls. */
+  onEngineRejected(received: IncomingCall, status: number): void {
+    const peer = this.#options.peers.find(received);
+    if (peer === undefined) return;
+    const incoming = { ...received, dialled: dialledOf(received, peer) };
+    const plan = this.#plan(incoming, peer);
+    if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) return;
+    this.#recordRejected(incoming, peer, status);
+    this.#reportIfEmergency(incoming, peer, plan);
+  }
+
   /** Sends a new call to its IVR flow or, without one, to its destination. */
   proceed(call: CallSession, plan: CallPlan): void {
     if (!this.#startFlow(call, plan)) this.applyPlan(call, plan);

@@ -11,14 +11,11 @@ import { CAPABILITY_HEADERS } from './outgoing-leg.js';
 import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import {
   authenticatedUser,
-  callerOf,
-  diversionsOf,
   isUnreadable,
-  listeningPortOf,
+  readInviteHeaders,
   replacedIn,
   sdpIn,
   sinceTimeOfDay,
-  userOf,
 } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfMessage, SrfRequest, SrfResponse } from './srf-types.js';
 
@@ -80,21 +77,9 @@ export class IncomingLegs {
       legId,
       replaced: replaces === undefined ? undefined : replacedIn(replaces),
       source: sourceOf(request),
-      listeningPort: listeningPortOf(header(request, 'Via') ?? ''),
       localAddress: hostOf(request.receivedOn ?? ''),
       user: authenticatedUser(header(request, 'Authorization')),
-      dialled: userOf(request.uri),
-      to: userOf(header(request, 'To') ?? ''),
-      ...callerOf(
-        header(request, 'From') ?? '',
-        header(request, 'P-Asserted-Identity'),
-        header(request, 'Privacy'),
-      ),
-      diversions: diversionsOf(
-        header(request, 'Diversion'),
-        header(request, 'History-Info'),
-        header(request, 'Privacy'),
-      ),
+      ...readInviteHeaders(request.uri, (name) => header(request, name)),
       sdp: sdpIn(request.body ?? ''),
       isUnreadable: isUnreadable(request.body ?? '', header(request, 'Content-Disposition')),
       waitedMs: sinceTimeOfDay(request.stackTime, this.#options.clock.wallMs()),

@@ -1,6 +1,12 @@
 /** Parses the header values that call control needs. Pure; no input from a peer makes it throw. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import type { Diversion, Redirect, RegisterContact, ReplacedDialog } from '../ports/signalling-port.js';
+import type {
+  Diversion,
+  IncomingCall,
+  Redirect,
+  RegisterContact,
+  ReplacedDialog,
+} from '../ports/signalling-port.js';
 
 /** Values are truncated to this length; no real number is longer. */
 const VALUE_CHARACTERS_MAX = 256;
@@ -120,6 +126,23 @@ export function listeningPortOf(via: string): number {
       via.slice(0, 1024),
     ) ?? [];
   return port === undefined ? (/^tls$/i.test(protocol ?? '') ? 5061 : 5060) : Number(port);
+}
+
+/**
+ * Reads who is calling whom.
+ * @param uri The Request-URI.
+ */
+export function readInviteHeaders(
+  uri: string,
+  header: (name: string) => string | undefined,
+): Pick<IncomingCall, 'listeningPort' | 'dialled' | 'to' | 'claimedNumber' | 'isPrivate' | 'diversions'> {
+  return {
+    listeningPort: listeningPortOf(header('Via') ?? ''),
+    dialled: userOf(uri),
+    to: userOf(header('To') ?? ''),
+    ...callerOf(header('From') ?? '', header('P-Asserted-Identity'), header('Privacy')),
+    diversions: diversionsOf(header('Diversion'), header('History-Info'), header('Privacy')),
+  };
 }
 
 /** Percent-decodes and removes control characters, because the value is written to headers and logs. */

@@ -153,7 +153,12 @@ export function wireInbound(
     clock,
     log,
   });
-  const rejectedEmergencies = new RejectedEmergencies({ callbacks: parts.callbacks, clock, log });
+  const rejectedEmergencies = new RejectedEmergencies({
+    callbacks: parts.callbacks,
+    callbackCalls,
+    clock,
+    log,
+  });
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,

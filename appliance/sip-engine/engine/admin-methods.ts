@@ -53,6 +53,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     }),
     connectedContacts: () => engine.connectedContacts(),
     takeFailedLogins: () => transport.takeFailures(),
+    rejectedInvites: ({ handled }) => engine.rejectedInvites.list(handled),
     takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
       engine.takeOver(addressId, generation, isNotTakenOver),
     release: ({ addressId, generation }) => {

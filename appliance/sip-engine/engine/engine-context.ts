@@ -21,6 +21,7 @@ import type { SipFlow } from '../transport/sip-flow.js';
 import type { CdrWriter } from './cdr-events.js';
 import type { LocalIdentities } from './local-identity.js';
 import type { OutboundRoutes } from './uac/outbound-routes.js';
+import type { RejectedInvites } from './uas/rejected-invites.js';
 import type { RelayMark } from './uas/relay-mark.js';
 
 export type ServerTx = ServerTransaction<SipMessage, SipFlow>;
@@ -71,6 +72,7 @@ export interface EngineContext {
   readonly records: CdrWriter;
   readonly names: EngineNames;
   readonly relayMark: RelayMark;
+  readonly rejectedInvites: RejectedInvites;
 }
 
 /** Generates the random identifiers that the engine sends: IDs, tags, branches, Call-IDs and sequence numbers. */

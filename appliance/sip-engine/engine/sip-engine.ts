@@ -47,6 +47,7 @@ import {
 import type { LocalIdentities } from './local-identity.js';
 import { makeMessageAccess, parseOwnMessage } from './message-access.js';
 import { OutboundRoutes, type FlowSource, type OutboundRoutesOptions } from './uac/outbound-routes.js';
+import { RejectedInvites } from './uas/rejected-invites.js';
 import { RelayMark } from './uas/relay-mark.js';
 import { rejectStateless, responseFlow } from './uas/reject-stateless.js';
 import { ServerAnswers } from './uas/server-answers.js';
@@ -273,12 +274,16 @@ export class SipEngine {
     );
   }
 
-  /** Whether an authenticated phone is registered from this IP address. */
-  hasPhoneAt(address: string): boolean {
+  get rejectedInvites(): Pick<RejectedInvites, 'list'> {
+    return this.#context.rejectedInvites;
+  }
+
+  /** Returns the user of an authenticated phone that is registered from this IP address. */
+  findPhoneAt(address: string): string | undefined {
     const { bindings, clock } = this.#context;
     for (const { flow, user, expiresWallMs } of bindings)
-      if (flow.remoteAddress === address && user !== undefined && expiresWallMs > clock.wallMs()) return true;
-    return false;
+      if (flow.remoteAddress === address && user !== undefined && expiresWallMs > clock.wallMs()) return user;
+    return undefined;
   }
 
   /** Updates bindings and pending requests after a SIP connection has closed. */
@@ -349,6 +354,13 @@ export class SipEngine {
       records: new CdrWriter({ isOn: this.#options.cdrs, router, wallMs: () => clock.wallMs() }),
       names: new EngineNames(rng),
       relayMark: new RelayMark(proxyKey),
+      rejectedInvites: new RejectedInvites({
+        isCarrier: this.#options.gatekeeper?.isCarrier ?? (() => true),
+        findPhoneAt: this.findPhoneAt.bind(this),
+        holds: (localAddress) => identities.holds(localAddress),
+        isListed: (invite) => this.#servers.isListed(invite),
+        clock,
+      }),
     };
   }
 
@@ -452,6 +464,8 @@ export class SipEngine {
   #reject(verdict: CheckVerdict, message: SipMessage | undefined, flow: SipFlow): void {
     if (verdict.kind === 'good') return;
     this.#options.onRefused?.(verdict.kind === 'drop' ? verdict.reason : String(verdict.status), flow);
+    if (message !== undefined)
+      this.#context.rejectedInvites.add(message, flow, verdict.kind === 'drop' ? 400 : verdict.status);
     if (verdict.kind === 'drop' || message?.isRequest !== true || message.method === 'ACK') return;
     const { status, reason } = verdict;
     const headers = (verdict.headers ?? []).map(([name, value]) => ({ name, value }));

@@ -277,6 +277,8 @@ export class ProxyCall implements RequestProxy {
         ? this.#respond(status, buildResponse({ ...own, server: context.settings.server }))
         : this.#forward(response.message, others);
     if (!policy.isInvite) return;
+    // No application waits for the outcome of a fallback route.
+    if (this.#options.commandId === '') context.rejectedInvites.add(message, request.source, status);
     const reason = this.#state.isCancelled ? 'call-canceled' : 'call-rejected';
     context.records.stop('application', reason, bytes);
   }

@@ -117,6 +117,10 @@ export class DigestGate {
     this.#isReplaced = true;
   }
 
+  isExempt(address: string): boolean {
+    return this.#exempt.has(address);
+  }
+
   /**
    * Returns the username of a request that was authenticated here or by the partner.
    * @param address The request's original source address.

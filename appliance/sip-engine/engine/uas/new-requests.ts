@@ -59,6 +59,8 @@ export interface Gatekeeper {
   readonly gate?: RequestGate | undefined;
   /** Absent if the engine does not authenticate. Applications then see the peer's Authorization header unchanged. */
   readonly identify?: Identify | undefined;
+  /** Whether a source address is exempt from authentication. Absent if all are. */
+  readonly isCarrier?: ((address: string) => boolean) | undefined;
 }
 
 /**
@@ -128,6 +130,10 @@ export class NewRequests {
     this.#claims = new ContactClaims(this.#context.bindings, reserved);
   }
 
+  isListed(invite: SipMessage): boolean {
+    return this.#fallback?.has(invite) === true;
+  }
+
   /** Resolves the circular dependency. Must be called first. */
   connect(onProxy: (request: ServerRequest, plan: ProxyPlan) => void): void {
     this.#onProxy = onProxy;
@@ -149,6 +155,7 @@ export class NewRequests {
     else if (isFull) this.#table.reject(request, { status: 503, reason: 'Service Unavailable' });
     else {
       if (message.method === 'INVITE') {
+        this.#context.rejectedInvites.onAccepted(message);
         records.attempt('network', message);
         request.isRecorded = true;
         request.silentSinceMs = this.#context.clock.monotonicMs();
@@ -322,7 +329,7 @@ export class NewRequests {
   }
 
   #hasFallback({ message, isRelayed }: ServerRequest): boolean {
-    return !isRelayed && message !== undefined && this.#fallback?.has(message) === true;
+    return !isRelayed && message !== undefined && this.isListed(message);
   }
 
   /** @param isHeld Whether an application currently has the request. */

@@ -105,5 +105,5 @@ export function openRequestGate(parts: RequestGateParts): OpenedGate {
   if (digest === undefined) return { gatekeeper: { gate } };
   const identify = (request: SipMessage, address: string): string | undefined =>
     digest.findUser(request, address);
-  return { gatekeeper: { gate, identify }, digest };
+  return { gatekeeper: { gate, identify, isCarrier: digest.isExempt.bind(digest) }, digest };
 }

@@ -99,6 +99,14 @@ export class ServerRequestTable {
       const fields = { method: request.method, address, port, protocol, reason: rejection.reason };
       this.#forbiddenLog.write('warn', fields, 'request refused with 403');
     }
+    // The application that has a cancelled INVITE sees the CANCEL, and the first copy of a merged one (482) continues.
+    const isKnown =
+      record === 'call-canceled'
+        ? this.#context.router.findTransactionOwner(request.id) !== undefined
+        : rejection.status === 482;
+    // The partner's engine tries the next target of a call that it has relayed.
+    if (!isKnown && !request.isRelayed)
+      this.#context.rejectedInvites.add(message, request.source, rejection.status);
     this.settle(request);
     const bytes = this.respond(request.tx, message, rejection, request.localTag);
     if (request.method === 'INVITE') this.onRejected(request, message, bytes);

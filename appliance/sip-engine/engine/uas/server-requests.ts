@@ -94,6 +94,11 @@ export class ServerRequests {
     this.#newRequests.setPeers(...peers);
   }
 
+  /** Whether the dialled number has a fallback route. */
+  isListed(invite: SipMessage): boolean {
+    return this.#newRequests.isListed(invite);
+  }
+
   /** Number of calls sent to a fallback route since start-up. */
   get relayed(): number {
     return this.#newRequests.relayed;

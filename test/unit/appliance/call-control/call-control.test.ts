@@ -1,6 +1,9 @@
 import { restoreLiveState } from '#appliance/call-control/failover/restart-recovery.js';
+import { EngineRejections } from '#appliance/call-control/inbound/engine-rejections.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import type { Client } from '#cluster/base/contract.js';
 import { openLog } from '#cluster/base/log.js';
+import type { RejectedInvite, SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { examplePin } from '#firmware-config/defaults/example-telephony.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
@@ -463,6 +466,54 @@ spec('an emergency that is rejected', (it) => {
       await clock.advance(HOUR_MS);
       assert.equal(followUp(a).alarms, []);
     });
+
+  /** Lets the node poll an engine that has rejected these INVITEs from the carrier. */
+  async function rejectInEngine(node: FakeCallNode, clock: FakeClock, ...changes: Partial<RejectedInvite>[]) {
+    let invites = changes.map((change, index) => ({
+      sipCallId: String(index),
+      status: 420,
+      source: { address: '10.77.0.20', port: 5060, protocol: 'udp' },
+      localAddress: '10.77.0.11',
+      user: undefined,
+      uri: `sip:${EMERGENCY}@hospital`,
+      headers: { From: `<sip:${PATIENT}@carrier` },
+      ...change,
+    }));
+    const engine = (_name: string, { handled }: { readonly handled: readonly string[] }) => {
+      invites = invites.filter(({ sipCallId }) => !handled.includes(sipCallId));
+      return Promise.resolve(invites);
+    };
+    new EngineRejections({
+      engine: engine as Client<SipEngineContract>,
+      inbound: node.control.inbound,
+      nextCallId: () => 'rejected',
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    }).start();
+    await clock.advance(7000);
+  }
+
+  it('by the SIP engine gets a CDR, an alarm and one callback, unlike an ordinary call', async () => {
+    const diverted = { From: `<sip:${PATIENT}@carrier>`, Diversion: `<sip:${EMERGENCY}@carrier>` };
+    const ordinary = { uri: `sip:${MAIN}@hospital`, headers: { From: `<sip:${OTHER}@carrier>` } };
+    for (const emergency of [{}, { ...ordinary, headers: diverted }]) {
+      const clock = new FakeClock();
+      const a = new FakeCallNode('a', clock);
+      await rejectInEngine(a, clock, ordinary, emergency);
+      assert.equal(followUp(a), { alarms: ['emergencyRejected'], callbacks: [[PATIENT, true]] });
+      assert.equal(a.steps, ['rejected ended refused 420']);
+    }
+  });
+
+  it('by the SIP engine is not called back while the caller is on the line at either node', async () => {
+    for (const node of ['a', 'b'] as const) {
+      const pair = await openPair();
+      pair[node].calls(PATIENT, EMERGENCY);
+      await rejectInEngine(pair.a, pair.clock, {});
+      assert.equal(followUp(pair.a).alarms, ['emergencyRejected']);
+      assert.not.ok(pair.a.control.callbacks.awaitsEmergency(PATIENT), node);
+    }
+  });
 
   it('before it has a session is followed up too', async () => {
     const clock = new FakeClock();

@@ -63,6 +63,7 @@ export interface BenchOptions {
   readonly cdrs?: boolean;
   readonly gate?: RequestGate;
   readonly identify?: Identify;
+  readonly isCarrier?: (address: string) => boolean;
   readonly transactionsMax?: number;
   readonly proxyKey?: Buffer;
   /** Whether TLS is available. By default only UDP and TCP are. */
@@ -135,7 +136,7 @@ export class EngineBench {
       heldMs: options.heldMs ?? 30,
       tryingHeldMs: options.tryingHeldMs ?? 150,
       ...(options.continuity === undefined ? {} : { continuity: options.continuity }),
-      gatekeeper: { gate: options.gate, identify: options.identify },
+      gatekeeper: { gate: options.gate, identify: options.identify, isCarrier: options.isCarrier },
       ...(options.proxyKey === undefined ? {} : { proxyKey: options.proxyKey }),
     });
   }
