@@ -153,6 +153,11 @@ export function makeLiveStatePassword(telephony: Shared): string {
   return makeSharedKey(telephony, 'live state password').toString('hex');
 }
 
+/** Derives the key with which test calls are signed. */
+export function makeTestCallKey(telephony: Shared): Buffer {
+  return makeSharedKey(telephony, 'test call');
+}
+
 /** Derives the certificate for the Redis replication link (docs/adr/0021). It is identical on both nodes. */
 export function makeLiveStateCertificate(telephony: Shared): DerivedCertificate {
   return deriveCertificate(makeSharedKey(telephony, 'live state link'), 'wardline live state');

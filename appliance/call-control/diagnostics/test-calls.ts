@@ -6,13 +6,16 @@
  *      │                                        │
  *      └─ second tone heard? ◄───── media ────► first tone heard? ──► reported to the dialling node
  *
- * While a test runs, the returning call is recognised by the tested number and our own caller ID. If it turns out to be
- * a real caller, our tone is not detected and the call is routed normally (`onUnknownCaller`).
+ * The returning call is recognised by its signed mark. If the carrier has removed that, it is recognised by the tested
+ * number and our own caller ID while the test runs. Neither alone ends a call: one that stays on the line without both
+ * the mark and our tone is a real caller, and is routed normally (`onUnknownCaller`).
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
+import type { Rng } from '#cluster/base/rng.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import { makeTestCallKey } from '#firmware-config/secrets/telephony-secrets.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { Credentials, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import { applianceErrors } from '../errors.js';
@@ -21,6 +24,7 @@ import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import { routeOverTrunk } from '../routing/destination-resolver.js';
 import type { Peer } from '../routing/model/peer.js';
+import { TestMarks } from './test-marks.js';
 
 /** How far the test call got. */
 export type TestOutcome =
@@ -33,7 +37,7 @@ export type TestOutcome =
   | 'silentIn'
   /** The returned tone was not heard. */
   | 'silentOut'
-  /** The local rtpengine or network failed. */
+  /** The local rtpengine or network failed, or the partner did not respond. */
   | 'notSent';
 
 export interface TestCallStatus {
@@ -60,6 +64,7 @@ export interface ListedTest extends TestCallStatus {
 
 /** Announces a running test to a node on which the call may come back. */
 export interface TestNotice {
+  /** The test's mark. Release 1.0 sends a call ID. */
   readonly testId: string;
   readonly number: string;
   readonly callerId: string;
@@ -86,7 +91,7 @@ export interface TestCallsOptions {
   readonly routing: () => RoutingConfig;
   readonly legs: LegClaims;
   readonly media: Pick<MediaPort, 'offerFrom' | 'joinTo' | 'close'>;
-  readonly signalling: Pick<SignallingPort, 'answer' | 'call' | 'end'>;
+  readonly signalling: Pick<SignallingPort, 'answer' | 'answerWithOffer' | 'call' | 'end'>;
   readonly openParty: (hz: number) => Promise<TonePartyPort>;
   /** Returns the service address that this node calls from. */
   readonly localAddress: () => string | undefined;
@@ -99,12 +104,15 @@ export interface TestCallsOptions {
       | ({ kind: 'testReturn' } & TestReturn)
       | { kind: 'testResult'; status: TestCallStatus },
   ) => void;
+  /** Waits until the partner has handled what was sent; false if it is connected but does not respond. */
+  readonly flushPartner: () => Promise<boolean>;
   /**
    * Called when the call turns out to be a real caller, who must be served.
    * @param isAnswered Whether the INVITE has already been answered.
    */
   readonly onUnknownCaller: (incoming: IncomingCall, peer: Peer, isAnswered: boolean) => void;
   readonly clock: Clock;
+  readonly rng: Rng;
   readonly log: Log;
 }
 
@@ -113,18 +121,27 @@ interface Notice extends TestNotice {
   readonly isOfPartner: boolean;
 }
 
+/** An incoming call that appears to be a test call. */
+interface Candidate {
+  readonly testId: string;
+  readonly isMarked: boolean;
+}
+
+type TrunkPeer = Extract<Peer, { readonly kind: 'trunk' }>;
+
 type DialResult = Pick<TestCallStatus, 'status' | 'returnedMs'> & { readonly outcome: TestOutcome };
 
 const EXTERNAL_NUMBER = /^\+\d+$/;
 const OUT_HZ = 750;
 const BACK_HZ = 1150;
 const ANSWER_TIMEOUT_MS = 5000;
-/** The notice's head start. A call that reaches a busy partner before its notice rings the emergency seats. */
-const NOTICE_LEAD_MS = 250;
-const NOTICE_MS = NOTICE_LEAD_MS + ANSWER_TIMEOUT_MS;
+/** Covers the wait for the partner and the wait for the answer. */
+const NOTICE_MS = 2000 + ANSWER_TIMEOUT_MS;
 const TONE_TIMEOUT_MS = 2500;
-/** How long to wait for the call to end before concluding that it is a real caller. */
-const HANGUP_TIMEOUT_MS = 1500;
+/** An answered test call is hung up within this time. A call that lasts longer is a real caller. */
+const HANGUP_TIMEOUT_MS = TONE_TIMEOUT_MS + 1500;
+/** A marked call is almost certainly a test, so it gets the whole time that the dialling node may take. */
+const MARKED_TIMEOUT_MS = ANSWER_TIMEOUT_MS + TONE_TIMEOUT_MS;
 const POLL_INTERVAL_MS = 50;
 
 /** A test is overdue after this many intervals. */
@@ -133,6 +150,7 @@ const PERIODS_MAX = 3;
 export class TestCalls {
   readonly #options: TestCallsOptions;
   readonly #log: Log;
+  readonly #marks: TestMarks;
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
   readonly #returns = new Map<string, TestReturn['state']>();
@@ -142,6 +160,7 @@ export class TestCalls {
   constructor(options: TestCallsOptions) {
     this.#options = options;
     this.#log = options.log.child({ part: 'testCalls' });
+    this.#marks = new TestMarks(makeTestCallKey(options.telephony), options.clock, options.rng);
     this.#startedWallMs = options.clock.wallMs();
   }
 
@@ -228,7 +247,9 @@ export class TestCalls {
 
   /** Records the progress of a call that came back on the partner. */
   onReturn({ testId, state }: TestReturn): void {
-    if (this.#returns.has(testId)) this.#returns.set(testId, state);
+    // A real caller who arrives later must not undo the result.
+    const known = this.#returns.get(testId);
+    if (known !== undefined && known !== 'heard') this.#returns.set(testId, state);
   }
 
   /** The results from both nodes. The partner resends them to the next process after a restart. */
@@ -247,20 +268,28 @@ export class TestCalls {
    * @returns Whether it was claimed and needs no further routing.
    */
   claims(incoming: IncomingCall, peer: Peer): boolean {
-    if (peer.kind !== 'trunk' || incoming.sdp === '') return false;
+    if (peer.kind !== 'trunk') return false;
+    const candidate = this.#identify(incoming);
+    if (candidate !== undefined) void this.#screen(candidate, incoming, peer);
+    return candidate !== undefined;
+  }
+
+  #identify(incoming: IncomingCall): Candidate | undefined {
     const { numberPlan } = this.#options.routing();
+    const { testMark, dialled } = incoming;
+    if (
+      testMark !== undefined &&
+      this.#marks.accept(testMark, normaliseNumber(dialled, numberPlan) ?? dialled)
+    ) {
+      this.#notices.delete(testMark);
+      return { testId: testMark, isMarked: true };
+    }
     const nowMs = this.#options.clock.monotonicMs();
     // Check the newest first, because a partner that failed during a test never withdraws its notice.
-    for (const notice of [...this.#notices.values()].reverse()) {
-      if (notice.untilMs < nowMs) this.#notices.delete(notice.testId);
-      else if (matchesNotice(notice, incoming, numberPlan)) {
-        // A notice matches only once; the next such call is a real caller.
-        this.#notices.delete(notice.testId);
-        void this.#answer(notice, incoming, peer);
-        return true;
-      }
-    }
-    return false;
+    const notice = [...this.#notices.values()].findLast(
+      (one) => one.untilMs >= nowMs && matchesNotice(one, incoming, numberPlan),
+    );
+    return notice && { testId: notice.testId, isMarked: false };
   }
 
   #statusOf(number: string, trunkId: string): TestCallStatus {
@@ -298,9 +327,10 @@ export class TestCalls {
 
   async #dial(number: string, trunk: TelephonyTrunk): Promise<DialResult> {
     const { clock, media, signalling, openParty, nextCallId, newMediaCallId, sendToPartner } = this.#options;
-    const testId = nextCallId();
-    const legId = `${testId}-0`;
-    const mediaCallId = newMediaCallId(testId);
+    const testId = this.#marks.create(number);
+    const callId = nextCallId();
+    const legId = `${callId}-0`;
+    const mediaCallId = newMediaCallId(callId);
     const [own, far]: MediaLeg[] = ['tone', legId].map((legTag) => ({ mediaCallId, legTag }));
     let returnedMs: number | undefined;
     const notice = { testId, number, callerId: trunk.callerId, forMs: NOTICE_MS };
@@ -313,9 +343,10 @@ export class TestCalls {
       this.#returns.set(testId, 'silent');
       this.#keepNotice(notice, false);
       sendToPartner({ kind: 'testNotice', ...notice });
-      await clock.sleep(NOTICE_LEAD_MS);
+      // Without its mark, a call that reached the partner before the notice would ring the emergency seats.
+      if (!(await this.#options.flushPartner())) return { outcome: 'notSent', status: undefined, returnedMs };
       const startMs = clock.monotonicMs();
-      signalling.call({ ...this.#routeTo(number, trunk), legId, sdp: offer });
+      signalling.call({ ...this.#routeTo(number, trunk, testId), legId, sdp: offer });
       const answer = await answered.answer(ANSWER_TIMEOUT_MS);
       if (typeof answer === 'number') return { outcome: 'notAnswered', status: answer, returnedMs };
       party.sendToneTo(await media.joinTo(own, party.sdp, far, answer, undefined));
@@ -342,56 +373,91 @@ export class TestCalls {
     }
   }
 
-  #routeTo(number: string, trunk: TelephonyTrunk) {
+  #routeTo(number: string, trunk: TelephonyTrunk, mark: string) {
     const { localAddress, routing, credentialsOf } = this.#options;
     const way = routeOverTrunk(trunk, number, trunk.callerId, routing().numberPlan);
     return {
       ...way,
-      from: { ...way.from, name: 'test call' },
+      // A PBX usually keeps the display name, and a carrier may keep User-to-User (RFC 7433) even across ISUP.
+      from: { ...way.from, name: `test call ${mark}` },
+      headers: { ...way.headers, 'User-to-User': `00${mark};encoding=hex` },
       localAddress: localAddress(),
       credentials: credentialsOf(trunk.id),
       ringMs: ANSWER_TIMEOUT_MS,
     };
   }
 
-  /** Acts as the far end of a test. */
-  async #answer(notice: Notice, incoming: IncomingCall, peer: Peer): Promise<void> {
-    const { media, signalling, openParty, newMediaCallId } = this.#options;
-    const { legId, sdp, callId } = incoming;
+  /** Acts as the far end of a test, and hands on a call that turns out to be a real caller. */
+  async #screen(candidate: Candidate, received: IncomingCall, peer: TrunkPeer): Promise<void> {
+    const { signalling, openParty, newMediaCallId, clock } = this.#options;
+    const { testId, isMarked } = candidate;
+    const { legId, callId } = received;
     const mediaCallId = newMediaCallId(callId);
-    const [caller, own]: MediaLeg[] = [legId, 'tone'].map((legTag) => ({ mediaCallId, legTag }));
     const ended = this.#listen(legId);
     const party = await openParty(BACK_HZ).catch(() => undefined);
-    let [isTest, isAnswered] = [false, false];
+    let sdp: string | undefined;
+    let isGone = false;
     try {
-      if (party === undefined || caller === undefined || own === undefined) return;
-      this.#reportReturn(notice, 'returned');
-      party.sendToneTo(await media.offerFrom(caller, sdp, 'tone', 'rtp'));
-      const answer = await media.joinTo(caller, sdp, own, party.sdp, undefined);
-      isAnswered = await signalling.answer(legId, answer);
-      // The caller has gone.
-      if (!isAnswered) isTest = true;
-      else if (await this.#until(() => party.hears(OUT_HZ) || ended.isOver(), TONE_TIMEOUT_MS)) {
-        isTest = true;
-        if (party.hears(OUT_HZ)) this.#reportReturn(notice, 'heard');
-        await this.#until(() => ended.isOver(), ANSWER_TIMEOUT_MS);
-      } else isTest = await this.#until(() => ended.isOver(), HANGUP_TIMEOUT_MS);
+      if (party !== undefined) {
+        this.#reportReturn(testId, 'returned');
+        sdp = await this.#answer(received, peer, party, mediaCallId);
+        isGone = sdp === undefined;
+      }
     } catch (error) {
       this.#log.warn({ err: error }, 'failed to answer the inbound leg of a test call');
-    } finally {
-      party?.close();
-      if (isTest) signalling.end(legId);
-      await this.#closeMedia(mediaCallId);
-      ended.stop();
-      // Skip a caller who has hung up meanwhile. No other component saw that event, so the call would stay queued
-      // indefinitely.
-      if (!isTest && !ended.isOver()) this.#options.onUnknownCaller(incoming, peer, isAnswered);
     }
+    const isOver = (): boolean => isGone || ended.isOver();
+    const hearsTone = (): boolean => party?.hears(OUT_HZ) === true;
+    const untilMs = clock.monotonicMs() + (isMarked ? MARKED_TIMEOUT_MS : HANGUP_TIMEOUT_MS);
+    if (sdp !== undefined) await this.#until(() => hearsTone() || isOver(), TONE_TIMEOUT_MS);
+    const isHeard = hearsTone();
+    if (isHeard) {
+      // Until now the notice had to stay, because this call might have been a real caller ahead of the test.
+      this.#notices.delete(testId);
+      this.#reportReturn(testId, 'heard');
+    }
+    if (sdp !== undefined || isMarked) await this.#until(isOver, untilMs - clock.monotonicMs());
+    const isTest = isOver() || (isMarked && isHeard);
+    party?.close();
+    if (isTest) signalling.end(legId);
+    await this.#closeMedia(mediaCallId);
+    ended.stop();
+    // Skip a caller who has hung up meanwhile. No other component saw that event, so the call would stay queued
+    // indefinitely.
+    if (!isTest && !isOver())
+      this.#options.onUnknownCaller({ ...received, sdp: sdp ?? received.sdp }, peer, sdp !== undefined);
   }
 
-  #reportReturn({ testId, isOfPartner }: Notice, state: TestReturn['state']): void {
-    if (isOfPartner) this.#options.sendToPartner({ kind: 'testReturn', testId, state });
-    else this.onReturn({ testId, state });
+  /**
+   * Answers with the second tone.
+   * @returns The caller's SDP; undefined if the caller has gone.
+   * @throws If rtpengine fails before the answer.
+   */
+  async #answer(
+    { legId, sdp }: IncomingCall,
+    { trunk }: TrunkPeer,
+    party: TonePartyPort,
+    mediaCallId: string,
+  ): Promise<string | undefined> {
+    const { media, signalling } = this.#options;
+    const caller = { mediaCallId, legTag: legId };
+    const own = { mediaCallId, legTag: 'tone' };
+    if (sdp !== '') {
+      party.sendToneTo(await media.offerFrom(caller, sdp, 'tone', 'rtp'));
+      const answer = await media.joinTo(caller, sdp, own, party.sdp, undefined);
+      return (await signalling.answer(legId, answer)) ? sdp : undefined;
+    }
+    const offer = await media.offerFrom(own, party.sdp, legId, trunk.media);
+    const answer = await signalling.answerWithOffer(legId, offer);
+    if (answer === undefined) return undefined;
+    // The call has been answered, so a failure now only leaves it silent.
+    party.sendToneTo(await media.joinTo(own, party.sdp, caller, answer, undefined).catch(() => ''));
+    return answer;
+  }
+
+  #reportReturn(testId: string, state: TestReturn['state']): void {
+    if (this.#returns.has(testId)) this.onReturn({ testId, state });
+    else this.#options.sendToPartner({ kind: 'testReturn', testId, state });
   }
 
   #keepNotice(notice: TestNotice, isOfPartner: boolean): void {

@@ -52,6 +52,8 @@ export interface IncomingCall {
   readonly isPrivate: boolean;
   /** The diversions, starting with the number that the caller dialled. Trusted only from trunks. */
   readonly diversions?: readonly Diversion[];
+  /** What claims to be the mark of one of our test calls (diagnostics/test-marks.ts). Not verified. */
+  readonly testMark?: string | undefined;
   /** Empty if we must make the offer (RFC 3261 13.2.1). */
   readonly sdp: string;
   /** The INVITE has a mandatory body that is not SDP (RFC 3261 8.2.3). */

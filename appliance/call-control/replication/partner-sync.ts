@@ -167,6 +167,17 @@ export class Partner {
     return answer?.kind === 'pickupResult' ? answer.call : undefined;
   }
 
+  /**
+   * Waits until the partner has handled all messages sent so far.
+   * @returns false if it is connected but does not respond.
+   */
+  async flush(): Promise<boolean> {
+    if (!this.isUp) return true;
+    // Messages are handled in order, and every release responds to a request for a dialog that does not exist.
+    const replaced = { sipCallId: '', toTag: '', fromTag: '' };
+    return (await this.#request((id) => ({ kind: 'requestLeg', id, replaced }))) !== undefined;
+  }
+
   #request(question: (id: number) => PartnerMessage): Promise<PartnerResponse | undefined> {
     const { link, clock } = this.#options;
     this.#lastId += 1;

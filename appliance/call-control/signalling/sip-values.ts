@@ -135,13 +135,20 @@ export function listeningPortOf(via: string): number {
 export function readInviteHeaders(
   uri: string,
   header: (name: string) => string | undefined,
-): Pick<IncomingCall, 'listeningPort' | 'dialled' | 'to' | 'claimedNumber' | 'isPrivate' | 'diversions'> {
+): Pick<
+  IncomingCall,
+  'listeningPort' | 'dialled' | 'to' | 'claimedNumber' | 'isPrivate' | 'diversions' | 'testMark'
+> {
   return {
     listeningPort: listeningPortOf(header('Via') ?? ''),
     dialled: userOf(uri),
     to: userOf(header('To') ?? ''),
     ...callerOf(header('From') ?? '', header('P-Asserted-Identity'), header('Privacy')),
     diversions: diversionsOf(header('Diversion'), header('History-Info'), header('Privacy')),
+    testMark: (
+      /^"?00([\da-f]{32})\b/i.exec(header('User-to-User') ?? '') ??
+      /^"?test call ([\da-f]{32})\b/i.exec(header('From') ?? '')
+    )?.[1]?.toLowerCase(),
   };
 }
 

@@ -172,6 +172,8 @@ export function wireTestCalls(
     sendToPartner: (message) => {
       later().partner.send(message);
     },
+    flushPartner: () => later().partner.flush(),
+    rng: options.rng,
     onUnknownCaller: (incoming, peer, isAnswered) => {
       later().inbound.routeAfterTestCall(incoming, peer, isAnswered);
     },

@@ -1,7 +1,9 @@
-import type { IncomingCall } from '#appliance/call-control/ports/signalling-port.js';
+import type { IncomingCall, OutgoingCall } from '#appliance/call-control/ports/signalling-port.js';
+import { readInviteHeaders } from '#appliance/call-control/signalling/sip-values.js';
 import { TestCalls, type TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
@@ -24,10 +26,13 @@ class Bench {
   /** Whether the caller hangs up while the test's media is being closed. */
   hangsUpBeforeAnswer = false;
   rules = routing;
+  /** Resolves when the partner has read the messages sent to it. */
+  partnerHasRead = Promise.resolve(true);
+  sent: OutgoingCall | undefined;
   readonly legs = new FakeLegClaims();
   readonly tests: TestCalls;
 
-  constructor() {
+  constructor(sharedSecret = telephony.sharedSecret) {
     const format = (text: string): void => void this.recorded.push(text);
     const party: TonePartyPort = {
       sdp: 'tone',
@@ -36,7 +41,9 @@ class Bench {
       close: () => undefined,
     };
     this.tests = new TestCalls({
-      telephony,
+      telephony: { ...telephony, sharedSecret },
+      rng: seededRng('test calls'),
+      flushPartner: () => this.partnerHasRead,
       legs: this.legs,
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
@@ -54,7 +61,12 @@ class Bench {
           format('200');
           return Promise.resolve(true);
         },
-        call: () => {
+        answerWithOffer: () => {
+          format('200 with offer');
+          return Promise.resolve('answer');
+        },
+        call: (call) => {
+          this.sent = call;
           format('INVITE');
         },
         end: () => {
@@ -77,7 +89,7 @@ class Bench {
   }
 
   /** @returns Whether the call is claimed as the test call. */
-  comesBack(claimedNumber = '01065129000'): boolean {
+  comesBack(claimedNumber = '01065129000', changes: Partial<IncomingCall> = {}): boolean {
     const call = {
       callId: 'c',
       sipCallId: 'i',
@@ -91,7 +103,7 @@ class Bench {
     };
     const source = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
     const incoming: IncomingCall = { ...call, source, dialled: '01065129120', claimedNumber, waitedMs: 0 };
-    return this.tests.claims(incoming, { kind: 'trunk', trunk } as Peer);
+    return this.tests.claims({ ...incoming, ...changes }, { kind: 'trunk', trunk } as Peer);
   }
 
   async take(afterMs: number): Promise<string> {
@@ -100,12 +112,77 @@ class Bench {
   }
 }
 
-spec('a returning test call', (it) => {
+/** Places a test call on another node, and returns what arrives if the carrier keeps only the given header. */
+async function dialElsewhere(kept: 'From' | 'User-to-User' = 'From', dialler = new Bench()) {
+  void dialler.tests.run(NUMBER, trunk!.id);
+  await dialler.take(1000);
+  const { from, headers } = dialler.sent!;
+  const all: Record<string, string> = { ...headers, From: `"${from.name ?? ''}" <sip:4001234567@carrier>` };
+  return readInviteHeaders('sip:01065129120@hospital', (name) => (name === kept ? all[name] : undefined));
+}
+
+/** A node that has had no notice, and sees a caller ID that the carrier has rewritten. */
+function openUnwarned(): Bench {
+  const bench = new Bench();
+  bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: '', forMs: 0 });
+  return bench;
+}
+
+spec('a test call with its signed mark', (it) => {
+  for (const kept of ['From', 'User-to-User'] as const)
+    it(`is recognised by ${kept} without a notice or our caller ID, and is ended`, async () => {
+      const bench = openUnwarned();
+      bench.isHeard = true;
+      assert.ok(bench.comesBack('', await dialElsewhere(kept)));
+      assert.is(await bench.take(10_000), 'returned, 200, heard, end');
+    });
+
+  it('is recognised without an SDP offer', async () => {
+    const bench = openUnwarned();
+    bench.isHeard = true;
+    assert.ok(bench.comesBack('', { ...(await dialElsewhere()), sdp: '' }));
+    assert.is(await bench.take(10_000), 'returned, 200 with offer, heard, end');
+  });
+
+  it('rings no seat when this node cannot answer it and the dialling node gives up', async () => {
+    const bench = openUnwarned();
+    bench.hasParty = false;
+    assert.ok(bench.comesBack('', await dialElsewhere()));
+    await bench.take(5000);
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+    assert.not.match(await bench.take(10_000), 'stranger');
+  });
+
+  it('cannot be forged, altered, replayed, used late or used for another number', async () => {
+    const marked = await dialElsewhere();
+    const { testMark = '' } = marked;
+    const bench = openUnwarned();
+    assert.not.ok(bench.comesBack('', await dialElsewhere('From', new Bench('ab'.repeat(32)))), 'forged');
+    for (let at = 0; at < testMark.length; at += 1) {
+      const altered = `${testMark.slice(0, at)}${testMark[at] === '0' ? '1' : '0'}${testMark.slice(at + 1)}`;
+      assert.not.ok(bench.comesBack('', { ...marked, testMark: altered }), 'altered');
+    }
+    assert.not.ok(bench.comesBack('', { ...marked, dialled: '120' }), 'another number');
+    assert.equal([bench.comesBack('', marked), bench.comesBack('', marked)], [true, false]);
+    const late = openUnwarned();
+    await late.take(120_000);
+    assert.not.ok(late.comesBack('', marked), 'late');
+  });
+
+  it('does not end a real call onto which it was copied', async () => {
+    const bench = openUnwarned();
+    assert.ok(bench.comesBack('', await dialElsewhere()));
+    assert.is(await bench.take(10_000), 'returned, 200, stranger, answered');
+  });
+});
+
+spec('a test call whose mark the carrier has removed', (it) => {
   it('is answered once and reported to the dialling node', async () => {
     const bench = new Bench();
     bench.isHeard = true;
-    assert.equal([bench.comesBack(), bench.comesBack()], [true, false]);
+    assert.ok(bench.comesBack());
     assert.is(await bench.take(100), 'returned, 200, heard');
+    assert.not.ok(bench.comesBack());
     bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
     assert.is(await bench.take(100), 'end');
   });
@@ -114,6 +191,20 @@ spec('a returning test call', (it) => {
     const bench = new Bench();
     assert.ok(bench.comesBack());
     assert.is(await bench.take(4500), 'returned, 200, stranger, answered');
+  });
+
+  it("is still recognised after another call with the hospital's caller ID", async () => {
+    const bench = new Bench();
+    assert.ok(bench.comesBack(undefined, { callId: 'pbx', legId: 'pbx-0' }));
+    await bench.take(100);
+    assert.ok(bench.comesBack());
+  });
+
+  it('is served as a real emergency when the caller stays on the line, even if our tone is heard', async () => {
+    const bench = new Bench();
+    bench.isHeard = true;
+    assert.ok(bench.comesBack());
+    assert.is(await bench.take(4500), 'returned, 200, heard, stranger, answered');
   });
 
   it('is dropped when the caller hangs up before being served', async () => {
@@ -140,12 +231,21 @@ spec('a returning test call', (it) => {
 });
 
 spec('an outgoing test call', (it) => {
-  it('is announced to the partner ahead of its INVITE', async () => {
+  it('waits until the partner has read its notice', async () => {
     const bench = new Bench();
+    bench.partnerHasRead = bench.clock.sleep(1500).then(() => true);
     const running = bench.tests.run(NUMBER, trunk!.id);
-    assert.equal([await bench.take(200), await bench.take(100)], ['testNotice', 'INVITE']);
+    assert.equal([await bench.take(1400), await bench.take(200)], ['testNotice', 'INVITE']);
     await bench.take(6000);
     assert.is((await running).outcome, 'notAnswered');
+  });
+
+  it('is not placed while the partner is connected but does not respond', async () => {
+    const bench = new Bench();
+    bench.partnerHasRead = Promise.resolve(false);
+    const running = bench.tests.run(NUMBER, trunk!.id);
+    assert.not.match(await bench.take(10_000), 'INVITE');
+    assert.is((await running).outcome, 'notSent');
   });
 });
 
