@@ -108,7 +108,7 @@ export class CallRecovery {
    * Calls that were handed off but that the partner may not have read yet. The value identifies the most recent
    * handoff.
    */
-  readonly #handedOff = new Map<string, object>();
+  readonly #handedOff = new Map<string, Pick<CallState, 'homeNodeId'>>();
   /** Whether seats may still be marked busy for calls that have moved to the partner or ended. */
   #isSettleDue = false;
   readonly #earlyInviteOwner: LegOwner = {
@@ -341,6 +341,8 @@ export class CallRecovery {
     }
     this.#awaitingInvite.add(callId);
     clock.schedule(INVITE_REDELIVERY_TIMEOUT_MS, () => {
+      // The call has left and returned meanwhile, and its new session has a timeout of its own.
+      if ((this.#calls.get(callId) ?? call) !== call) return;
       // The SIP engine may have sent the caller to the partner, which will report that once the callback appears.
       // Without a partner the caller may have gone to the external fallback number, which cannot be checked.
       if (this.#awaitingInvite.delete(callId)) this.#endMissedCall(call, this.#options.partner.isSynced);
@@ -484,7 +486,7 @@ export class CallRecovery {
     }
     const isDue = this.#waitUntilCleanupDue(homeNodeId, isTaken);
     this.#options.callbacks.handOff(homeNodeId, (entryId) => {
-      this.#handedOff.set(entryId, {});
+      this.#handedOff.set(entryId, { homeNodeId });
       void isDue.then(() => {
         this.#handedOff.delete(entryId);
         if (this.#options.acd.state.entries[entryId]?.mediaNode !== this.#options.node)
@@ -495,6 +497,19 @@ export class CallRecovery {
       log.info({ homeNodeId, calls: movedCalls.length }, 'calls handed off to the partner');
     void this.#cleanUpLater(movedCalls, isDue);
     return movedCalls;
+  }
+
+  /**
+   * Removes the records of handed-off calls and callback requests that have not returned with their address. They
+   * ended on the partner, which would adopt them again if this node failed.
+   */
+  removeUnreturned(homeNodeId: string): void {
+    const { acd, liveRecords, node } = this.#options;
+    for (const [id, left] of this.#handedOff) {
+      const isBack = this.#calls.has(id) || acd.state.entries[id]?.mediaNode === node;
+      if (left.homeNodeId !== homeNodeId || isBack) continue;
+      for (const kind of ['call', 'queueEntry'] as const) liveRecords.remove(kind, id);
+    }
   }
 
   /**

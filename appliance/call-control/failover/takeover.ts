@@ -191,6 +191,10 @@ export class Takeover {
     const { node, control } = this.#options;
     const known = this.#taken.get(homeNodeId);
     const isNew = holder === node && (known === undefined || known < generation);
+    // The partner held the address in between, unseen by this process because it or its node was stalled. The calls
+    // here are then outdated.
+    if (isNew && known !== undefined && known < ownedFrom - 1 && this.#isHere.get(homeNodeId) === true)
+      this.onHolder({ homeNodeId, holder: this.#options.partner ?? '', generation: ownedFrom - 1 });
     // Hold the seats before dispatching them, because the callers queued on that address came first.
     if (isNew) control.recovery.holdSeats(`address ${homeNodeId}`);
     control.seats.setHolder(homeNodeId, holder, generation);
@@ -349,6 +353,7 @@ export class Takeover {
     });
     // If the address left in the meantime, its later holder knows which legs exist.
     if (!this.#hasStayed(homeNodeId, startMs)) return false;
+    control.recovery.removeUnreturned(homeNodeId);
     const tookMs = Math.round(clock.monotonicMs() - startMs);
     const kept = control.calls.states.filter(({ callId }) => past.calls.some((one) => one.callId === callId));
     const lost = past.calls.length - kept.length;

@@ -21,19 +21,11 @@ export function drawSeed(rng: Rng): string {
   return Buffer.from(rng.bytes(6)).toString('hex');
 }
 
-/**
- * @param pinnedSeeds Known failures, which have their own tests and are skipped here.
- * @returns A description of each faulty day among `count` days whose seeds are drawn from `rng`.
- */
-export async function findFaultyDays(
-  rng: Rng,
-  count: number,
-  pinnedSeeds: readonly string[] = [],
-): Promise<string[]> {
+/** @returns A description of each faulty day among `count` days whose seeds are drawn from `rng`. */
+export async function findFaultyDays(rng: Rng, count: number): Promise<string[]> {
   const faulty: string[] = [];
   for (let number = 0; number < count; number += 1) {
     const seed = drawSeed(rng);
-    if (pinnedSeeds.includes(seed)) continue;
     const isHard = number % HARD_DAY_INTERVAL === 0;
     const day = await playDay(seed, { isHard });
     if (day.broken.length > 0) faulty.push(describeDay(seed, isHard, day));

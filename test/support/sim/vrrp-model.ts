@@ -37,6 +37,8 @@ export class SimulatedNode {
   listensFromMs = 0;
   state: OwnershipState;
   record: OwnershipRecord | undefined;
+  /** The partner's record in this node's replica. It also arrives during a stall, and outlives the partner. */
+  replica: OwnershipRecord | undefined;
   seenPartner: OwnershipRecord | undefined;
   heartbeat = 0;
   partnerHeartbeatMs = -Infinity;
@@ -66,7 +68,7 @@ export class SimulatedNode {
   }
 
   boot(nowMs: number): void {
-    Object.assign(this, { isOn: true, isMaster: false, record: undefined, seenPartner: undefined });
+    Object.assign(this, { isOn: true, isMaster: false, record: undefined, replica: undefined });
     this.listensFromMs = nowMs + 1000;
     this.lastAdvertMs = this.listensFromMs;
     this.partnerHeartbeatMs = -Infinity;
@@ -144,12 +146,13 @@ export function stepPair(
     [a, b],
     [b, a],
   ] as const) {
+    if (isLiveStateLinked && node.isOn && other.isOn) node.replica = other.record;
     if (!node.runs(nowMs)) continue;
     node.vrrp(other, hears(node.id), nowMs);
     // Records arrive late. After the partner loses power, its last record remains readable.
     const isLate = rng.integer(0, 3) === 0 && node.pollsWithoutRecords < LATE_POLLS_MAX;
-    if (isLiveStateLinked && other.isOn && !isLate) {
-      node.hear(other.record, nowMs);
+    if (isLiveStateLinked && !isLate) {
+      node.hear(node.replica, nowMs);
       node.pollsWithoutRecords = 0;
     } else node.pollsWithoutRecords += 1;
     if (node.reachesDr || (isLiveStateLinked && other.runs(nowMs))) node.majorityMs = nowMs;

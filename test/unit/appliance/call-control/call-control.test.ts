@@ -525,6 +525,24 @@ spec('an emergency that is rejected', (it) => {
   });
 });
 
+spec('an unanswered call that is adopted twice within 3 s', (it) => {
+  it('ends when its INVITE is not delivered again', async () => {
+    const clock = new FakeClock();
+    const before = new FakeCallNode('a', clock);
+    before.calls(PATIENT, MAIN);
+    const { states } = before.control.calls;
+    const { recovery, calls } = new FakeCallNode('b', clock).control;
+    recovery.expect(states, new Map());
+    recovery.handOff('a', clock.sleep(HOUR_MS));
+    await clock.advance(2000);
+    recovery.expect(states, new Map());
+    await clock.advance(2000);
+    assert.is(calls.states.length, 1);
+    await clock.advance(2000);
+    assert.equal(calls.states, []);
+  });
+});
+
 spec('undoing an emergency', (it) => {
   it('updates the trigger log after a process restart', async () => {
     const clock = new FakeClock();
