@@ -73,6 +73,7 @@ class Bench {
         this.entries = [...entries.keys()];
       },
       resumeExpected: () => undefined,
+      removeUnreturned: () => undefined,
       holdSeats: () => void this.held.push(true),
       releaseSeats: (why: string) => {
         this.held.push(false);
