@@ -95,6 +95,11 @@ export const clusterErrors = defineErrors({
     action: 'Stop the process that changes them, and remove any trigger that it has added. Then try again.',
     retryable: true,
   },
+  STORE_CONFIG_LOCKED: {
+    message: 'the configuration cannot be changed during an upgrade',
+    action: 'Nothing was changed. Wait until the upgrade has ended, or abort it on the Upgrade page.',
+    retryable: false,
+  },
   STORE_CONTENDED: {
     message: 'too many concurrent changes to the {kind} config',
     action: 'Nothing was changed. Try again in a moment.',

@@ -1,4 +1,5 @@
 /** The methods of call control for phones and trunks. Only `phoneSecrets`, `changeDevices` and `exportConfig` return secrets. */
+import type { Flow } from '#firmware-config/flows/model/flow-types.js';
 import type { DeviceChange, DeviceOptions } from '#firmware-config/schema/devices.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';
@@ -67,6 +68,8 @@ export interface SiteConfig {
   readonly phones: readonly TelephonySeat[];
   readonly trunks: readonly TelephonyTrunk[];
   readonly options: DeviceOptions;
+  /** Release 1.0 omits them. */
+  readonly flows?: readonly Flow[];
 }
 
 /** The final status of a request to a contact or trunk; 408 if there was no response. */
@@ -121,8 +124,8 @@ export const DEVICE_METHODS = {
   resyncPhone: method({ id }).returns<readonly DeviceAnswer[]>(),
   exportConfig: method({}).returns<SiteConfig>(),
   /**
-   * Replaces all four configs in one transaction, and returns the version of the devices config. A phone without secrets
-   * keeps its current ones or gets new ones.
+   * Replaces the configs in one transaction, and returns the version of the devices config. A phone without secrets
+   * keeps its current ones or gets new ones. Without `flows`, the current flows stay.
    */
   importConfig: method({
     routing: anyValue,
@@ -131,6 +134,7 @@ export const DEVICE_METHODS = {
     phones: entries,
     trunks: entries,
     options: object({}),
+    flows: optional(anyValue),
     by,
   }).returns<{ readonly version: number }>(),
 };

@@ -201,6 +201,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.LIVE_STATE_UNAVAILABLE': AS_SAID,
   'error.STORE_NO_TABLES': AS_SAID,
   'error.STORE_REFUSED': AS_SAID,
+  'error.STORE_CONFIG_LOCKED': AS_SAID,
   'error.STORE_CONTENDED': AS_SAID,
   'error.STORE_NO_SUCH_CONFIG': AS_SAID,
   'error.CALLS_BAD_COMMAND': AS_SAID,

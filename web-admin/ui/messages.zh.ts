@@ -176,6 +176,7 @@ export const zh = {
   'error.LIVE_STATE_UNAVAILABLE': '该节点的通话状态库（Redis）无响应，将自动重启。请稍后重试。',
   'error.STORE_NO_TABLES': '数据库正在初始化，请稍后重试。',
   'error.STORE_REFUSED': '数据库拒绝了该操作，重试无效。请查看本节点的 admin 日志。',
+  'error.STORE_CONFIG_LOCKED': '系统升级期间不能修改配置。请等待升级结束，或在“系统升级”页面中止升级。',
   'error.STORE_CONTENDED': '多名用户同时修改，保存失败。请稍后重试。',
   'error.STORE_NO_SUCH_CONFIG': '该版本不存在，请刷新列表后重新选择。',
   'error.CALLS_BAD_COMMAND': '呼叫控制服务拒绝了该操作，未做任何更改。请刷新页面后重试。',

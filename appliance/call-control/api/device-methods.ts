@@ -22,6 +22,7 @@ import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
 import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { EnginePeers } from '../config/engine-peers.js';
 import type { RuntimeConfig } from '../config/open-config.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 import { serverUriOf } from '../trunks/trunk-monitor.js';
 import type { AdminControl } from './admin-control.js';
@@ -31,6 +32,7 @@ export interface DeviceParts {
   readonly runtimeConfig: Omit<RuntimeConfig, 'start' | 'stop'>;
   readonly enginePeers: Pick<EnginePeers, 'isApplied' | 'problem' | 'settled'>;
   readonly signalling: Pick<SignallingPort, 'checkSync' | 'probe'>;
+  readonly prompts: Pick<PromptResolver, 'has'>;
   readonly site: Site;
   readonly clock: Clock;
 }
@@ -75,7 +77,7 @@ function changedSeats({ seats }: Devices, change: DeviceChange): readonly Teleph
 }
 
 /** Gives imported entries the secrets that they lack, from the current entry with the same ID. */
-async function importConfig({ runtimeConfig }: DeviceParts, file: ParamsOf<Methods['importConfig']>) {
+async function importConfig({ runtimeConfig, prompts }: DeviceParts, file: ParamsOf<Methods['importConfig']>) {
   const { realm, seats, trunks, agents } = runtimeConfig.telephony;
   const find = <T extends { readonly id: string }>(all: readonly T[], entry: object): T | undefined =>
     all.find(({ id }) => 'id' in entry && id === entry.id);
@@ -99,7 +101,11 @@ async function importConfig({ runtimeConfig }: DeviceParts, file: ParamsOf<Metho
       }),
     },
   };
-  return { version: await runtimeConfig.replaceAll(configs, file.by) };
+  const flows =
+    file.flows === undefined
+      ? undefined
+      : { config: { flows: file.flows }, hasPrompt: (prompt: string) => prompts.has(prompt) };
+  return { version: await runtimeConfig.replaceAll(configs, file.by, flows) };
 }
 
 function configMethods(parts: DeviceParts) {
@@ -141,6 +147,7 @@ function configMethods(parts: DeviceParts) {
       phones: telephony.seats,
       trunks: telephony.trunks.map((trunk) => omit(trunk, 'passwordFile')),
       options: optionsOf(devices.accepted.config),
+      flows: runtimeConfig.flows.accepted.config.flows,
     }),
     importConfig: (file) => importConfig(parts, file),
   } satisfies Partial<Handlers<Methods>>;

@@ -73,12 +73,16 @@ export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
     { version, by, insteadOf }: { version: number; by: string; insteadOf?: number | undefined },
     references: FlowReferences,
   ): Promise<ConfigVersion> {
-    const config = await this.read(version);
+    this.assertReferences(await this.read(version), references);
+    return this.activate(version, by, insteadOf);
+  }
+
+  /** @throws CONFIG_INVALID if a flow that differs from the active one names a missing prompt or department. */
+  assertReferences(config: Flows, references: FlowReferences): void {
     const changed = config.flows.filter((flow) => this.findActive(flow.id)?.revision !== revisionOf(flow));
     const found = changed.flatMap((flow) => validateReferences(flow, references));
     const problems = found.map((problem) => toConfigProblem(config, problem));
     if (problems.length > 0) throw invalidConfig('flows', problems);
-    return this.activate(version, by, insteadOf);
   }
 
   /** Describes why callers of these flows do not get the version that is active in the store; undefined if they do. */

@@ -9,6 +9,7 @@ import {
 } from '#cluster/store/config/encrypted-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { devicesOf, retireNetworks, withDevices } from '#firmware-config/derive/devices.js';
+import type { Flows } from '#firmware-config/flows/model/flow-types.js';
 import { withStaff } from '#firmware-config/derive/staff.js';
 import type { Devices } from '#firmware-config/schema/devices.js';
 import { SignedFile } from './signed-file.js';
@@ -46,6 +47,11 @@ export interface OpenConfigOptions {
   readonly log: Log;
 }
 
+interface ImportedFlows {
+  readonly config: unknown;
+  readonly hasPrompt: (prompt: string) => boolean;
+}
+
 export interface RuntimeConfig {
   readonly routing: VersionedRouting;
   readonly staff: StaffConfig;
@@ -55,11 +61,11 @@ export interface RuntimeConfig {
   /** A live view of the telephony configuration with the current devices, staff and settings applied. */
   readonly telephony: Telephony;
   /**
-   * Validates all four configs together and activates them in one transaction.
+   * Validates all four configs together and activates them in one transaction, with the flows if any are given.
    * @returns The new version of the devices config.
    * @throws CONFIG_INVALID, or any error from the store. Nothing is activated in that case.
    */
-  replaceAll(configs: ChangedConfigs, by: string): Promise<number>;
+  replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows): Promise<number>;
   /** Starts following the store. */
   start(changes: Changes): void;
   stop(): void;
@@ -273,21 +279,38 @@ class StoredRuntimeConfig implements RuntimeConfig {
     this.#current = this.#currentTelephony();
   }
 
-  async replaceAll(configs: ChangedConfigs, by: string): Promise<number> {
+  async replaceAll(configs: ChangedConfigs, by: string, flows?: ImportedFlows): Promise<number> {
     const { given, site, check, configVersions, clock } = this.#options;
     const before = this.devices.accepted.config;
     const question = { kind: 'together', configs, before, telephony: given.telephony, site } as const;
     const texts = JSON.parse(await check(question)) as ChangedConfigs<string>;
+    const flowsText = flows && (await this.#checkFlows(flows, texts.routing));
     const checked = openSealed('devices', JSON.parse(texts.devices)).config as Devices;
     const text = sealConfig('devices', retireNetworks(site, before, checked, clock.wallMs()));
     const devices = await this.#encrypted.add('devices', text, by);
     const versions = [devices, await this.#routingVersions.add('routing', texts.routing, by)];
     for (const kind of ['staff', 'settings'] as const)
       versions.push(await configVersions.add(kind, texts[kind], by));
+    if (flowsText !== undefined) versions.push(await configVersions.add('flows', flowsText, by));
     await configVersions.activateAll(versions, by);
     // A version that depends on the others is rejected first, and accepted with them in the second round.
-    for (const config of [...this.#configs, ...this.#configs]) await config.accepted.poll();
+    for (const config of [...this.#configs, ...this.#configs, this.flows]) await config.accepted.poll();
     return devices.version;
+  }
+
+  /**
+   * Validates flows against the routing that is imported with them.
+   * @returns The sealed text.
+   */
+  async #checkFlows({ config, hasPrompt }: ImportedFlows, routingText: string): Promise<string> {
+    const { given, site, check } = this.#options;
+    const text = await check({ kind: 'flows', config, telephony: given.telephony, site });
+    const { departments } = openSealed('routing', JSON.parse(routingText)).config as Routing;
+    this.flows.assertReferences(openSealed('flows', JSON.parse(text)).config as Flows, {
+      hasPrompt,
+      hasDepartment: (departmentId) => departments.some(({ id }) => id === departmentId),
+    });
+    return text;
   }
 
   start(changes: Changes): void {

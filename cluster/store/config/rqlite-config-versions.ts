@@ -42,6 +42,7 @@ const PREVIOUS = `SELECT version FROM config_versions
 const NOTE_ROLLED_BACK = `UPDATE config_versions SET rolled_back_wall_ms = ?
   WHERE kind = ? AND version = ? AND is_active = 0
   AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ? AND is_active = 1)`;
+const UPGRADING = "SELECT 1 FROM operations WHERE state IN ('running', 'undoing') AND kind = 'upgrade'";
 const BY_VERSION = 'SELECT * FROM config_versions WHERE kind = ? AND version = ?';
 
 /** Two simultaneous changes need two attempts. */
@@ -102,6 +103,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     activatedBy: string,
     insteadOf?: number,
   ): Promise<ConfigVersion> {
+    await this.#assertNoUpgrade();
     await this.#execute(
       insteadOf === undefined
         ? [
@@ -113,8 +115,9 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     return versionOf(await this.#getRow(kind, version));
   }
 
-  activateAll(versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[], by: string): Promise<void> {
-    return this.#execute(
+  async activateAll(versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[], by: string): Promise<void> {
+    await this.#assertNoUpgrade();
+    await this.#execute(
       versions.flatMap(({ kind, version }): Statement[] => [
         [DEACTIVATE, kind, version, kind, version],
         [ACTIVATE, by, this.#wallMs(), kind, version],
@@ -127,6 +130,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     change: (json: string | undefined) => string | Promise<string>,
     changedBy: string,
   ): Promise<ConfigVersion> {
+    await this.#assertNoUpgrade();
     for (let tries = 0; tries < CHANGE_TRIES; tries += 1) {
       const [row] = await this.#queryLeader([ACTIVE, kind]);
       const before = row === undefined ? undefined : configOf(row);
@@ -142,6 +146,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   }
 
   async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
+    await this.#assertNoUpgrade();
     const [active] = await this.#queryLeader([ACTIVE, kind]);
     const left = Number(active?.['version'] ?? 0);
     if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
@@ -182,6 +187,15 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     const sql = `SELECT kind, version, sha256, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms,
       rolled_back_wall_ms FROM config_versions WHERE kind = ? ORDER BY version DESC`;
     return (await this.#queryFresh([sql, kind])).map(versionOf);
+  }
+
+  /**
+   * An upgrade checks once that the new release accepts the configuration, and its rollback needs one that the previous
+   * release accepts.
+   * @throws STORE_CONFIG_LOCKED
+   */
+  async #assertNoUpgrade(): Promise<void> {
+    if ((await this.#queryLeader([UPGRADING])).length > 0) throw clusterErrors.STORE_CONFIG_LOCKED();
   }
 
   async #findActive(kind: string, level: ReadLevel): Promise<StoredConfig | undefined> {

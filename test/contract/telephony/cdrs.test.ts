@@ -376,6 +376,40 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
     await activatesInsteadOf(configVersions);
   });
 
+  it('refuse every change of a config while an upgrade runs or is being undone', async (t) => {
+    const { client } = await startRqlited(t);
+    await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
+    const versions = new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS });
+    const setOperation = (kind: string, state: string): Promise<void> =>
+      client.execute(
+        [
+          [
+            "INSERT OR REPLACE INTO operations (operation_id, kind, state, term, revision, record) VALUES ('1', ?, ?, 1, 1, '{}')",
+            kind,
+            state,
+          ],
+        ],
+        DEADLINE_MS,
+      );
+    await setOperation('drill', 'running');
+    for (const json of ['1', '2']) await versions.change('routing', () => json, 'li');
+    for (const state of ['running', 'undoing']) {
+      await setOperation('upgrade', state);
+      for (const change of [
+        () => versions.change('routing', () => '3', 'li'),
+        () => versions.activate('routing', 1, 'li'),
+        () => versions.activateAll([{ kind: 'routing', version: 1 }], 'li'),
+        () => versions.rollBack('routing', 'li'),
+      ])
+        await assertRejects(change(), /during an upgrade/);
+    }
+    assert.is((await versions.findActiveAtLeader('routing'))?.json, '2');
+    // A new release must be able to store the first version of a config that it introduces.
+    await versions.addFirst('flows', '{}', 'setup');
+    await setOperation('upgrade', 'failed');
+    assert.is((await versions.rollBack('routing', 'li')).version, 1);
+  });
+
   it('keep the first version of a config when another node adds one too', async (t) => {
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });

@@ -270,6 +270,7 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
   it('are exported with a passphrase and imported again', async () => {
     const passphrase = 'four unrelated words here';
     const file = await ok<ConfigFile>('POST', 'config-file/export', { passphrase });
+    assert.ok((file.flows?.length ?? 0) > 0);
     const before = await ok<Credentials>('POST', 'phones/seat-8020/credentials');
     await ok('DELETE', 'phones/seat-8020');
     assert.equal(await failure('POST', 'config-file/import', { file, passphrase: 'some other passphrase' }), [

@@ -24,6 +24,8 @@ const ConfigFile = Type.Object(
     agents: entries,
     phones: entries,
     trunks: entries,
+    /** The IVR flows. A file from release 1.0 has none. */
+    flows: Type.Optional(entries),
     /** The passwords, hashes and provisioning keys, encrypted with the passphrase. */
     secrets: Type.Optional(Type.String({ description })),
   },
@@ -38,14 +40,14 @@ const passphrase = Type.Optional(
 export const CONFIG_FILE_API = {
   'POST /api/config-file/export': {
     summary:
-      'Export routing, settings, agents, phones and trunks; secrets are included only with a passphrase',
+      'Export routing, IVR flows, settings, agents, phones and trunks; secrets are included only with a passphrase',
     access: OPERATOR_ROLES,
     body: Type.Object({ passphrase }, strict),
     response: opaqueObject<ConfigFile>(),
     isPassThrough: true,
   },
   'POST /api/config-file/import': {
-    summary: 'Replace routing, settings, agents, phones and trunks with those of a file, or change nothing',
+    summary: 'Replace routing, IVR flows, settings, agents, phones and trunks with those of a file, or change nothing',
     access: OPERATOR_ROLES,
     bodyBytesMax: FILE_BYTES_MAX,
     body: Type.Object({ file: ConfigFile, passphrase }, strict),

@@ -4,7 +4,7 @@ import type { zh } from './messages.zh.js';
 export const en: Record<keyof typeof zh, string> = {
   'configFile.title': 'Export and import',
   'configFile.exportHelp':
-    'Saves routing, call-handling settings, agents, phones, trunks and networks in one file. Nodes, users, prompts and recordings are not included.',
+    'Saves routing, IVR flows, call-handling settings, agents, phones, trunks and networks in one file. Nodes, users, prompts and recordings are not included.',
   'configFile.passphrase': 'Passphrase (optional)',
   'configFile.passphraseHelp':
     'With a passphrase of at least 12 characters, the file also holds the passwords and PINs, encrypted.',
@@ -13,7 +13,7 @@ export const en: Record<keyof typeof zh, string> = {
   'configFile.importPassphraseHelp':
     'Needed if the file was exported with one. Otherwise the current passwords are kept.',
   'configFile.importSure':
-    'Replace the configuration? Phones, trunks and agents that are not in the file are deleted.',
+    'Replace the configuration? Phones, trunks, agents and IVR flows that are not in the file are deleted.',
   'configFile.notJson': 'The file is not valid JSON. Choose a file that was exported here.',
 
   'audit.configExported': 'Configuration exported',

@@ -73,7 +73,7 @@ function withSecrets(
 export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity, settings: site, clock } = parts;
   routes.add('POST /api/config-file/export', async ({ body: { passphrase }, session }) => {
-    const { realm, routing, settings, options, ...lists } = await commands.ask('calls', 'exportConfig');
+    const { realm, routing, settings, options, flows, ...lists } = await commands.ask('calls', 'exportConfig');
     const select = (isKept: (field: string) => boolean) => ({
       agents: lists.agents.map((entry) => pick(entry, isKept)),
       phones: lists.phones.map((entry) => pick(entry, isKept)),
@@ -89,6 +89,7 @@ export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): v
       routing,
       settings,
       options,
+      ...(flows === undefined ? {} : { flows: flows.map((flow) => ({ ...flow })) }),
       ...select((field) => !isSecret(field)),
       ...(passphrase === undefined ? {} : { secrets: await encrypt(secrets, passphrase) }),
     } satisfies ConfigFile;
@@ -104,6 +105,7 @@ export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): v
         routing: file.routing,
         settings: file.settings,
         options: file.options,
+        ...(file.flows === undefined ? {} : { flows: file.flows }),
         agents: withSecrets(file, 'agents', secrets, realm),
         phones: withSecrets(file, 'phones', secrets, realm),
         trunks: withSecrets(file, 'trunks', secrets, realm),

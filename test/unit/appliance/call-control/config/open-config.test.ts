@@ -1,4 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
+import { deviceMethods, type DeviceParts } from '#appliance/call-control/api/device-methods.js';
 import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/open-config.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -268,6 +269,42 @@ spec('phones and trunks', (it) => {
       [config.telephony.trunks[0]?.id, routing.accepted.config.outbound[0]?.trunkIds[0]],
       ['first', 'first'],
     );
+  });
+});
+
+spec('the export of the configuration', (it) => {
+  async function openSite(folder: string, hasPrompt = true) {
+    const runtimeConfig = await openAt(folder, new FakeConfigVersions());
+    await pollAll(runtimeConfig);
+    await runtimeConfig.flows.poll();
+    const parts = { runtimeConfig, site, prompts: { has: () => hasPrompt } };
+    return { runtimeConfig, methods: deviceMethods(parts as unknown as DeviceParts) };
+  }
+
+  /** Exports a site in which every flow has been copied under a new ID. */
+  async function exportEdited(folder: string) {
+    const { runtimeConfig, methods } = await openSite(folder);
+    const flows = runtimeConfig.flows.accepted.config.flows.map((flow) => ({ ...flow, id: `${flow.id}-2` }));
+    const { version } = await runtimeConfig.flows.propose({ flows }, 'li');
+    await runtimeConfig.flows.activate(version, 'li');
+    return { flows, file: { ...(await methods.exportConfig({})), by: 'li' } };
+  }
+
+  it('carries the IVR flows to another site, and a file without flows keeps the current ones', async (t) => {
+    const { flows, file } = await exportEdited(makeFolder(t));
+    const { runtimeConfig, methods } = await openSite(makeFolder(t));
+    await methods.importConfig(file);
+    assert.equal(runtimeConfig.flows.accepted.config.flows, flows);
+    await methods.importConfig(omit(file, 'flows'));
+    assert.equal(runtimeConfig.flows.accepted.config.flows, flows);
+  });
+
+  it('is not imported at all if a flow is invalid or needs a prompt that the site lacks', async (t) => {
+    const { file } = await exportEdited(makeFolder(t));
+    const { runtimeConfig, methods } = await openSite(makeFolder(t), false);
+    for (const flows of [file.flows, [{ id: 'broken' }]])
+      await assertRejects(Promise.resolve(methods.importConfig({ ...file, flows })), /flows\[\d+\]/);
+    assert.is((await runtimeConfig.devices.versions()).length, 1);
   });
 });
 
