@@ -77,7 +77,10 @@ function changedSeats({ seats }: Devices, change: DeviceChange): readonly Teleph
 }
 
 /** Gives imported entries the secrets that they lack, from the current entry with the same ID. */
-async function importConfig({ runtimeConfig, prompts }: DeviceParts, file: ParamsOf<Methods['importConfig']>) {
+async function importConfig(
+  { runtimeConfig, prompts }: DeviceParts,
+  file: ParamsOf<Methods['importConfig']>,
+) {
   const { realm, seats, trunks, agents } = runtimeConfig.telephony;
   const find = <T extends { readonly id: string }>(all: readonly T[], entry: object): T | undefined =>
     all.find(({ id }) => 'id' in entry && id === entry.id);
@@ -104,7 +107,7 @@ async function importConfig({ runtimeConfig, prompts }: DeviceParts, file: Param
   const flows =
     file.flows === undefined
       ? undefined
-      : { config: { flows: file.flows }, hasPrompt: (prompt: string) => prompts.has(prompt) };
+      : { config: { version: 1, flows: file.flows }, hasPrompt: (prompt: string) => prompts.has(prompt) };
   return { version: await runtimeConfig.replaceAll(configs, file.by, flows) };
 }
 

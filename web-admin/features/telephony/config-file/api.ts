@@ -47,7 +47,8 @@ export const CONFIG_FILE_API = {
     isPassThrough: true,
   },
   'POST /api/config-file/import': {
-    summary: 'Replace routing, IVR flows, settings, agents, phones and trunks with those of a file, or change nothing',
+    summary:
+      'Replace routing, IVR flows, settings, agents, phones and trunks with those of a file, or change nothing',
     access: OPERATOR_ROLES,
     bodyBytesMax: FILE_BYTES_MAX,
     body: Type.Object({ file: ConfigFile, passphrase }, strict),

@@ -73,7 +73,10 @@ function withSecrets(
 export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity, settings: site, clock } = parts;
   routes.add('POST /api/config-file/export', async ({ body: { passphrase }, session }) => {
-    const { realm, routing, settings, options, flows, ...lists } = await commands.ask('calls', 'exportConfig');
+    const { realm, routing, settings, options, flows, ...lists } = await commands.ask(
+      'calls',
+      'exportConfig',
+    );
     const select = (isKept: (field: string) => boolean) => ({
       agents: lists.agents.map((entry) => pick(entry, isKept)),
       phones: lists.phones.map((entry) => pick(entry, isKept)),

@@ -285,7 +285,7 @@ spec('the export of the configuration', (it) => {
   async function exportEdited(folder: string) {
     const { runtimeConfig, methods } = await openSite(folder);
     const flows = runtimeConfig.flows.accepted.config.flows.map((flow) => ({ ...flow, id: `${flow.id}-2` }));
-    const { version } = await runtimeConfig.flows.propose({ flows }, 'li');
+    const { version } = await runtimeConfig.flows.propose({ version: 1, flows }, 'li');
     await runtimeConfig.flows.activate(version, 'li');
     return { flows, file: { ...(await methods.exportConfig({})), by: 'li' } };
   }
