@@ -96,6 +96,17 @@ export class CallbackCalls {
     if (!isAgain && isUnansweredEmergency(state)) this.#options.callbacks.requestForLostCall(state);
   }
 
+  /**
+   * Requests a callback for an emergency that Wardline has rejected. If the caller is already on the line again, that call
+   * becomes the emergency instead.
+   */
+  onEmergencyRejected(state: CallState): void {
+    const again = this.#findCaller(numberOf(state), state.callId);
+    if (again === undefined) this.#options.callbacks.requestForLostCall(state);
+    else if (again.state.queuePosition !== undefined && !isUrgent(again.state))
+      again.apply({ kind: 'emergencyRaised', trigger: state.queuePosition?.trigger ?? 'lost' });
+  }
+
   /** Cancels the callbacks to a caller who has called again, and returns the queue position for the new call. */
   inheritPosition(state: CallState, queuePosition: QueuePosition): QueuePosition {
     return this.#options.callbacks.inheritPosition(

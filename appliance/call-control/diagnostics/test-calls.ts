@@ -104,7 +104,7 @@ export interface TestCallsOptions {
       | ({ kind: 'testReturn' } & TestReturn)
       | { kind: 'testResult'; status: TestCallStatus },
   ) => void;
-  /** Waits until the partner has handled what was sent; false if it is connected but does not respond. */
+  /** Waits until the partner has handled what was sent; false if it may receive calls but does not respond. */
   readonly flushPartner: () => Promise<boolean>;
   /**
    * Called when the call turns out to be a real caller, who must be served.
@@ -274,13 +274,17 @@ export class TestCalls {
     return candidate !== undefined;
   }
 
+  /** Whether a call carries a valid mark. Each mark is accepted only once. */
+  acceptsMark({ testMark, dialled }: IncomingCall): boolean {
+    if (testMark === undefined) return false;
+    const { numberPlan } = this.#options.routing();
+    return this.#marks.accept(testMark, normaliseNumber(dialled, numberPlan) ?? dialled);
+  }
+
   #identify(incoming: IncomingCall): Candidate | undefined {
     const { numberPlan } = this.#options.routing();
-    const { testMark, dialled } = incoming;
-    if (
-      testMark !== undefined &&
-      this.#marks.accept(testMark, normaliseNumber(dialled, numberPlan) ?? dialled)
-    ) {
+    const { testMark } = incoming;
+    if (testMark !== undefined && this.acceptsMark(incoming)) {
       this.#notices.delete(testMark);
       return { testId: testMark, isMarked: true };
     }

@@ -45,7 +45,7 @@ export interface InboundHandlerOptions {
   readonly screening: Pick<CallScreening, 'intercept'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
-  readonly tests: Pick<TestCalls, 'claims'>;
+  readonly tests: Pick<TestCalls, 'acceptsMark' | 'claims'>;
   readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
   /** Writes the CDRs that call events do not cover, such as those of rejected calls. */
   readonly observer: Pick<CallObserver, 'onClosed' | 'onState' | 'onStep' | 'onTrigger'>;
@@ -102,6 +102,8 @@ export class InboundHandler {
     const peer = this.#options.peers.find(received);
     if (peer === undefined) return;
     const incoming = { ...received, dialled: dialledOf(received, peer) };
+    // A test call reports its own failure, and its callback would ring an emergency seat.
+    if (this.#options.tests.acceptsMark(incoming)) return;
     const plan = this.#plan(incoming, peer);
     if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) return;
     this.#recordRejected(incoming, peer, status);

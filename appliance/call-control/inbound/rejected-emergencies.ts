@@ -3,13 +3,11 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
-import { numberOf, type CallbackService } from '../callbacks/callback-service.js';
 import type { CallState, EndReason } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 
 export interface RejectedEmergenciesOptions {
-  readonly callbacks: Pick<CallbackService, 'requestForLostCall'>;
-  readonly callbackCalls: Pick<CallbackCalls, 'isOnTheLine'>;
+  readonly callbackCalls: Pick<CallbackCalls, 'onEmergencyRejected'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -36,13 +34,12 @@ export class RejectedEmergencies {
 
   /** Handles the end of any call. A callback that fails has its own retries and alarm. */
   onEnded(call: CallState, reason: EndReason): void {
-    const { callbacks, callbackCalls, clock, log } = this.#options;
+    const { callbackCalls, clock, log } = this.#options;
     const { callId, answeredWallMs, callback } = call;
     const isUnanswered = isUrgent(call) && answeredWallMs === undefined && callback === undefined;
     if (!isUnanswered || !REJECTIONS.includes(reason)) return;
     log.error({ call: callId, reason }, 'an emergency call was rejected');
     this.#rejected = [...this.#rejected, { callId, atMs: clock.monotonicMs() }].slice(-CALLS_MAX);
-    // The caller may have dialled again, or the carrier may have tried the other service address.
-    if (!callbackCalls.isOnTheLine(numberOf(call))) callbacks.requestForLostCall(call);
+    callbackCalls.onEmergencyRejected(call);
   }
 }

@@ -169,10 +169,9 @@ export class Partner {
 
   /**
    * Waits until the partner has handled all messages sent so far.
-   * @returns false if it is connected but does not respond.
+   * @returns false if it does not respond.
    */
   async flush(): Promise<boolean> {
-    if (!this.isUp) return true;
     // Messages are handled in order, and every release responds to a request for a dialog that does not exist.
     const replaced = { sipCallId: '', toTag: '', fromTag: '' };
     return (await this.#request((id) => ({ kind: 'requestLeg', id, replaced }))) !== undefined;

@@ -153,12 +153,7 @@ export function wireInbound(
     clock,
     log,
   });
-  const rejectedEmergencies = new RejectedEmergencies({
-    callbacks: parts.callbacks,
-    callbackCalls,
-    clock,
-    log,
-  });
+  const rejectedEmergencies = new RejectedEmergencies({ callbackCalls, clock, log });
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,

@@ -172,7 +172,11 @@ export function wireTestCalls(
     sendToPartner: (message) => {
       later().partner.send(message);
     },
-    flushPartner: () => later().partner.flush(),
+    flushPartner: async () => {
+      const { partner, seats } = later();
+      // A partner without a link gets no notice, so it must not hold an address on which the call can return.
+      return partner.isUp ? partner.flush() : [...serviceAddresses.keys()].every((id) => seats.isHolder(id));
+    },
     rng: options.rng,
     onUnknownCaller: (incoming, peer, isAnswered) => {
       later().inbound.routeAfterTestCall(incoming, peer, isAnswered);

@@ -1,24 +1,28 @@
 /**
  * Sends one SIP request from inside a namespace and prints the status line of the final response.
  *
- * Arguments: method, udp or tcp, local address, server address, server port.
+ * Arguments: method, udp or tcp, local address, server address, server port, and optionally `RequestDetails` as JSON.
  */
 import { RawSipPeer } from '../sip/raw-sip-peer.js';
 import { sdp, token, writeSipText, type SipText } from '../sip/sip-text.js';
+import type { RequestDetails } from './test-box.js';
 
-const [method = '', transport = '', own = '', address = '', port = ''] = process.argv.slice(2);
+const [method = '', transport = '', own = '', address = '', port = '', details = '{}'] =
+  process.argv.slice(2);
+// The default number is not in any dial plan.
+const { dialled = '0000', caller = 'carrier', headers: more = {} } = JSON.parse(details) as RequestDetails;
 const protocol = transport === 'tcp' ? 'tcp' : 'udp';
 const peer = await RawSipPeer.open({ protocol, address: own });
-// A number that is not in any dial plan.
-const uri = `sip:0000@${address}:${port}`;
+const uri = `sip:${dialled}@${address}:${port}`;
 const headers: [string, string][] = [
   ['Via', peer.via()],
   ['Max-Forwards', '70'],
-  ['From', `<${peer.uri('carrier')}>;tag=${token()}`],
+  ['From', `<${peer.uri(caller)}>;tag=${token()}`],
   ['To', `<${uri}>`],
   ['Call-ID', token(12)],
   ['CSeq', `1 ${method}`],
   ['Contact', `<${peer.uri('carrier')}>`],
+  ...Object.entries(more),
 ];
 const isInvite = method === 'INVITE';
 const body = isInvite ? sdp() : '';

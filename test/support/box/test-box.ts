@@ -118,6 +118,13 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
 /** Source addresses for SIP requests: the carrier configured in the trunks, and an unknown phone. */
 const SIP_SOURCES = { trunk: `${LAN}.20`, phones: `${LAN}.100` } as const;
 
+export interface RequestDetails {
+  readonly dialled?: string;
+  readonly caller?: string;
+  /** Additional headers. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
 /** Sends one out-of-dialog SIP request and returns the status line of the final response. */
 export async function sendSipRequest(
   box: Box,
@@ -125,10 +132,11 @@ export async function sendSipRequest(
   method: string,
   protocol: 'udp' | 'tcp',
   address: string,
+  details: RequestDetails = {},
 ): Promise<string> {
   const program = `${projectRoot}/dist/test/support/box/sip-ask-main.js`;
   const args = [process.execPath, program, method, protocol, SIP_SOURCES[from], address, '5060'];
-  return (await box.runIn(from, args, 10_000)).trim();
+  return (await box.runIn(from, [...args, JSON.stringify(details)], 10_000)).trim();
 }
 
 /** Runs an authenticated command against a Redis instance of a node. */

@@ -3,6 +3,7 @@
  * the test makes it. Two instances can be connected as partners.
  */
 import { basename } from 'node:path';
+import type { TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
 import { composeCallControl, type CallControlParts } from '#appliance/call-control/compose.js';
 import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
 import type {
@@ -91,6 +92,8 @@ export class FakeCallNode {
   /** The logins and callback records written to the store, in order. */
   readonly logins: LoginRecord[] = [];
   readonly callbackRecords: CallbackUpdate[] = [];
+  /** By default a test call fails at once. */
+  openToneParty = (): Promise<TonePartyPort> => Promise.reject(new Error('no tone party'));
   /** True for the DR node d until a test promotes it. */
   isStandby: boolean;
   isFenced = false;
@@ -175,7 +178,7 @@ export class FakeCallNode {
       isIsolated: () => Promise.resolve(false),
       isFenced: () => this.isFenced,
       onReplicas: () => undefined,
-      openToneParty: () => Promise.reject(new Error('test calls are not supported by this fake')),
+      openToneParty: () => this.openToneParty(),
       rng: seededRng(id),
       log: openLog({ name: 'test', level: 'silent' }),
     });

@@ -29,8 +29,17 @@ interface Entry {
 const RETRY_MS = 3000;
 const ENTRIES_MAX = 200;
 const VALUE_CHARACTERS_MAX = 512;
-/** The headers that identify the caller and the dialled number. */
-const HEADERS = ['Via', 'From', 'To', 'P-Asserted-Identity', 'Privacy', 'Diversion', 'History-Info'];
+/** The headers that identify the caller, the dialled number and a test call. */
+const HEADERS = [
+  'Via',
+  'From',
+  'To',
+  'P-Asserted-Identity',
+  'Privacy',
+  'Diversion',
+  'History-Info',
+  'User-to-User',
+];
 
 function readHeader(message: SipMessage, name: string): string {
   return (ignoringSyntax(() => message.headerAll(name)) ?? []).join(', ').slice(0, VALUE_CHARACTERS_MAX);

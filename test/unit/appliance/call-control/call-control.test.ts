@@ -1,14 +1,17 @@
+import { TestMarks } from '#appliance/call-control/diagnostics/test-marks.js';
 import { restoreLiveState } from '#appliance/call-control/failover/restart-recovery.js';
 import { EngineRejections } from '#appliance/call-control/inbound/engine-rejections.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { Client } from '#cluster/base/contract.js';
 import { openLog } from '#cluster/base/log.js';
+import { seededRng } from '#cluster/base/rng.js';
 import type { RejectedInvite, SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { examplePin } from '#firmware-config/defaults/example-telephony.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
+import { makeTestCallKey } from '#firmware-config/secrets/telephony-secrets.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -515,6 +518,26 @@ spec('an emergency that is rejected', (it) => {
     }
   });
 
+  it("by the SIP engine turns the caller's ordinary call into the emergency, at either node", async () => {
+    for (const node of ['a', 'b'] as const) {
+      const pair = await openPair();
+      const callId = pair[node].calls(PATIENT, MAIN);
+      await rejectInEngine(pair.a, pair.clock, {});
+      assert.ok(pair[node].control.calls.sessions.get(callId)?.state.queuePosition?.trigger, node);
+      assert.not.ok(pair.a.control.callbacks.awaitsEmergency(PATIENT), node);
+    }
+  });
+
+  it('by the SIP engine is ignored if it was a test call', async () => {
+    const clock = new FakeClock();
+    const a = new FakeCallNode('a', clock);
+    const { telephony } = parseExampleCalls(parseSite(exampleSite()));
+    const mark = new TestMarks(makeTestCallKey(telephony), clock, seededRng('mark')).create('+861065129120');
+    const headers = { From: `<sip:${PATIENT}@carrier>`, 'User-to-User': `00${mark};encoding=hex` };
+    await rejectInEngine(a, clock, { uri: 'sip:01065129120@hospital', headers });
+    assert.equal(followUp(a), { alarms: [], callbacks: [] });
+  });
+
   it('before it has a session is followed up too', async () => {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
@@ -522,6 +545,24 @@ spec('an emergency that is rejected', (it) => {
     a.calls(PATIENT, EMERGENCY, 'a', '');
     await clock.advance(SOON_MS);
     assert.equal(followUp(a), { alarms: ['emergencyRejected'], callbacks: [[PATIENT, true]] });
+  });
+});
+
+spec('a test call', (it) => {
+  it('is not placed while a partner without a link holds an address', async () => {
+    const { clock, a } = await openPair();
+    const party = { sdp: 'tone', sendToneTo: () => undefined, hears: () => false, close: () => undefined };
+    a.openToneParty = () => Promise.resolve(party);
+    const outcome = async (): Promise<string | undefined> => {
+      const running = a.control.tests.run('+861065129120', 'main');
+      await clock.advance(10_000);
+      return (await running).outcome;
+    };
+    assert.is(await outcome(), 'notAnswered');
+    a.disconnect();
+    assert.is(await outcome(), 'notSent');
+    a.control.seats.setHolder('b', 'a', 2);
+    assert.is(await outcome(), 'notAnswered');
   });
 });
 

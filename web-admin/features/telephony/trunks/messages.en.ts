@@ -56,6 +56,6 @@ export const en: Record<keyof typeof zh, string> = {
   'testOutcome.notReturned': 'Call did not loop back',
   'testOutcome.silentIn': 'No inbound audio',
   'testOutcome.silentOut': 'No outbound audio',
-  'testOutcome.notSent': 'Not sent: check the media relay',
+  'testOutcome.notSent': 'Not sent: check the media relay and the partner node',
   'testOutcome.ok': 'OK',
 };

@@ -53,6 +53,6 @@ export const zh = {
   'testOutcome.notReturned': '呼叫未回到本院',
   'testOutcome.silentIn': '单通：听不到来电者',
   'testOutcome.silentOut': '单通：来电者听不到声音',
-  'testOutcome.notSent': '未发出：请检查媒体转发服务',
+  'testOutcome.notSent': '未发出：请检查媒体转发服务和对端节点',
   'testOutcome.ok': '正常',
 };
