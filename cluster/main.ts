@@ -413,7 +413,9 @@ function describe(
       ({ address }) =>
         `heartbeat path lost: the partner holds ${address} but its VRRP advertisements are not arriving`,
     );
-  const alarms = [...(handOver?.alarms ?? []), ...lostPaths];
+  const stalls = ownership?.findStalls();
+  const damping = stalls === undefined ? [] : ['takeovers are damped because a node has been stalling'];
+  const alarms = [...(handOver?.alarms ?? []), ...lostPaths, ...damping];
   const daemons = health.last;
   const summary = describeNode(daemons, serviceAddresses, alarms);
   return {
@@ -424,6 +426,7 @@ function describe(
     replicas: replicas.last,
     isolatedSinceWallMs: siteRole?.isolatedSinceWallMs ?? null,
     isFenced: siteRole?.siteRole === 'fenced',
+    stalls,
   };
 }
 

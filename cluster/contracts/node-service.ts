@@ -8,6 +8,7 @@ export type OwnershipStateName =
   | 'Preparing'
   | 'Doubting'
   | 'Yielding'
+  | 'Damping'
   | 'Taker'
   | 'Settled'
   | 'Offering'
@@ -143,6 +144,15 @@ export interface ReportedVoter {
   readonly isUp: boolean;
 }
 
+/** A node's own stalls in the last five minutes, while takeovers are damped (docs/adr/0084). */
+export interface StallReport {
+  /** 0 if only the partner stalls. */
+  readonly count: number;
+  readonly longestMs: number;
+  /** How long a node may be silent before its address is taken over. */
+  readonly patienceMs: number;
+}
+
 export interface NodeReport {
   readonly summary: string;
   readonly daemons: readonly DaemonHealth[];
@@ -154,6 +164,7 @@ export interface NodeReport {
   readonly isolatedSinceWallMs: number | null;
   /** Whether this node is fenced because the DR site serves the hospital. */
   readonly isFenced: boolean;
+  readonly stalls?: StallReport | undefined;
 }
 
 export interface PeerStatus {

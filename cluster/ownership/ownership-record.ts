@@ -29,6 +29,8 @@ export interface OwnershipClaim {
   readonly isCutOff?: true;
   /** The earlier generation since which the publisher has held the address without interruption. */
   readonly ownedFrom?: number;
+  /** The publisher is damping takeovers, and asks its partner to tolerate a silence of this length. */
+  readonly patienceMs?: number;
 }
 
 /** Format version of the record. Readers accept any version. */
@@ -72,7 +74,8 @@ export function parseOwnershipRecord(text: string | undefined): OwnershipRecord 
     return undefined;
   }
   if (typeof value !== 'object' || value === null) return undefined;
-  const { generation, holder, isHeld, heartbeat, yields, offer, prepared, ...more } = value as Fields;
+  const { generation, holder, isHeld, heartbeat, yields, offer, prepared, patienceMs, ...more } =
+    value as Fields;
   const { wallMs, partnerAheadMs, unreadyReason, isIsolated, isPlanned, isUrgent, isCutOff, ownedFrom } =
     more;
   if (typeof generation !== 'number' || !Number.isSafeInteger(generation) || generation < 0) return undefined;
@@ -93,5 +96,6 @@ export function parseOwnershipRecord(text: string | undefined): OwnershipRecord 
     ...(isUrgent === true ? { isUrgent } : {}),
     ...(isCutOff === true ? { isCutOff } : {}),
     ...(typeof ownedFrom === 'number' ? { ownedFrom } : {}),
+    ...(typeof patienceMs === 'number' ? { patienceMs } : {}),
   };
 }

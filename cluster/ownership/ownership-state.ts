@@ -24,6 +24,8 @@
  *   stalled keeps the address when it resumes.
  * - Yielding: the partner's advertisements are not arriving, so no takeover is needed (rule 4). -254 until they arrive
  *   again.
+ * - Damping: like Other, but the nodes have been stalling, so this node waits for seconds before it takes the address
+ *   (docs/adr/0084). -254. It is entered from Other and Yielding, and returns to Other.
  * - Taker: this node is master in a new generation that the partner has not confirmed. 250, so that a frozen partner
  *   releases the address as soon as it resumes (measured: at 200 against 200 both step down and neither serves). 150
  *   until this node knows that its generation is the higher one: it may have booted on a switch port that does not
@@ -35,8 +37,8 @@
  * - Superseded: the partner holds a higher generation while the local keepalived is hung as master, so this node
  *   removes the address from the interface itself. -254. Yielding follows until the partner's advertisements arrive.
  *
- * Every state except Yielding returns to Other when VRRP reports that this node is not master. Leaving first waits for
- * the partner's claim.
+ * Every state except Yielding and Damping returns to Other when VRRP reports that this node is not master. Leaving first
+ * waits for the partner's claim.
  */
 import type { OwnershipStateName } from '../contracts/node-service.js';
 import type { OwnershipClaim } from './ownership-record.js';
@@ -81,6 +83,8 @@ export interface OwnershipView {
   readonly isCutOff: boolean;
   /** This node was recently stalled for so long that its live partner had to take over. */
   readonly wasStalled: boolean;
+  /** Takeovers are damped, and the partner has not been silent for too long (stall-damper.ts). */
+  readonly isAwaitingPartner: boolean;
   /** ID of a move to the partner that an operator or the lab has requested. */
   readonly requestedMoveId?: string;
 }
@@ -135,6 +139,7 @@ const WEIGHTS: Readonly<Record<OwnershipStateName, number>> = {
   Preparing: 0,
   Doubting: 0,
   Yielding: -254,
+  Damping: -254,
   Taker: 150,
   Settled: 100,
   Offering: 100,
@@ -187,6 +192,7 @@ export function decideRepair(state: OwnershipState, view: OwnershipView): 'take'
   switch (state.name) {
     case 'Other':
     case 'Yielding':
+    case 'Damping':
       return !isMaster && isOnInterface ? 'drop' : undefined;
     case 'Superseded':
       return isOnInterface ? 'drop' : undefined;
@@ -326,7 +332,7 @@ function holdsAtPartner({ view, identity }: StepContext): boolean {
  * Yields the address after phones may have learned the wrong node. Incrementing `yields` makes the partner announce the
  * address again.
  */
-function yieldTo(context: StepContext, name: 'Other' | 'Yielding'): OwnershipStep {
+function yieldTo(context: StepContext, name: 'Other' | 'Yielding' | 'Damping'): OwnershipStep {
   const state = { ...adopt(context), yields: context.state.yields + 1 };
   return to({ ...context, state }, name, []);
 }
@@ -359,9 +365,17 @@ function endOfMove({ state }: StepContext, how: MoveEnd): OwnershipEffect[] {
   return isOurs && state.moveId !== undefined ? [{ type: 'endMove', moveId: state.moveId, how }] : [];
 }
 
+/** Whether the partner is to keep the address even if its advertisements pause. */
+function isDamped(context: StepContext): boolean {
+  const { isAwaitingPartner, partner } = context.view;
+  return isAwaitingPartner && holdsAtPartner(context) && partner?.offer === undefined;
+}
+
 function whenOther(context: StepContext): OwnershipStep {
   const { view } = context;
   const adopted = adopt(context);
+  if (isDamped(context))
+    return view.isMaster ? yieldTo(context, 'Yielding') : to({ ...context, state: adopted }, 'Damping', []);
   if (view.isMaster) {
     const isDoubtful = holdsAtPartner(context) && view.partnerSilentMs <= ALIVE_MS_MAX;
     return isDoubtful ? to({ ...context, state: adopted }, 'Doubting', []) : take(context);
@@ -376,15 +390,24 @@ function whenOther(context: StepContext): OwnershipStep {
 function whenDoubting(context: StepContext): OwnershipStep {
   const { view } = context;
   if (!view.isMaster) return yieldTo(context, 'Other');
+  if (isDamped(context)) return yieldTo(context, 'Yielding');
   if (!holdsAtPartner(context) || view.partnerSilentMs > ALIVE_MS_MAX) return take(context);
   return hasElapsed(context, DOUBT_TIMEOUT_MS) ? yieldTo(context, 'Yielding') : stay(context);
 }
 
 function whenYielding(context: StepContext): OwnershipStep {
   const { view } = context;
+  if (isDamped(context)) return view.isMaster ? stay(context) : yieldTo(context, 'Damping');
   const isPartnerServing = holdsAtPartner(context) && view.partnerSilentMs < DEAD_MS_MIN;
   if (isPartnerServing && !view.receivesAdverts) return stay(context);
   return to({ ...context, state: adopt(context) }, 'Other', []);
+}
+
+function whenDamping(context: StepContext): OwnershipStep {
+  const state = adopt(context);
+  if (!isDamped(context)) return to({ ...context, state }, 'Other', []);
+  // keepalived became master, and announced the address, before it had read the weight.
+  return context.view.isMaster ? yieldTo(context, 'Yielding') : { state, effects: [] };
 }
 
 function whenPreparing(context: StepContext): OwnershipStep {
@@ -446,7 +469,7 @@ function whenLeaving(context: StepContext): OwnershipStep {
 function whenSuperseded(context: StepContext): OwnershipStep {
   const { view } = context;
   const isClaimed = isSuperseded(context) || losesTie(context);
-  const isPartnerServing = isClaimed && view.partnerSilentMs < DEAD_MS_MIN;
+  const isPartnerServing = isClaimed && (view.partnerSilentMs < DEAD_MS_MIN || view.isAwaitingPartner);
   // If the partner's advertisements are blocked, going to Other would make keepalived master again at once, and the
   // address would flap forever.
   if (!view.isMaster) return yieldTo(context, isPartnerServing ? 'Yielding' : 'Other');
@@ -464,6 +487,8 @@ function decideStep(context: StepContext): OwnershipStep {
       return whenDoubting(context);
     case 'Yielding':
       return whenYielding(context);
+    case 'Damping':
+      return whenDamping(context);
     case 'Taker':
       return whenMasterEnds(context) ?? whenTaker(context);
     case 'Settled':

@@ -10,7 +10,7 @@
  */
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import type { OwnershipStatus } from '../contracts/node-service.js';
+import type { OwnershipStatus, StallReport } from '../contracts/node-service.js';
 import { clusterErrors } from '../errors.js';
 import type { Beacon, BeaconPort } from './beacon-port.js';
 import type { HeartbeatPort } from './heartbeat-port.js';
@@ -36,6 +36,7 @@ import {
   type OwnershipView,
 } from './ownership-state.js';
 import type { ServiceAddressPort } from './service-address-port.js';
+import { StallDamper } from './stall-damper.js';
 import { overwriteFile } from './overwrite-file.js';
 
 /**
@@ -129,6 +130,7 @@ function isStale(before: RecordReading, read: RecordReading): boolean {
 class AddressOwnership {
   readonly address: OwnedAddress;
   readonly #options: OwnershipOptions;
+  readonly #damper: StallDamper;
   #state: OwnershipState;
   #weight: number | undefined;
   #weightMs = -Infinity;
@@ -137,7 +139,9 @@ class AddressOwnership {
   #partner: OwnershipRecord | undefined;
   /** The last record read from the partner, which may be stale. */
   #read: RecordReading = { record: undefined, readMs: -Infinity };
+  /** Moved forward by this process's own pauses, unlike `#partnerHeardMs`. */
   #partnerHeartbeatMs = -Infinity;
+  #partnerHeardMs = -Infinity;
   #stalledAtMs = -Infinity;
   /** How far the partner's clock is ahead of the local one. */
   #partnerAheadMs = 0;
@@ -152,8 +156,9 @@ class AddressOwnership {
   #missedListens = 0;
   #isPathLost = false;
 
-  constructor(address: OwnedAddress, options: OwnershipOptions) {
+  constructor(address: OwnedAddress, options: OwnershipOptions, damper: StallDamper) {
     this.address = address;
+    this.#damper = damper;
     this.#options = options;
     this.#state = firstOwnershipState(options.identity, undefined, options.isMaster(address.homeNodeId));
   }
@@ -175,7 +180,7 @@ class AddressOwnership {
     if (isNew) {
       this.#read = read;
       // The first heartbeat read proves nothing: it may be the last one of a failed partner.
-      if (record !== undefined && before.record !== undefined) this.#partnerHeartbeatMs = read.readMs;
+      if (record !== undefined && before.record !== undefined) this.#onHeartbeat(read.readMs);
     }
     if (isNew ? isStale(before, read) : read.readMs - before.readMs < AT_REST_MS) return;
     if (isNew) this.#partnerAheadMs = record?.wallMs === undefined ? 0 : record.wallMs - clock.wallMs();
@@ -192,8 +197,20 @@ class AddressOwnership {
     // A live partner refreshes its record, so a beacon for an older one is late or forged.
     if (record?.heartbeat !== heartbeat || nowMs - readMs > 2 * REFRESH_INTERVAL_MS) return false;
     this.#partner = record;
-    this.#partnerHeartbeatMs = nowMs;
+    this.#onHeartbeat(nowMs);
     return true;
+  }
+
+  #onHeartbeat(nowMs: number): void {
+    this.#damper.onPartnerHeard(nowMs - this.#partnerHeartbeatMs, nowMs);
+    this.#partnerHeartbeatMs = nowMs;
+    this.#partnerHeardMs = nowMs;
+  }
+
+  findStalls(): StallReport | undefined {
+    const nowMs = this.#options.clock.monotonicMs();
+    const isPartnerAlive = nowMs - this.#partnerHeartbeatMs < STALL_MEMORY_MS;
+    return this.#damper.findReport(isPartnerAlive ? this.#partner : undefined, nowMs);
   }
 
   /** Accounts for a pause of this process, which must not count as silence of the partner. */
@@ -239,7 +256,9 @@ class AddressOwnership {
   claim(): OwnershipClaim & Pick<OwnershipRecord, 'partnerAheadMs'> {
     const clocks = this.#areClocksApart ? { partnerAheadMs: this.#partnerAheadMs } : {};
     const urgent = this.#move?.isUrgent === true ? { isUrgent: true as const } : {};
-    return { ...decideClaim(this.#state, this.#view()), ...clocks, ...urgent };
+    const patienceMs = this.#damper.findPatienceMs(this.#options.clock.monotonicMs());
+    const patience = patienceMs === undefined ? {} : { patienceMs };
+    return { ...decideClaim(this.#state, this.#view()), ...clocks, ...urgent, ...patience };
   }
 
   /**
@@ -291,6 +310,9 @@ class AddressOwnership {
     const before = this.#state;
     const step = nextOwnershipState(before, view, identity, clock.monotonicMs());
     this.#state = step.state;
+    const isUrgent = this.#move?.isUrgent === true;
+    const observed = { before, after: step.state, partner: view.partner, isUrgent };
+    this.#damper.onStep(this.address.homeNodeId, observed, clock.monotonicMs());
     if (before.name !== 'Leaving' && step.state.name === 'Leaving') this.#resetConnections();
     this.#writeWeight();
     if (before.name !== step.state.name) {
@@ -308,11 +330,13 @@ class AddressOwnership {
     const { homeNodeId, address } = this.address;
     const { isMaster, canTake, isCutOff, clock } = this.#options;
     const nowMs = clock.monotonicMs();
+    const silence = { observedMs: nowMs - this.#partnerHeartbeatMs, elapsedMs: nowMs - this.#partnerHeardMs };
     return {
       isMaster: isMaster(homeNodeId),
       canTake: canTake(homeNodeId),
       partner: this.#partner,
-      partnerSilentMs: nowMs - this.#partnerHeartbeatMs,
+      partnerSilentMs: silence.observedMs,
+      isAwaitingPartner: this.#damper.isAwaiting(this.#partner, silence, nowMs),
       isCutOff: isCutOff(),
       wasStalled: nowMs - this.#stalledAtMs < STALL_MEMORY_MS,
       receivesAdverts: this.#receivesAdverts,
@@ -464,6 +488,7 @@ function whyNoMove(state: OwnershipState['name']): string | undefined {
     case 'Preparing':
     case 'Doubting':
     case 'Yielding':
+    case 'Damping':
     case 'Superseded':
       return 'this node does not own it';
   }
@@ -472,6 +497,7 @@ function whyNoMove(state: OwnershipState['name']): string | undefined {
 export class Ownership {
   readonly #options: OwnershipOptions;
   readonly #addresses: ReadonlyMap<string, AddressOwnership>;
+  readonly #damper: StallDamper;
   #timer: Timer | undefined;
   #isStopped = false;
   #polledMs: number;
@@ -492,8 +518,12 @@ export class Ownership {
     this.#polledMs = options.clock.monotonicMs();
     // Start from a different value than before the restart, so that the partner sees the heartbeat change.
     this.#heartbeat = options.clock.wallMs();
+    this.#damper = new StallDamper(options.identity.own);
     this.#addresses = new Map(
-      options.addresses.map((address) => [address.homeNodeId, new AddressOwnership(address, options)]),
+      options.addresses.map((address) => [
+        address.homeNodeId,
+        new AddressOwnership(address, options, this.#damper),
+      ]),
     );
   }
 
@@ -514,6 +544,7 @@ export class Ownership {
     const nowMs = this.#options.clock.monotonicMs();
     const pauseMs = nowMs - this.#polledMs - POLL_INTERVAL_MS;
     this.#polledMs = nowMs;
+    this.#damper.onPause(pauseMs, nowMs);
     for (const address of this.#addresses.values()) {
       if (pauseMs > 0) address.discountPause(pauseMs);
       address.poll();
@@ -527,6 +558,11 @@ export class Ownership {
 
   get isPartnerFull(): boolean {
     return [...this.#addresses.values()].some((address) => address.isPartnerFull);
+  }
+
+  /** Returns undefined unless takeovers are damped. */
+  findStalls(): StallReport | undefined {
+    return [...this.#addresses.values()][0]?.findStalls();
   }
 
   status(): readonly OwnershipStatus[] {

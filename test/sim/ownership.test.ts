@@ -8,6 +8,7 @@
  * generation.
  */
 import type { Rng } from '#cluster/base/rng.js';
+import { StallDamper } from '#cluster/ownership/stall-damper.js';
 import { SimulatedNode, stepPair } from '#test/support/sim/vrrp-model.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -46,9 +47,42 @@ class Simulation {
   vrrpCutUntilMs = 0;
   recordsCutUntilMs = 0;
 
-  constructor(rng: Rng) {
+  constructor(rng: Rng, isDamped = true) {
     this.#rng = rng;
-    for (const node of this.nodes) node.boot(0);
+    for (const node of this.nodes) {
+      if (isDamped) node.damper = new StallDamper(node.id);
+      node.boot(0);
+    }
+  }
+
+  get generation(): number {
+    return Math.max(...this.nodes.map(({ state }) => state.generation));
+  }
+
+  /**
+   * Stalls the nodes as an overloaded host does: independently, at times together, and mostly briefly.
+   * @returns The number of takeovers.
+   */
+  starve(forMs: number): number {
+    const before = this.generation;
+    for (const endMs = this.nowMs + forMs; this.nowMs < endMs; this.run(this.#rng.integer(20, 1000))) {
+      const node = this.#rng.pick(this.nodes);
+      // A node that has just resumed runs for a few polls.
+      if (this.nowMs > node.frozenUntilMs + 100)
+        node.frozenUntilMs = this.nowMs + this.#rng.integer(20, this.#rng.pick([200, 600, 2500]));
+    }
+    this.run(3000);
+    return this.generation - before;
+  }
+
+  /** Cuts the owner's power and returns the time until the partner is master. */
+  measureTakeoverMs(): number {
+    const [owner, other] = this.nodes.toSorted((a, b) => Number(b.isMaster) - Number(a.isMaster));
+    assert.ok(owner?.isMaster === true && other?.isMaster === false);
+    owner.isOn = false;
+    const startMs = this.nowMs;
+    while (other.state.name !== 'Taker' && this.nowMs - startMs < 60_000) this.run(STEP_MS);
+    return this.nowMs - startMs;
   }
 
   run(forMs: number): void {
@@ -269,5 +303,58 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       assert.is(masters[0] !== owner, isMoved, `frozen for ${String(frozenMs)} ms`);
       assert.is((masters[0]?.state.generation ?? 0) - before, isMoved ? 1 : 0);
     }
+  });
+});
+
+spec('address ownership on an overloaded host', { deadlineMs: 60_000 }, (it) => {
+  const MINUTE_MS = 60_000;
+  const FAST_MS = 150;
+
+  function settle(rng: Rng, isDamped = true): Simulation {
+    const simulation = new Simulation(rng, isDamped);
+    simulation.run(10_000);
+    return simulation;
+  }
+
+  it('flaps without damping', (t) => {
+    assert.ok(settle(t.rng, false).starve(150_000) >= 7);
+  });
+
+  it('has at most two takeovers in ten minutes, and takes over from a power cut afterwards', (t) => {
+    for (let round = 0; round < 3; round += 1) {
+      const simulation = settle(t.rng);
+      const takeovers = simulation.starve(10 * MINUTE_MS);
+      assert.ok(takeovers >= 1 && takeovers <= 2, `round ${String(round)}: ${String(takeovers)} takeovers`);
+      assert.ok(simulation.measureTakeoverMs() <= 8000 + FAST_MS);
+    }
+  });
+
+  it('takes over from a power cut although the survivor keeps stalling', (t) => {
+    const simulation = settle(t.rng);
+    simulation.starve(MINUTE_MS);
+    const [owner, other] = simulation.nodes.toSorted((a, b) => Number(b.isMaster) - Number(a.isMaster));
+    assert.ok(owner !== undefined && other !== undefined);
+    owner.isOn = false;
+    for (let second = 0; second < 18; second += 1) {
+      other.frozenUntilMs = simulation.nowMs + 900;
+      simulation.run(1000);
+    }
+    assert.ok(other.isMaster);
+  });
+
+  it('is fast for the first failure, after five quiet minutes, and after a planned move', (t) => {
+    assert.ok(settle(t.rng).measureTakeoverMs() <= FAST_MS, 'at first');
+    const quiet = settle(t.rng);
+    quiet.starve(MINUTE_MS);
+    quiet.run(5 * MINUTE_MS);
+    assert.ok(quiet.measureTakeoverMs() <= FAST_MS, 'after five minutes');
+    const moved = settle(t.rng);
+    moved.starve(MINUTE_MS);
+    const owner = moved.nodes.find(({ isMaster }) => isMaster);
+    assert.ok(owner !== undefined);
+    owner.requestedMoveId = 'failback';
+    moved.run(5000);
+    assert.not.ok(owner.isMaster);
+    assert.ok(moved.measureTakeoverMs() <= FAST_MS, 'after a move');
   });
 });

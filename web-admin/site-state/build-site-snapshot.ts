@@ -148,6 +148,7 @@ function nodeOf(
     aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
     unheldSinceWallMs: status?.replicas?.isHeld === false ? status.replicas.sinceWallMs : null,
     isolatedSinceWallMs: fresh?.isolatedSinceWallMs ?? null,
+    ...(fresh?.stalls === undefined ? {} : { stalls: fresh.stalls }),
     isDrServing: status?.isDrServing ?? false,
     isFenced: fresh?.isFenced ?? false,
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,

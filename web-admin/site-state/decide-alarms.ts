@@ -40,6 +40,7 @@ type AlarmCode =
   | 'notReplicated'
   | 'notHeld'
   | 'heartbeatLost'
+  | 'nodeStalling'
   | 'clockSkew'
   | 'routingRefused'
   | 'draining'
@@ -157,6 +158,18 @@ function heartbeatAlarms({ nodeId, serviceAddresses }: SnapshotNode): readonly A
   return serviceAddresses
     .filter(({ isPathLost }) => isPathLost === true)
     .map(({ address }) => alarm('heartbeatLost', 'warning', { node: nodeId, address }));
+}
+
+/** Returns an alarm for a node whose stalls have made the pair damp its takeovers (continuity rule 8). */
+function stallAlarms({ nodeId, stalls }: SnapshotNode): readonly Alarm[] {
+  if (stalls === undefined || stalls.count === 0) return [];
+  const params = {
+    node: nodeId,
+    count: String(stalls.count),
+    longest: (stalls.longestMs / 1000).toFixed(1),
+    seconds: String(Math.round(stalls.patienceMs / 1000)),
+  };
+  return [{ ...alarm('nodeStalling', 'warning', params), alarmId: `nodeStalling ${nodeId}` }];
 }
 
 function clockAlarms({ nodeId, clockAheadMs }: SnapshotNode, own: string): readonly Alarm[] {
@@ -305,6 +318,7 @@ function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number)
     ...rejectedMediaAlarms(node),
     ...pairAlarms(node, nowWallMs),
     ...heartbeatAlarms(node),
+    ...stallAlarms(node),
     ...siteRoleAlarms(node, nowWallMs),
     ...hostAlarms(node, nowWallMs),
     ...(node.isOverloaded ? [alarm('overloaded', 'critical', { node: nodeId })] : []),

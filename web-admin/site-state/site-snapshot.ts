@@ -69,6 +69,12 @@ const NodeView = Type.Object({
       "When the partner stopped acknowledging the SIP engine's records; null if it acknowledges them or this is unknown",
     ),
   ),
+  stalls: Type.Optional(
+    Type.Object(
+      { count: Type.Number(), longestMs: Type.Number(), patienceMs: Type.Number() },
+      { description: "The node's stalls in the last five minutes; present only while takeovers are damped" },
+    ),
+  ),
   isolatedSinceWallMs: orNull(wallMs('When the node became isolated; null if it is not isolated')),
   isDrServing: flag('This DR node has been promoted and serves the hospital.'),
   isFenced: flag('The DR site is active; this node accepts only emergency calls from carriers.'),

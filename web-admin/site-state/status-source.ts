@@ -3,7 +3,12 @@
  * cannot slow down or stop call handling.
  */
 import { fieldsOf, type Fields } from '#cluster/base/json.js';
-import type { ReplicaStatus, ReportedAddress, ReportedVoter } from '#cluster/contracts/node-service.js';
+import type {
+  ReplicaStatus,
+  ReportedAddress,
+  ReportedVoter,
+  StallReport,
+} from '#cluster/contracts/node-service.js';
 
 /** A daemon's status as the supervisor reports it. `state` is shown verbatim. */
 export interface DaemonStatus {
@@ -23,6 +28,7 @@ export interface NodeReport {
   readonly replicas?: readonly ReplicaStatus[];
   /** Since when the node has been isolated; absent if it is not. */
   readonly isolatedSinceWallMs?: number;
+  readonly stalls?: StallReport;
   /** The node is restricted because the DR site is serving the hospital. */
   readonly isFenced?: true;
 }
@@ -98,6 +104,12 @@ function parseReplica(fields: Fields): ReplicaStatus | undefined {
   };
 }
 
+function parseStalls({ count, longestMs, patienceMs }: Fields): { readonly stalls?: StallReport } {
+  const isValid =
+    typeof count === 'number' && typeof longestMs === 'number' && typeof patienceMs === 'number';
+  return isValid ? { stalls: { count, longestMs, patienceMs } } : {};
+}
+
 /**
  * Parses a node report leniently, because an older panel may read a newer node's report. Unknown or invalid fields are
  * dropped.
@@ -114,6 +126,7 @@ export function parseNodeReport(input: unknown): NodeReport {
     ...(fields['replicas'] === undefined ? {} : { replicas: asList(fields['replicas'], parseReplica) }),
     ...(typeof isolatedSinceWallMs === 'number' ? { isolatedSinceWallMs } : {}),
     ...(isFenced === true ? { isFenced: true as const } : {}),
+    ...parseStalls(fieldsOf(fields['stalls'])),
   };
   return summary === undefined ? lists : { summary, ...lists };
 }

@@ -30,7 +30,7 @@ export class LastingCalls {
   readonly #connected: ConnectedCall[] = [];
   readonly #held: ConnectedCall[] = [];
   readonly #waiting: (readonly [SiteNodeId, string])[] = [];
-  #queue: unknown;
+  #queue: unknown = [];
   #patients = 0;
 
   private constructor(lab: CallLab, box: Box) {

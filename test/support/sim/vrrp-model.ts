@@ -12,9 +12,11 @@ import {
   type OwnershipView,
 } from '#cluster/ownership/ownership-state.js';
 import type { OwnershipRecord } from '#cluster/ownership/ownership-record.js';
+import { StallDamper } from '#cluster/ownership/stall-damper.js';
 import type { Rng } from '#cluster/base/rng.js';
 
 const DOWN_MS = 100;
+const POLL_MS = 20;
 const BASE_PRIORITY = 100;
 /** Same values as in the node service. */
 const CUT_OFF_MS = 3000;
@@ -51,6 +53,10 @@ export class SimulatedNode {
   majorityMs = 0;
   decidedMs = 0;
   stoodStillMs = -Infinity;
+  /** Set to damp takeovers. Like all state of the node service, it is lost in a restart. */
+  damper: StallDamper | undefined;
+  /** The time for which this node has been stalled since the partner's last heartbeat. */
+  pausedMs = 0;
 
   constructor(id: string, partner: string, rank: number) {
     this.id = id;
@@ -80,23 +86,33 @@ export class SimulatedNode {
     this.state = firstOwnershipState({ own: this.id, partner: this.partner }, known, this.isMaster);
     this.seenPartner = undefined;
     this.requestedMoveId = undefined;
+    this.damper &&= new StallDamper(this.id);
   }
 
   hear(record: OwnershipRecord | undefined, nowMs: number): void {
-    if (record?.heartbeat !== this.seenPartner?.heartbeat && this.seenPartner !== undefined)
+    if (record?.heartbeat !== this.seenPartner?.heartbeat && this.seenPartner !== undefined) {
+      this.damper?.onPartnerHeard(nowMs - this.partnerHeartbeatMs - this.pausedMs, nowMs);
       this.partnerHeartbeatMs = nowMs;
+      this.pausedMs = 0;
+    }
     this.seenPartner = record;
   }
 
   decide(nowMs: number): void {
     const wasPartnerThere = this.decidedMs - this.partnerHeartbeatMs < DEAD_MS_MIN;
     if (nowMs - this.decidedMs >= DEAD_MS_MIN && wasPartnerThere) this.stoodStillMs = nowMs;
+    const pauseMs = Math.max(0, nowMs - this.decidedMs - POLL_MS);
+    this.damper?.onPause(pauseMs, nowMs);
+    const elapsedMs = nowMs - this.partnerHeartbeatMs;
+    this.pausedMs = Math.min(this.pausedMs + pauseMs, elapsedMs);
+    const silence = { observedMs: elapsedMs - this.pausedMs, elapsedMs };
     this.decidedMs = nowMs;
     const view: OwnershipView = {
       isMaster: this.isMaster,
       canTake: nowMs >= this.listensFromMs,
       partner: this.seenPartner,
-      partnerSilentMs: nowMs - this.partnerHeartbeatMs,
+      partnerSilentMs: elapsedMs,
+      isAwaitingPartner: this.damper?.isAwaiting(this.seenPartner, silence, nowMs) === true,
       receivesAdverts: this.receivesAdverts,
       isOnInterface: this.isMaster || this.state.name === 'Preparing',
       isCutOff: nowMs - this.majorityMs >= CUT_OFF_MS,
@@ -105,10 +121,14 @@ export class SimulatedNode {
     };
     const step = nextOwnershipState(this.state, view, { own: this.id, partner: this.partner }, nowMs);
     if (step.state.generation !== this.state.generation) this.changes += 1;
+    const observed = { before: this.state, after: step.state, partner: this.seenPartner, isUrgent: false };
+    this.damper?.onStep('a', observed, nowMs);
     this.state = step.state;
     for (const effect of step.effects) if (effect.type === 'endMove') this.requestedMoveId = undefined;
     this.heartbeat += 1;
-    this.record = { ...decideClaim(this.state, view), heartbeat: this.heartbeat };
+    const patienceMs = this.damper?.findPatienceMs(nowMs);
+    const patience = patienceMs === undefined ? {} : { patienceMs };
+    this.record = { ...decideClaim(this.state, view), ...patience, heartbeat: this.heartbeat };
   }
 
   /**

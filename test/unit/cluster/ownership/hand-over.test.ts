@@ -22,6 +22,7 @@ const TABLE: Readonly<Record<OwnershipStateName, string>> = {
   Preparing: 'nothing nothing nothing nothing',
   Doubting: 'nothing nothing nothing nothing',
   Yielding: 'nothing nothing nothing nothing',
+  Damping: 'nothing nothing nothing nothing',
   Superseded: 'nothing nothing nothing nothing',
 };
 

@@ -21,6 +21,7 @@ const NAMES: readonly OwnershipStateName[] = [
   'Preparing',
   'Doubting',
   'Yielding',
+  'Damping',
   'Taker',
   'Settled',
   'Offering',
@@ -88,6 +89,7 @@ const MATRIX: Readonly<Record<OwnershipStateName, readonly string[]>> = {
     'Yielding Yielding Yielding Yielding',
     'Other Other Other Other',
   ],
+  Damping: Object.keys(PARTNERS).map(() => 'Other Other Other Other'),
   Taker: [
     'Other Other Taker Taker',
     'Other Other Taker Taker',
@@ -178,6 +180,7 @@ function viewOf(seen: Partial<OwnershipView>): OwnershipView {
     isOnInterface: false,
     isCutOff: false,
     wasStalled: false,
+    isAwaitingPartner: false,
     ...seen,
   };
 }
@@ -208,6 +211,17 @@ spec('ownership-state', (it) => {
         [EARLY_MS, LATE_MS].map((nowMs) => step(name, viewOf({ ...seen, isMaster }), nowMs).state.name),
       )
       .join(' ');
+
+  it('takes nothing from a partner that holds the address while takeovers are damped, but accepts its offer', () => {
+    const damped = (name: OwnershipStateName, claim: string): string =>
+      rowOf(name, { partner: PARTNERS[claim], partnerSilentMs: 2000, isAwaitingPartner: true });
+    for (const name of ['Other', 'Yielding', 'Damping'] as const)
+      assert.is(damped(name, 'claims'), 'Damping Damping Yielding Yielding', name);
+    assert.is(damped('Doubting', 'claims'), 'Other Other Yielding Yielding');
+    for (const claim of ['silent', 'behind', 'offers'])
+      assert.is(damped('Damping', claim), 'Other Other Other Other', claim);
+    assert.is(damped('Other', 'offers'), 'Preparing Preparing Taker Taker');
+  });
 
   it('matches the full matrix of states and views', () => {
     for (const name of NAMES) {
@@ -269,6 +283,7 @@ spec('ownership-state', (it) => {
       Preparing: 'take - take -',
       Doubting: '- - - -',
       Yielding: '- drop - -',
+      Damping: '- drop - -',
       Taker: '- - take -',
       Settled: '- - take -',
       Offering: '- - take -',

@@ -350,6 +350,50 @@ spec('ownership', (it) => {
     }
   });
 
+  it('damps takeovers on both nodes after a stall has moved the address, until the partner stays silent', async (t) => {
+    const { a, b, clock } = await settledPair(t);
+    let thawsMs = 0;
+    a.ownership.stop();
+    await a.start('a', 'b', new ProcessClock(clock, () => thawsMs));
+    await clock.advance(500);
+    thawsMs = clock.monotonicMs() + 400;
+    await clock.advance(200);
+    b.setMaster(true);
+    await clock.advance(300);
+    assert.is(b.ownership.findStalls(), undefined, 'the first takeover is not delayed');
+    a.setMaster(false);
+    await clock.advance(500);
+    assert.equal([a.state(), a.weight(), b.state()], ['Damping', -254, 'Settled']);
+    assert.equal([a.ownership.findStalls()?.count, b.ownership.findStalls()?.count], [1, 0]);
+    b.ownership.stop();
+    await clock.advance(2900);
+    assert.is(a.weight(), -254);
+    await clock.advance(200);
+    assert.equal([a.state(), a.weight()], ['Other', 0]);
+  });
+
+  it('ends damping at a requested move, but not at one that a failed service forces', async (t) => {
+    for (const isUrgent of [false, true]) {
+      const { a, b, clock } = await settledPair(t);
+      let thawsMs = 0;
+      a.ownership.stop();
+      await a.start('a', 'b', new ProcessClock(clock, () => thawsMs));
+      await clock.advance(500);
+      thawsMs = clock.monotonicMs() + 400;
+      await clock.advance(200);
+      b.setMaster(true);
+      await clock.advance(300);
+      a.setMaster(false);
+      await clock.advance(500);
+      const moved = b.ownership.move('a', 'm1', isUrgent);
+      await clock.advance(300);
+      b.setMaster(false);
+      a.setMaster(true);
+      await clock.advance(300);
+      assert.equal([await moved, a.state(), b.state()], ['moved', 'Settled', isUrgent ? 'Damping' : 'Other']);
+    }
+  });
+
   it('ignores stale partner records that are replayed when the link recovers', async (t) => {
     const { a, b, clock } = await settledPair(t);
     const cutWallMs = clock.wallMs();

@@ -574,6 +574,18 @@ spec('site snapshot', (it) => {
     assert.is(withClock(3600)[0]?.alarmId, 'clockSkew b');
   });
 
+  it('names the node that stalls while takeovers are damped, but not its partner', () => {
+    const alarmsOf = (count: number) => {
+      const serviceAddresses = [{ address: HELD['a']!, isHeld: true }];
+      const stalls = { count, longestMs: 1540, patienceMs: 3080 };
+      const report = parseNodeReport({ serviceAddresses, stalls });
+      const node = snapshot('a', { report: { state: 'fresh', reportedAtMs: NOW, report } });
+      return siteSnapshot([node, ...ALL.slice(1)]).alarms.map(({ alarmId, params }) => [alarmId, params]);
+    };
+    assert.equal(alarmsOf(7), [['nodeStalling a', { node: 'a', count: '7', longest: '1.5', seconds: '3' }]]);
+    assert.equal(alarmsOf(0), []);
+  });
+
   it('reports replication lag with its start time, an unconfirming partner and lost heartbeats', () => {
     const withNode = (
       { daemon, address, status }: Readonly<Record<'daemon' | 'address' | 'status', object>>,

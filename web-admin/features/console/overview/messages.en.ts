@@ -108,6 +108,10 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.heartbeatLost': 'Node {node} receives no heartbeat for {address}, although its partner is online',
   'alarm.heartbeatLost.next':
     'Calls are not affected. Allow VRRP (IP protocol 112) on the network between the nodes.',
+  'alarm.nodeStalling':
+    'Node {node} is short of CPU or is being paused (stalls in five minutes: {count}, the longest {longest} s)',
+  'alarm.nodeStalling.next':
+    'To keep calls from moving back and forth, a failed node is now taken over only after {seconds} s. Reserve CPU for this machine, and stop snapshots, migrations and other heavy work on its host. The alarm clears five minutes after the last stall.',
   'alarm.clockSkew': 'The clocks on nodes {node} and {from} differ by {seconds} s',
   'alarm.clockSkew.next':
     'Calls are not affected, but manual switchover is blocked and further drift will break logins. Run chronyc tracking on both nodes and restore time synchronisation.',

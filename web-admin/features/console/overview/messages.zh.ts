@@ -93,6 +93,9 @@ export const zh = {
   'alarm.notHeld.next': '系统将自动重试。如持续超过 1 分钟，请检查节点间网络。',
   'alarm.heartbeatLost': '节点 {node} 收不到 {address} 的心跳，但对端节点在线',
   'alarm.heartbeatLost.next': '通话不受影响。请在节点间网络上放行 VRRP（IP 协议号 112）。',
+  'alarm.nodeStalling': '节点 {node} CPU 不足或被暂停（5 分钟内停顿 {count} 次，最长 {longest} 秒）',
+  'alarm.nodeStalling.next':
+    '为避免通话来回切换，节点故障后需 {seconds} 秒才会被接管。请为该主机预留 CPU，并停止宿主机上的快照、迁移等高负载任务。最后一次停顿 5 分钟后告警自动消除。',
   'alarm.clockSkew': '节点 {node} 与节点 {from} 的时钟相差 {seconds} 秒',
   'alarm.clockSkew.next':
     '通话不受影响，但无法手动切换虚拟IP，偏差继续增大将导致无法登录。请在两个节点上执行 chronyc tracking，并恢复时间同步。',

@@ -19,7 +19,9 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
       ({ homeNodeId, holder }) => homeNodeId === node && holder === node,
     );
     const isHealthy = pair.every(
-      (one) => findFaults(one).length === 0 && !(one.nodeId === node && one.isDraining),
+      // A move would end the damping of takeovers.
+      (one) =>
+        findFaults(one).length === 0 && one.stalls === undefined && !(one.nodeId === node && one.isDraining),
     );
     const decided = decideFailback(state, {
       // A drill or a restart moves the address itself.
