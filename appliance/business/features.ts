@@ -9,6 +9,7 @@ import type { ChangeSignal } from './channels/conversations/change-signal.js';
 import { Conversations } from './channels/conversations/feature.js';
 import { DialerFeature } from './channels/dialer/feature.js';
 import { CampaignsFeature } from './channels/campaigns/feature.js';
+import { FollowUpFeature } from './channels/follow-up/feature.js';
 import { HisFeature, type HisOptions } from './patients/his/feature.js';
 import { InboxFeature } from './channels/inbox/feature.js';
 import { RiskFeature } from './governance/risk/feature.js';
@@ -29,7 +30,7 @@ export interface FeatureOptions {
 
 export function createFeatures(context: FeatureContext, options: FeatureOptions): readonly Feature[] {
   const triageModel = new TriageModelFeature(context, options.triage);
-  const check: SendCheck = (entries) => campaigns.check(entries);
+  const check: SendCheck = (entries) => followUp.check(entries, campaigns.check);
   const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
     (await consents.documents.read(key)).pdf;
@@ -57,6 +58,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
   const campaigns = new CampaignsFeature(context, { sms, dialer, his: his.outreach });
+  const followUp = new FollowUpFeature(context, { his, sms, dialer, inbox, conversations });
   return [
     his,
     consents,
@@ -68,6 +70,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     chat,
     campaigns,
     surveys,
+    followUp,
     new SurgeFeature({ ...context, sms, dialer }),
     triageModel,
     triage,

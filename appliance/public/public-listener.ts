@@ -222,6 +222,7 @@ export class PublicListener {
     if (route === 'GET /chat/config') return json(200, (await this.#getSettingsFor(request)).widget);
     if (/^(?:GET|POST) \/s\/[\w./-]{1,100}$/.test(route)) return this.#serveSurvey(request, client, path);
     if (/^(?:GET|POST) \/c\/[\w-]{1,100}$/.test(route)) return this.#serveConsent(request, client, path);
+    if (/^(?:GET|POST) \/f\/[\w-]{1,100}$/.test(route)) return this.#serveFollowUp(request, client, path);
     const name = CHAT_METHODS.get(route);
     if (name === undefined) throw publicErrors.PUBLIC_NOT_FOUND();
     await this.#getSettingsFor(request);
@@ -287,6 +288,18 @@ export class PublicListener {
       'content-disposition': 'attachment; filename="consent.pdf"',
     };
     return { status: 200, headers, body: Buffer.from(result.pdf, 'base64') };
+  }
+
+  async #serveFollowUp(request: IncomingMessage, client: string, path: string): Promise<Answer> {
+    const body = request.method === 'POST' ? await readBody(request, FORM_BYTES_MAX) : undefined;
+    const { status, html } = await this.#pass(client, body, () =>
+      this.#options.business('followUpPage', {
+        token: path.slice('/f/'.length),
+        body: body?.toString() ?? '',
+        language: languageOf(request),
+      }),
+    );
+    return page(status, html, "frame-ancestors 'none'");
   }
 
   /** @param written The body of a request that writes to the store. */

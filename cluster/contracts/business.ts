@@ -240,7 +240,15 @@ export type WriteState = 'waiting' | 'sending' | 'done' | 'failed' | 'dead' | 'u
 export interface OutboxEntry {
   readonly id: string;
   readonly interfaceId: string;
-  readonly kind: 'confirm' | 'cancel' | 'book' | 'register' | 'callNote' | 'consent' | 'http';
+  readonly kind:
+    | 'confirm'
+    | 'cancel'
+    | 'book'
+    | 'register'
+    | 'callNote'
+    | 'consent'
+    | 'questionnaire'
+    | 'http';
   readonly callId: string;
   readonly state: WriteState;
   readonly attempts: number;

@@ -8,6 +8,7 @@ import type {
   ConversationMessage,
   MessageBody,
 } from './conversations.js';
+import type { FOLLOW_UP_PAGE_CONTRACT } from './follow-up.js';
 import { anyValue, boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
 import type { SURVEY_PAGE_CONTRACT } from './surveys.js';
 
@@ -82,7 +83,10 @@ export const CHAT_WIDGET_CONTRACT = {
   chatCallback: method({ token, number: text(40) }).returns<{ readonly isValid: boolean }>(),
 };
 
-export type PublicContract = typeof CHAT_WIDGET_CONTRACT & ConsentPageContract & typeof SURVEY_PAGE_CONTRACT;
+export type PublicContract = typeof CHAT_WIDGET_CONTRACT &
+  ConsentPageContract &
+  typeof SURVEY_PAGE_CONTRACT &
+  typeof FOLLOW_UP_PAGE_CONTRACT;
 
 /** The panel's methods. */
 export const CHAT_CONTRACT = {

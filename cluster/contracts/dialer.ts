@@ -7,7 +7,7 @@ import { method, type ParamsOf } from '../base/contract.js';
 import { array, integer, object, oneOf, optional, text } from '../base/params.js';
 
 /** Most urgent first. Only `surge` calls continue at full speed while inbound callers wait. */
-export const OUTBOUND_PURPOSES = ['surge', 'reminder', 'broadcast'] as const;
+export const OUTBOUND_PURPOSES = ['surge', 'reminder', 'broadcast', 'followUp'] as const;
 export type OutboundPurpose = (typeof OUTBOUND_PURPOSES)[number];
 
 /**

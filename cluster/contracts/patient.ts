@@ -75,6 +75,41 @@ export interface Medication {
   readonly date?: string;
 }
 
+/** A stay or an outpatient visit. Each message of the HIS states only some of the fields. */
+export interface Encounter {
+  readonly id: string;
+  readonly isInpatient?: boolean;
+  /** `reopened`: the discharge was cancelled. Absent until the encounter has ended or been cancelled. */
+  readonly status?: 'ended' | 'reopened' | 'cancelled';
+  readonly startWallMs?: number;
+  readonly endWallMs?: number;
+  /** The codes and names of the ward and the service. */
+  readonly departments?: readonly string[];
+  readonly diagnoses?: readonly string[];
+  /** The live feed has announced it. An encounter that is known only from a file starts no follow-up. */
+  readonly isLive?: true;
+}
+
+/** A patient's answers to one questionnaire of a follow-up plan. */
+export interface QuestionnaireRecord {
+  readonly id: string;
+  readonly planId: string;
+  readonly version: number;
+  readonly title: string;
+  /** Counted from the discharge or visit. */
+  readonly day: number;
+  readonly answeredWallMs: number;
+  /** False if the patient has abandoned it. */
+  readonly isComplete: boolean;
+  readonly score: number;
+  readonly items: readonly {
+    readonly id: string;
+    readonly question: string;
+    readonly answer: string;
+    readonly level: 'normal' | 'worrying' | 'emergency';
+  }[];
+}
+
 export interface CallNote {
   readonly callId: string;
   readonly callWallMs: number;

@@ -45,7 +45,13 @@ export const AGENT_RESULTS = [
 export type AgentResult = (typeof AGENT_RESULTS)[number];
 
 /** Why a patient must not be contacted. It is also the `problem` of an SMS or a call that was cancelled for it. */
-export const CONTACT_BARS = ['deceased', 'doNotContact', 'appointmentChanged', 'contactLimit'] as const;
+export const CONTACT_BARS = [
+  'deceased',
+  'doNotContact',
+  'appointmentChanged',
+  'contactLimit',
+  'followUpEnded',
+] as const;
 export type ContactBar = (typeof CONTACT_BARS)[number];
 
 /** The reason for a recipient's state. An `Unwritten` answer could not be passed to the HIS. */
@@ -69,6 +75,7 @@ export const RECIPIENT_RESULTS = [
   'expired',
   'appointmentChanged',
   'deceased',
+  'followUpEnded',
   'stopped',
 ] as const;
 export type RecipientResult = (typeof RECIPIENT_RESULTS)[number];

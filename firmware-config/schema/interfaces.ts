@@ -18,6 +18,7 @@ export const INTERFACE_USES = [
   'medication',
   'callNotes',
   'consents',
+  'questionnaires',
 ] as const;
 
 const text = (maxLength: number, description: string) =>

@@ -11,6 +11,7 @@ export const TICKET_TYPES = [
   'voicemail',
   'riskCase',
   'regulation',
+  'followUp',
 ] as const;
 export type TicketType = (typeof TICKET_TYPES)[number];
 
@@ -31,6 +32,7 @@ export type TicketChannel =
   | 'callSurvey'
   | 'chatSurvey'
   | 'risk'
+  | 'followUp'
   | 'manual';
 
 /** The SLA of one priority, counted from the creation of a ticket. */

@@ -15,6 +15,7 @@ import {
 } from '#test/support/browser/workspace-site.js';
 import { MAIN_NUMBER } from '#test/support/site/story.js';
 import { waitFor } from '#test/support/wait.js';
+import { measureDueContacts } from './desk/due-contacts.js';
 import type { Metrics } from './figures.js';
 import { withCleanUp, type BenchContext } from './frame.js';
 
@@ -27,6 +28,10 @@ export const metrics: Metrics = {
   bookingMs: {
     unit: 'ms',
     help: 'the same for a booking, until the HIS has confirmed it and the SMS is queued',
+  },
+  dueContactsMs: {
+    unit: 'ms',
+    help: 'one run of the follow-up job with 50,000 active plans: it finds the due contacts and queues 100 links',
   },
   businessRssMiB: { unit: 'MiB', help: 'memory of the largest business process, after each booking' },
 };
@@ -105,6 +110,7 @@ async function measureDesk(context: BenchContext, site: WorkspaceSite): Promise<
 }
 
 export async function run(context: BenchContext): Promise<void> {
+  await measureDueContacts(context);
   await withCleanUp(async (defer) => {
     const site = await openWorkspaceSite(defer);
     const his = new LabHis(site.box, clock);

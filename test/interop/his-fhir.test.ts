@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { Provider } from 'oidc-provider';
 import { FhirAdapter } from '#appliance/business/patients/his/fhir/fhir-adapter.js';
 import { INTERFACE_USES } from '#firmware-config/schema/interfaces.js';
+import { QUESTIONNAIRE_RECORD } from '#test/support/business/example-questionnaire.js';
 import {
   createContext,
   createExchange,
@@ -227,6 +228,19 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     keep(received);
   });
 
+  it('files the answers to a follow-up questionnaire once, under the patient', async (t) => {
+    const { adapter, received, stored } = await open(t);
+    const send = () => outcomeOf(adapter.sendQuestionnaire(SIBLING, QUESTIONNAIRE_RECORD, createExchange()));
+    assert.equal([await send(), await send()], ['ok', 'ok']);
+    const responses = await stored('QuestionnaireResponse');
+    assert.equal(
+      responses.map((one) => [one['subject'], one['status']]),
+      [[{ reference: 'Patient/p2' }, 'completed']],
+    );
+    assert.ok(JSON.stringify(responses).includes('"answer":[{"valueString":"加重|弢&葉"}]'));
+    keep(received);
+  });
+
   it('has written only resources that HAPI FHIR finds valid', async (t) => {
     const resources = [...written];
     const types = new Set(resources.map((one) => (JSON.parse(one) as { resourceType: string }).resourceType));
@@ -237,6 +251,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
       'Consent',
       'DocumentReference',
       'Patient',
+      'QuestionnaireResponse',
     ]);
     const invalid = resources[0]!.replace(/"status":"\w+"/, '"status":"maybe"');
     const [control, ...errors] = await validateFhir(t, [invalid, ...resources]);

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { historyOf, reportOf } from '#appliance/business/patients/his/patients/report-history.js';
+import { QUESTIONNAIRE_RECORD } from '#test/support/business/example-questionnaire.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import {
   createExchange,
@@ -81,6 +82,7 @@ async function exchangeAll(
   assert.equal(await adapter.book(PATIENT, { ...SLOT, id: 'S1' }, exchange), APPOINTMENT);
   await adapter.confirm(PATIENT, APPOINTMENT, exchange);
   await adapter.cancel(PATIENT, APPOINTMENT, exchange);
+  await adapter.sendQuestionnaire(PATIENT, QUESTIONNAIRE_RECORD, exchange);
   await adapter.sendCallNote(PATIENT, NOTE, exchange);
   await waitFor(
     'the peer has read the note',
@@ -94,6 +96,7 @@ async function exchangeAll(
     'S01 葉珅弢 S1',
     'S03 葉珅弢 A1',
     'S04 葉珅弢 A1',
+    'answers 葉珅弢 气短吗^珅？ 加重|弢&葉 A 2',
     `note 葉珅弢 珅|弢^葉~/改约 ${NOTE.recordingUrl}`,
   ]);
 }

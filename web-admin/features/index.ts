@@ -51,6 +51,7 @@ export { chat } from './channels/chat/feature.js';
 export { inbox } from './channels/inbox/feature.js';
 export { campaigns } from './channels/campaigns/feature.js';
 export { surveys } from './channels/surveys/feature.js';
+export { followUp } from './channels/follow-up/feature.js';
 export { surge } from './channels/surge/feature.js';
 
 export { qualifications } from './workforce/qualifications/feature.js';

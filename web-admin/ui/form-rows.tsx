@@ -6,7 +6,7 @@ import { useTexts } from './i18n.tsx';
 import type { TextKey } from './messages.ts';
 
 export function FormRows(props: {
-  readonly name: string;
+  readonly name: string | (string | number)[];
   readonly add: TextKey;
   readonly fresh: object;
   /**

@@ -33,7 +33,7 @@ export function exitStepOf({ purpose, readings, pressedKey }: AnnouncementState)
   return { kind: 'announcementEnded', detail: { purpose, outcome, ...key } };
 }
 
-function splitClauses(speech: readonly SpeechSegment[]): readonly SpeechSegment[] {
+export function splitClauses(speech: readonly SpeechSegment[]): readonly SpeechSegment[] {
   return speech.flatMap<SpeechSegment>((segment) =>
     segment.kind === 'text'
       ? (segment.text.match(CLAUSE) ?? []).map((text) => ({ kind: 'text', text }))

@@ -14,6 +14,7 @@ import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { DestinationResolver } from '../routing/destination-resolver.js';
 import { ANNOUNCEMENT_APPLICATION, exitStepOf } from './announcement-application.js';
+import { QUESTIONNAIRE_APPLICATION, QUESTIONNAIRE_EXIT } from './questionnaire-application.js';
 
 export interface OutboundRingsOptions {
   readonly calls: Pick<CallRegistry, 'newMediaCallId' | 'open'>;
@@ -141,15 +142,14 @@ export class OutboundRings implements LegOwner {
     legs.attach(caller.legId, session);
     const { purpose, speech, keys } = ring.call;
     const announcement = { purpose, speech, keys, readings: 0 };
+    const application =
+      purpose === 'followUp'
+        ? { name: QUESTIONNAIRE_APPLICATION, state: {}, exitStep: QUESTIONNAIRE_EXIT }
+        : { name: ANNOUNCEMENT_APPLICATION, state: announcement, exitStep: exitStepOf(announcement) };
     ring.finish(undefined);
     session.apply({
       kind: 'applicationStarted',
-      application: {
-        name: ANNOUNCEMENT_APPLICATION,
-        state: announcement,
-        exitStep: exitStepOf(announcement),
-        endReason: 'completed',
-      },
+      application: { ...application, endReason: 'completed' },
       fallback: undefined,
     });
   }

@@ -2,6 +2,7 @@
 import { AnnouncementApplication } from '../dialer/announcement-application.js';
 import { Dialer } from '../dialer/dialer.js';
 import { OutboundRings } from '../dialer/outbound-rings.js';
+import { QuestionnaireApplication } from '../dialer/questionnaire-application.js';
 import { SurgeMeasures } from '../surge/surge-measures.js';
 import type { CallControlOptions, Parts } from './parts.js';
 
@@ -22,6 +23,7 @@ export function wireDialer(
     | 'load'
     | 'partner'
     | 'seats'
+    | 'triggers'
     | 'trunks'
   >,
 ): Pick<Parts, 'dialer' | 'outboundRings'> {
@@ -29,6 +31,9 @@ export function wireDialer(
     parts;
   const { node, business, observer, nextCallId, media, signalling, prompts, clock, log } = options;
   parts.applications.register(new AnnouncementApplication(prompts, clock));
+  parts.applications.register(
+    new QuestionnaireApplication({ business, triggers: parts.triggers, prompts, clock, log }),
+  );
   const isHolder = seats.isHolder.bind(seats);
   const rings = new OutboundRings({
     calls,

@@ -5,6 +5,7 @@ import type { Rng } from '#cluster/base/rng.js';
 import type { SelfServiceContract } from '#cluster/contracts/business.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
+import type { FollowUpCallContract } from '#cluster/contracts/follow-up.js';
 import type { LoadContract } from '#cluster/contracts/surge.js';
 import type { CallSurveyContract } from '#cluster/contracts/surveys.js';
 import type { TriageCasesContract } from '#cluster/contracts/triage-cases.js';
@@ -99,7 +100,12 @@ export interface CallControlOptions {
   readonly selfService: Client<SelfServiceContract>;
   /** The same process, for the requests for which no caller waits. */
   readonly business: Client<
-    DialerContract & LoadContract & CallSurveyContract & TriageModelContract & TriageCasesContract
+    DialerContract &
+      FollowUpCallContract &
+      LoadContract &
+      CallSurveyContract &
+      TriageModelContract &
+      TriageCasesContract
   >;
   readonly riskLists: CallScreeningOptions['lists'];
   readonly observer: CallObserver;

@@ -12,6 +12,7 @@ import { CONTACT_LIMIT_TABLES } from './contact-limit.js';
 import { CONVERSATIONS_TABLES } from './conversations.js';
 import { DESK_TABLES } from './desk.js';
 import { DIALER_TABLES } from './dialer.js';
+import { FOLLOW_UP_TABLES } from './follow-up.js';
 import { HIS_TABLES } from './his.js';
 import { KEY_CUSTODY_TABLES } from './key-custody.js';
 import { KNOWLEDGE_TABLES } from './knowledge.js';
@@ -70,4 +71,5 @@ export const FEATURE_TABLES = [
   CONTACT_LIMIT_TABLES,
   ARCHIVE_TABLES,
   DESK_TABLES,
+  FOLLOW_UP_TABLES,
 ] as const;

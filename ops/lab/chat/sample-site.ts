@@ -1,6 +1,6 @@
 /**
  * The demo hospital's web server. It serves the sample page and, like a reverse proxy in a hospital's DMZ, forwards
- * `/chat/`, `/c/` and `/s/` to the public listener. It uses plain HTTP, because a browser silently refuses a script from a server
+ * `/chat/`, `/c/`, `/f/` and `/s/` to the public listener. It uses plain HTTP, because a browser silently refuses a script from a server
  * whose certificate it does not trust.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -47,7 +47,7 @@ export function createSampleSite({ target, readSms }: SampleSiteOptions): Server
         .writeHead(200, { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'no-store' })
         .end(body);
     };
-    if (/^\/(?:chat|c|s)(?:\/|$)/.test(path)) proxy(request, response, { ...target(), agent });
+    if (/^\/(?:chat|c|f|s)(?:\/|$)/.test(path)) proxy(request, response, { ...target(), agent });
     else if (path === '/') reply('text/html', renderSamplePage(query === 'lang=en' ? 'en' : 'zh'));
     else if (path !== '/sms') response.writeHead(404).end();
     else

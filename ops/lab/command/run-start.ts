@@ -290,6 +290,8 @@ class BoxStart {
     this.#his
       .ask('feed', { patients: FED_PATIENTS })
       .then(() => this.#his.ask('feedIrregular'))
+      .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))
+      .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }))
       .then(() => createDemoCampaigns(this.#box, clock))
       .catch((error: unknown) => {
         this.#printEvent(describe(error));

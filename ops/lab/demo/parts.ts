@@ -2,6 +2,7 @@
 import { addDemoArticles } from './articles.js';
 import { addDemoBookings } from './bookings.js';
 import { addDemoConsents, addDemoTemplates } from './consents.js';
+import { addDemoFollowUp } from './follow-up.js';
 import { addDemoHistory } from './history.js';
 import { addDemoQualifications } from './qualifications.js';
 import { addDemoReviews } from './reviews.js';
@@ -15,7 +16,7 @@ import { addDemoTriage } from './triage.js';
 
 /**
  * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
- * `history`, and `consents` needs `consentTemplates`. The last two need the demo HIS.
+ * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS.
  */
 export const DEMO_PARTS = {
   articles: addDemoArticles,
@@ -31,6 +32,7 @@ export const DEMO_PARTS = {
   rosters: addDemoRosters,
   storage: addDemoStorage,
   consents: addDemoConsents,
+  followUp: addDemoFollowUp,
   sharing: addDemoSharing,
 };
 

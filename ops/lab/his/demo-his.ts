@@ -21,6 +21,7 @@ import type { Target } from '#cluster/outbound/connector.js';
 import { DEMO_CHARSET, DemoFeed } from './demo-feed.js';
 import {
   clinicalMessages,
+  encounter,
   irregularMessages,
   notification,
   patientSegment,
@@ -133,6 +134,12 @@ export class DemoHis implements Handlers<DemoHisContract> {
     return null;
   };
 
+  readonly feedEncounters: Handlers<DemoHisContract>['feedEncounters'] = async ({ kind, from, count }) => {
+    for (let index = from; index < from + count; index += 1)
+      await this.#send(encounter(demoPatient(index), kind, this.#now()));
+    return null;
+  };
+
   readonly send: Handlers<DemoHisContract>['send'] = ({ message }) => this.#feed.send(message);
 
   async close(): Promise<void> {
@@ -206,7 +213,7 @@ export class DemoHis implements Handlers<DemoHisContract> {
     if (request.type === 'SQM^S25' && request.get('QRD').get(9) === 'SSA') return this.#findSlots(request);
     if (request.type === 'ADT^A28') return this.#addPatient(request);
     if (patient === undefined) return refuse('PID-3', 'unknown patient');
-    if (request.type === 'MDM^T02') return {};
+    if (request.type === 'MDM^T02' || request.type === 'ORU^R01') return {};
     if (request.header.get(9) === 'SRM') return this.#change(request, patient);
     if (request.type !== 'SQM^S25') return refuse('MSH-9', 'unsupported request');
     const appointments = this.#schedule.appointmentsOf(patient, this.#clock.wallMs());

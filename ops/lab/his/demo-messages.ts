@@ -64,6 +64,23 @@ export function registration(patient: DemoPatient, timestamp: string): FeedMessa
   return { type: ['ADT', 'A04', 'ADT_A01'], body };
 }
 
+/** A discharge from cardiology with heart failure, or a visit to orthopaedics with arthritis of the knee. */
+export function encounter(patient: DemoPatient, kind: 'discharge' | 'visit', timestamp: string): FeedMessage {
+  const isDischarge = kind === 'discharge';
+  const place = isDischarge ? { 2: 'I', 3: 'CARD', 45: timestamp } : { 2: 'O', 3: 'ORTH', 44: timestamp };
+  const body = [
+    segment('EVN', { 2: timestamp }),
+    patientSegment(patient),
+    segment('PV1', { 1: '1', 19: `V${patient.id}-${timestamp.slice(0, 8)}`, ...place }),
+    segment('DG1', {
+      1: '1',
+      3: isDischarge ? ['I50.9', '心力衰竭', 'I10'] : ['M17.1', '膝关节病', 'I10'],
+      6: 'F',
+    }),
+  ].join('');
+  return { type: isDischarge ? ['ADT', 'A03', 'ADT_A03'] : ['ADT', 'A04', 'ADT_A01'], body };
+}
+
 const SCHEDULE_EVENTS = { Booked: 'S12', Confirmed: 'S14', Cancelled: 'S15' };
 
 export function notification(

@@ -29,6 +29,12 @@ export const DEMO_HIS_CONTRACT = {
   feedIrregular: method({}).returns<null>(),
   /** Sends two reports whose patient is in doubt. The site holds them for review, and raises an alarm. */
   feedDoubtful: method({}).returns<null>(),
+  /** Reports that a range of patients has just been discharged from cardiology, or seen in orthopaedics. */
+  feedEncounters: method({
+    kind: oneOf('discharge', 'visit'),
+    from: integer(0),
+    count: integer(0),
+  }).returns<null>(),
   /** Registers a range of patients with ADT messages over several connections at once. */
   register: method({ from: integer(0), count: integer(0), connections: integer(1) }).returns<null>(),
   /** Sends one message to the site, and returns MSA-1 and the explanation. */

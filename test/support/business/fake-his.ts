@@ -63,6 +63,8 @@ export class FakeHis {
         }),
       sendCallNote: (_patient, { text }) => this.#serve(`note ${text}`, () => undefined),
       sendConsent: (_patient, { kind }, pdf) => this.#serve(`${kind} ${pdf}`, () => undefined),
+      sendQuestionnaire: ({ id }, record) =>
+        this.#serve(`questionnaire ${id} ${JSON.stringify(record)}`, () => undefined),
       request: (requestId, values) => this.#serve(`http ${requestId}`, () => values),
     };
   }

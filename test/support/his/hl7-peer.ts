@@ -40,7 +40,11 @@ export function outboundTo(port: number, isTls = false): NonNullable<Hl7Config['
 }
 
 /** The operations are typed as present; calling one that the config does not provide fails the test. */
-export function openHl7Adapter(t: TestContext, config: Partial<Hl7Config>): Required<HisAdapter> {
+export function openHl7Adapter(
+  t: TestContext,
+  config: Partial<Hl7Config>,
+  clock = new RealClock(),
+): Required<HisAdapter> {
   const adapter = createHl7Adapter(
     {
       kind: 'hl7',
@@ -56,7 +60,7 @@ export function openHl7Adapter(t: TestContext, config: Partial<Hl7Config>): Requ
     {
       timeZone: TIME_ZONE,
       connector,
-      clock: new RealClock(),
+      clock,
       log: openLog({ name: 'test', level: 'silent' }),
     },
   );

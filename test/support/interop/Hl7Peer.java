@@ -87,6 +87,12 @@ public class Hl7Peer implements ReceivingApplication<Message> {
       fill(schedule.getSCH(), schedule.getTQ1(), event.equals("S04") ? "Cancelled" : "Booked");
       return response;
     }
+    if (request instanceof ORU_R01) {
+      String first = "/PATIENT_RESULT/ORDER_OBSERVATION/OBSERVATION(0)/OBX-";
+      show("answers", fields.get("/PATIENT_RESULT/PATIENT/PID-5"), fields.get(first + "3-2"), fields.get(first + "5"),
+          fields.get(first + "8"), fields.get("/PATIENT_RESULT/ORDER_OBSERVATION/OBSERVATION(2)/OBX-5"));
+      return request.generateACK();
+    }
     MDM_T02 note = (MDM_T02) request;
     FT text = (FT) note.getOBXNTE(0).getOBX().getObservationValue(0).getData();
     RP recording = (RP) note.getOBXNTE(2).getOBX().getObservationValue(0).getData();

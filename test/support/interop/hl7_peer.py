@@ -46,6 +46,9 @@ def answer(request):
     if kind == 'SRM':
         show(event, request['PID.F5'], request['ARQ.F5' if event == 'S01' else 'ARQ.F2'])
         return build('SRR^' + event, accepted, *schedule('Cancelled' if event == 'S04' else 'Booked'))
+    if kind == 'ORU':
+        show('answers', request['PID.F5'], request['OBX1.F3.R1.C2'], request['OBX1.F5'], request['OBX1.F8'], request['OBX3.F5'])
+        return request.create_ack()
     show('note', request['PID.F5'], request['OBX1.F5'].replace('\r', '/'), request['OBX3.F5.R1.C1'])
     return request.create_ack()
 

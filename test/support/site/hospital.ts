@@ -27,6 +27,9 @@ export const PATIENTS = {
   screenPop: patientOf(30),
   /** Unknown to the site until this patient calls. */
   desk: patientOf(31),
+  /** Unknown until the HIS reports their discharge or visit. */
+  followUpByLink: patientOf(33),
+  followUpByKeypad: patientOf(34),
 };
 
 /** The systems around the shared site: the demo HIS, the demo SMS centre and the hospital's website. */

@@ -3,8 +3,14 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DONE } from '#cluster/base/contract.js';
 import { INBOX_CONTRACT, type Conversation } from '#cluster/contracts/conversations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import { CALLBACK_MESSAGE_ID, planAddMessage } from '../conversations/conversation-rows.js';
+import {
+  CALLBACK_MESSAGE_ID,
+  planAddMessage,
+  planOpenConversation,
+} from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
@@ -125,6 +131,41 @@ export class InboxFeature implements Feature {
       [`UPDATE conversations SET callback = 'requested' WHERE id = ? AND ${IS_OFFERED}`, id],
     ]);
     return true;
+  }
+
+  /** Applies triage to what a patient has written outside a conversation. */
+  async judge(text: string): Promise<Verdict> {
+    return this.#triage.judge(await this.#getRouting(), text);
+  }
+
+  /**
+   * Plans an SMS conversation for an emergency that a patient has reported elsewhere. It goes ahead of all others, and
+   * raises an alarm unless an agent replies. It is linked to no patient, because anyone with the number can write into it.
+   */
+  async planEmergencyReport(
+    report: Pick<Conversation, 'id' | 'language'> &
+      Readonly<{ phone: string; text: string; callsBack: boolean }>,
+  ): Promise<readonly Statement[]> {
+    const { id, language, phone, text, callsBack } = report;
+    const queue = await this.#getQueueContext();
+    const { dataKey, nowWallMs: wallMs } = queue;
+    const callBack: Statement = [
+      `UPDATE conversations SET callback = 'requested' WHERE id = ? AND ${IS_OFFERED}`,
+      id,
+    ];
+    return [
+      planOpenConversation(dataKey, {
+        id,
+        channel: 'sms',
+        state: 'bot',
+        language,
+        phone,
+        createdWallMs: wallMs,
+      }),
+      planAddMessage(dataKey, id, { id: 'report', sender: 'patient', text, wallMs }),
+      ...planEmergency(queue, id, ''),
+      ...(callsBack ? [callBack] : []),
+    ];
   }
 
   stop(): Promise<void> {

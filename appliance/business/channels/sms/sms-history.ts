@@ -9,8 +9,8 @@ import { SEALED } from './sms-outbox.js';
 
 const LIST_MAX = 200;
 
-/** Anyone who has a consent link can lock it, or use up the number's codes. */
-export const hideConsentLinks = (text: string): string => text.replaceAll(/\/c\/[\w-]{22}/g, '/c/***');
+/** Anyone who has a consent link or a follow-up link can lock it, or use up the number's codes. */
+export const hideConsentLinks = (text: string): string => text.replaceAll(/\/([cf])\/[\w-]{22}/g, '/$1/***');
 
 /** @param filter Its number must be normalised. */
 export async function listMessages(

@@ -8,7 +8,7 @@ import {
 } from '#cluster/contracts/business.js';
 import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { DESK_CONTRACT } from '#cluster/contracts/desk.js';
-import type { ConsentRecord } from '#cluster/contracts/patient.js';
+import type { ConsentRecord, Patient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
@@ -252,6 +252,19 @@ export class HisFeature implements Feature {
       target: id,
       write,
     });
+    return id;
+  }
+
+  /**
+   * Stores a patient's answers in the outbox. Safe to repeat.
+   * @returns The ID of the write, or undefined if no interface is used for questionnaires.
+   */
+  async writeQuestionnaire(patient: Patient, record: QuestionnaireRecord): Promise<string | undefined> {
+    const config = this.#enabled.find(({ uses }) => uses.includes('questionnaires'));
+    if (config === undefined) return undefined;
+    const id = this.#outbox.idOf(`questionnaire ${record.id}`);
+    const write = { kind: 'questionnaire', patient, record } as const;
+    await this.#outbox.enqueue({ id, interfaceId: config.id, callId: '', target: id, write });
     return id;
   }
 

@@ -9,9 +9,11 @@ import type {
   Appointment,
   CallNote,
   ConsentRecord,
+  Encounter,
   Medication,
   NewPatient,
   Patient,
+  QuestionnaireRecord,
   Report,
   Slot,
 } from '#cluster/contracts/patient.js';
@@ -146,6 +148,7 @@ export interface HisAdapter {
   sendCallNote?(patient: Patient, note: CallNote, exchange: WriteExchange): Promise<void>;
   /** @param pdf In base64. */
   sendConsent?(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void>;
+  sendQuestionnaire?(patient: Patient, record: QuestionnaireRecord, exchange: WriteExchange): Promise<void>;
 
   /** Sends a request of an `http` interface. */
   request?(
@@ -187,6 +190,7 @@ export type HisEvent =
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }
+  | { readonly kind: 'encounter'; readonly patientId: string; readonly encounter: Encounter }
   | { readonly kind: 'report'; readonly patientId: string; readonly report: StatedReport }
   | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };
 

@@ -131,6 +131,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignResult.expired': 'Not reached in time',
   'campaignResult.held': 'Held since the DR promotion',
   'campaignResult.deceased': 'Patient deceased',
+  'campaignResult.followUpEnded': 'The follow-up was answered or has ended',
   'campaignResult.appointmentChanged': 'Appointment cancelled or changed',
   'campaignResult.stopped': 'Stopped',
   'campaignWrite.waiting': '(waiting for the HIS)',

@@ -119,6 +119,7 @@ export const zh = {
   'campaignResult.expired': '已过期',
   'campaignResult.held': '灾备切换后暂缓，待放行',
   'campaignResult.deceased': '患者已故',
+  'campaignResult.followUpEnded': '随访已完成或已结束',
   'campaignResult.appointmentChanged': '预约已取消或变更',
   'campaignResult.stopped': '已终止',
   'campaignWrite.waiting': '（等待回写 HIS）',

@@ -88,6 +88,7 @@ export const en: Record<keyof typeof zh, string> = {
   'smsHealth.silent': 'No answer',
   'sendProblem.deceased': 'The patient has died',
   'sendProblem.contactLimit': 'The patient has reached the contact limit',
+  'sendProblem.followUpEnded': 'The follow-up was answered or has ended',
   'sendProblem.doNotContact': 'The number has opted out',
   'sendProblem.appointmentChanged': 'The appointment was cancelled or changed',
   'smsState.waiting': 'Waiting',

@@ -84,6 +84,7 @@ export const zh = {
   'smsHealth.silent': '无应答',
   'sendProblem.deceased': '患者已故',
   'sendProblem.contactLimit': '该患者已达联系频次上限',
+  'sendProblem.followUpEnded': '随访已完成或已结束',
   'sendProblem.doNotContact': '该号码已退订',
   'sendProblem.appointmentChanged': '预约已取消或变更',
   'smsState.waiting': '等待中',

@@ -80,6 +80,7 @@ export const en: Record<keyof typeof zh, string> = {
   'dialer.key': 'key {key}',
   'dialerPurpose.surge': 'Notice to a reserve agent',
   'dialerPurpose.reminder': 'Reminder',
+  'dialerPurpose.followUp': 'Follow-up',
   'dialerPurpose.broadcast': 'Broadcast',
   'alarm.business.surgeRunning': 'High call volume: the surge plan is running',
   'alarm.business.surgeRunning.next':

@@ -77,6 +77,7 @@ export const zh = {
   'dialer.key': '按键 {key}',
   'dialerPurpose.surge': '后备坐席通知',
   'dialerPurpose.reminder': '提醒',
+  'dialerPurpose.followUp': '随访',
   'dialerPurpose.broadcast': '语音群发',
   'alarm.business.surgeRunning': '话务高峰：高峰预案运行中',
   'alarm.business.surgeRunning.next': '话务回落后自动结束。可在“实时监控 → 高峰预案”页查看后备坐席的答复。',

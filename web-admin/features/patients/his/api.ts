@@ -73,7 +73,7 @@ const Content = Type.Object({
 const Write = Type.Object({
   id: Type.String(),
   interfaceId: Type.String(),
-  kind: Type.Enum(['confirm', 'cancel', 'book', 'register', 'callNote', 'consent', 'http']),
+  kind: Type.Enum(['confirm', 'cancel', 'book', 'register', 'callNote', 'consent', 'questionnaire', 'http']),
   callId: Type.String(),
   state: Type.Enum(['waiting', 'sending', 'done', 'failed', 'dead', 'unknown', 'discarded']),
   attempts: Type.Integer(),

@@ -55,6 +55,7 @@ export const en: Record<keyof typeof zh, string> = {
   'interfaceUse.registration': 'Register first-time patients',
   'interfaceUse.reports': 'Reports',
   'interfaceUse.medication': 'Medication',
+  'interfaceUse.questionnaires': 'Follow-up answers',
   'interfaceUse.callNotes': 'Call notes',
 
   'interfaceHealth.up': 'Up',
@@ -253,6 +254,7 @@ export const en: Record<keyof typeof zh, string> = {
   'outboxKind.confirm': 'Confirmation',
   'outboxKind.cancel': 'Cancellation',
   'outboxKind.register': 'Registration',
+  'outboxKind.questionnaire': 'Follow-up answers',
   'outboxKind.callNote': 'Call note',
   'outboxKind.http': 'HTTP request',
   'outboxState.waiting': 'Next attempt at {time}',

@@ -51,6 +51,7 @@ export const zh = {
   'interfaceUse.registration': '初诊建档',
   'interfaceUse.reports': '检查检验报告',
   'interfaceUse.medication': '用药信息',
+  'interfaceUse.questionnaires': '随访问卷回写',
   'interfaceUse.callNotes': '通话小结回写',
 
   'interfaceHealth.up': '正常',
@@ -230,6 +231,7 @@ export const zh = {
   'outboxKind.confirm': '确认预约',
   'outboxKind.cancel': '取消预约',
   'outboxKind.register': '建档',
+  'outboxKind.questionnaire': '随访问卷',
   'outboxKind.callNote': '通话小结',
   'outboxKind.http': 'HTTP 请求',
   'outboxState.waiting': '将于 {time} 重试',

@@ -77,6 +77,8 @@ export const en: Record<keyof typeof zh, string> = {
   'ticketType.praise': 'Praise',
   'ticketType.riskCase': 'Risk case',
   'ticketType.regulation': 'Regulatory review',
+  'ticketType.followUp': 'Follow-up answer',
+  'ticketChannel.followUp': 'Follow-up questionnaire',
   'ticketChannel.risk': 'Fraud and risk rules',
   'ticketType.voicemail': 'Voicemail',
   'ticketPriority.urgent': 'Urgent',

@@ -72,6 +72,8 @@ export const zh = {
   'ticketType.praise': '表扬',
   'ticketType.riskCase': '风险核查',
   'ticketType.regulation': '法规评估',
+  'ticketType.followUp': '随访异常答复',
+  'ticketChannel.followUp': '随访问卷',
   'ticketChannel.risk': '风控规则',
   'ticketType.voicemail': '语音留言',
   'ticketPriority.urgent': '紧急',

@@ -66,6 +66,7 @@ function hl7Loader(
     timestamps: new Timestamps(timeZone),
     assigningAuthority,
     patientIdType,
+    isHistory: true,
     tally: counts.tallyOf(interfaceId),
   };
   return async (record) => {

@@ -1,5 +1,5 @@
 /** Builds the FHIR R4 resources that Wardline creates. */
-import type { CallNote, ConsentRecord, NewPatient } from '#cluster/contracts/patient.js';
+import type { CallNote, ConsentRecord, NewPatient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import { present } from '../records.js';
 import type { Reference, Resource } from './resources.js';
 
@@ -7,6 +7,7 @@ import type { Reference, Resource } from './resources.js';
 export const WRITE_ID_SYSTEM = 'urn:wardline:write-id';
 const CALL_ID_SYSTEM = 'urn:wardline:call-id';
 const CONSENT_ID_SYSTEM = 'urn:wardline:consent-id';
+const PLAN_ID_SYSTEM = 'urn:wardline:plan-id';
 const CONSENT_DOCUMENT = { coding: [{ system: 'http://loinc.org', code: '59284-0' }] };
 
 interface Write {
@@ -118,5 +119,40 @@ export function buildConsent(write: Write, record: ConsentRecord, documentId: st
     dateTime: instant(signedWallMs),
     sourceReference: { reference: `DocumentReference/${documentId}` },
     policyRule: { text: title },
+  } as const;
+}
+
+/** It contains its questions, so the server needs no copy of the plan. */
+export function buildQuestionnaireResponse(write: Write, record: QuestionnaireRecord) {
+  const { planId, version, title, day, answeredWallMs, isComplete, score, items } = record;
+  const total = { linkId: 'score', text: '总分 Score' };
+  const questionnaire = {
+    resourceType: 'Questionnaire',
+    id: 'plan',
+    identifier: [{ system: PLAN_ID_SYSTEM, value: planId }],
+    version: String(version),
+    title: `${title} D${String(day)}`,
+    status: 'active',
+    item: [
+      ...items.map(({ id, question }) => ({ linkId: id, text: question, type: 'text' })),
+      { ...total, type: 'integer' },
+    ],
+  };
+  return {
+    resourceType: 'QuestionnaireResponse',
+    contained: [questionnaire],
+    identifier: identifierOf(write),
+    questionnaire: '#plan',
+    status: isComplete ? 'completed' : 'stopped',
+    subject: subjectOf(write),
+    authored: instant(answeredWallMs),
+    item: [
+      ...items.map(({ id, question, answer }) => ({
+        linkId: id,
+        text: question,
+        answer: [{ valueString: answer }],
+      })),
+      { ...total, answer: [{ valueInteger: score }] },
+    ],
   } as const;
 }

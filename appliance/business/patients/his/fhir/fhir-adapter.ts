@@ -10,6 +10,7 @@ import type {
   Medication,
   NewPatient,
   Patient,
+  QuestionnaireRecord,
   Report,
   Slot,
 } from '#cluster/contracts/patient.js';
@@ -32,6 +33,7 @@ import {
   buildConsentDocument,
   buildDocumentReference,
   buildPatient,
+  buildQuestionnaireResponse,
   WRITE_ID_SYSTEM,
 } from './build-resources.js';
 import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change } from './fhir-client.js';
@@ -52,6 +54,7 @@ const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   medication: 'MedicationRequest',
   callNotes: 'Patient',
   consents: 'Patient',
+  questionnaires: 'Patient',
 };
 
 const instant = (wallMs: number): string => new Date(wallMs).toISOString();
@@ -290,6 +293,16 @@ export class FhirAdapter implements HisAdapter {
       [],
       exchange,
     );
+  }
+
+  async sendQuestionnaire(
+    patient: Patient,
+    record: QuestionnaireRecord,
+    exchange: WriteExchange,
+  ): Promise<void> {
+    const patientId = await prepare(() => this.#getLogicalId(patient, exchange));
+    const response = buildQuestionnaireResponse({ writeId: exchange.writeId, patientId }, record);
+    await this.#client.write(planCreate(response), [], exchange);
   }
 
   /** @throws IdentityError if a reference with the patient's logical ID shows that it means another person. */

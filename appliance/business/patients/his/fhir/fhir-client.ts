@@ -62,11 +62,13 @@ export class FhirStatusError extends HisError {
 export const token = (system: string, value: string): string =>
   `${system}|${value.replaceAll(/[\\|,$]/g, '\\$&')}`;
 
+type Identifier = Readonly<Record<'system' | 'value', string>>;
+
 /** The server creates nothing if it has a resource with the same identifier. */
 export function planCreate(
-  resource: Change['resource'] & { readonly identifier: readonly [Record<'system' | 'value', string>] },
+  resource: Change['resource'] & { readonly identifier: Identifier | readonly [Identifier] },
 ): Change {
-  const [{ system, value }] = resource.identifier;
+  const { system, value } = 'system' in resource.identifier ? resource.identifier : resource.identifier[0];
   const ifNoneExist = new URLSearchParams({ identifier: token(system, value) }).toString();
   return { resource, request: { method: 'POST', url: resource.resourceType, ifNoneExist } };
 }

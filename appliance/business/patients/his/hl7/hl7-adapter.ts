@@ -25,6 +25,7 @@ import {
   buildConsent,
   buildPatientQuery,
   buildRegistration,
+  buildQuestionnaire,
   buildScheduleQuery,
   type Change,
 } from './requests.js';
@@ -153,6 +154,8 @@ function createOperations(
       ),
     sendCallNote: (patient, note, exchange) =>
       sender.send(buildCallNote(exchange.writeId, patient, note, dialect), exchange, () => undefined),
+    sendQuestionnaire: (patient, record, exchange) =>
+      sender.send(buildQuestionnaire(exchange.writeId, patient, record, dialect), exchange, () => undefined),
     sendConsent: (patient, record, pdf, exchange) =>
       sender.send(
         buildConsent(exchange.writeId, patient, { ...record, pdf }, dialect),

@@ -4,6 +4,7 @@ import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../patients/decide-identity.js';
 import { isOpen, present, shorten } from '../records.js';
+import { findEncounter } from './read-encounter.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
 import {
   findAppointmentStatus,
@@ -46,15 +47,20 @@ const DIED = /^(20|4[012]|5|exp(ired)?|死亡)$/i;
 
 const readUpdate =
   (corrects: 'all' | 'one'): Reader =>
-  (message, dialect) =>
-    getGroups(message, 'PID').map((group) => ({
-      kind: 'patient',
-      corrects,
-      patient: {
+  (message, dialect, messageWallMs) =>
+    getGroups(message, 'PID').flatMap((group): HisEvent[] => {
+      const patient = {
         ...readPatient(group.get('PID'), dialect),
         ...(DIED.test(group.find('PV1')?.get(36) ?? '') ? { isDeceased: true } : {}),
-      },
-    }));
+      };
+      const evn = message.find('EVN');
+      const recorded = [evn?.get(6), evn?.get(2)].find(Boolean) ?? '';
+      const encounter = findEncounter(group, { event: eventOf(message), recorded, messageWallMs }, dialect);
+      const update = { kind: 'patient', corrects, patient } as const;
+      return encounter === undefined
+        ? [update]
+        : [update, { kind: 'encounter', patientId: patient.id, encounter }];
+    });
 
 const readMerge: Reader = (message, dialect) =>
   getPatientGroups(message).flatMap((group): HisEvent[] => {

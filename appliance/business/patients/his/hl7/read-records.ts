@@ -12,6 +12,8 @@ export interface Dialect {
   readonly patientIdType?: string | undefined;
   /** A reviewer's choice, which takes the place of PID-3. */
   readonly patientId?: string | undefined;
+  /** The message comes from a file, so its encounter starts no follow-up. */
+  readonly isHistory?: boolean;
   readonly tally?: Tally | undefined;
 }
 

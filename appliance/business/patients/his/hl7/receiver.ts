@@ -90,10 +90,10 @@ export function readAgain(
   {
     timeZone,
     wallMs,
-    patientId,
-  }: Pick<Dialect, 'patientId'> & { readonly timeZone: string; readonly wallMs: number },
+    ...rest
+  }: Pick<Dialect, 'patientId' | 'isHistory'> & { readonly timeZone: string; readonly wallMs: number },
 ): ReturnType<typeof readEvents> {
-  const dialect = { timestamps: new Timestamps(timeZone), assigningAuthority, patientIdType, patientId };
+  const dialect = { timestamps: new Timestamps(timeZone), assigningAuthority, patientIdType, ...rest };
   return readEvents(decodeMessage(bytes, charset), dialect, wallMs);
 }
 

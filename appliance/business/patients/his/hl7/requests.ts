@@ -5,6 +5,7 @@ import type {
   ConsentRecord,
   NewPatient,
   Patient,
+  QuestionnaireRecord,
   Slot,
 } from '#cluster/contracts/patient.js';
 import { segment } from '../../../base/hl7/message.js';
@@ -214,6 +215,46 @@ export function buildConsent(
         17: record.isDemo ? 'DO' : 'LA',
         18: 'R',
         19: 'AV',
+      }),
+      ...observations.map((fields, index) => segment('OBX', { ...fields, 1: String(index + 1), 11: 'F' })),
+    ],
+  };
+}
+
+/** OBX-8, from HL7 table 0078. */
+const ABNORMAL_FLAGS = { normal: '', worrying: 'A', emergency: 'AA' };
+
+export function buildQuestionnaire(
+  writeId: string,
+  patient: Patient,
+  record: QuestionnaireRecord,
+  dialect: Dialect,
+): Request {
+  const { planId, version, title, day, answeredWallMs, isComplete, score, items } = record;
+  const observations = [
+    ...items.map(({ id, question, answer, level }) => ({
+      2: 'TX',
+      3: [id, question, 'L'],
+      5: answer,
+      8: ABNORMAL_FLAGS[level],
+    })),
+    { 2: 'NM', 3: ['SCORE', 'Score', 'L'], 5: String(score) },
+    { 2: 'NM', 3: ['DAY', 'Day of the plan', 'L'], 5: String(day) },
+    { 2: 'NM', 3: ['VERSION', 'Version of the plan', 'L'], 5: String(version) },
+    { 2: 'ST', 3: ['STATUS', 'Questionnaire status', 'L'], 5: isComplete ? 'completed' : 'stopped' },
+  ];
+  return {
+    type: ['ORU', 'R01', 'ORU_R01'],
+    responseType: undefined,
+    controlId: writeId,
+    segments: [
+      patientSegment(patient, dialect),
+      segment('OBR', {
+        1: '1',
+        3: [writeId, 'WARDLINE'],
+        4: [planId, title, 'L'],
+        7: dialect.timestamps.format(answeredWallMs),
+        25: 'F',
       }),
       ...observations.map((fields, index) => segment('OBX', { ...fields, 1: String(index + 1), 11: 'F' })),
     ],

@@ -11,6 +11,7 @@ import type {
   ConsentRecord,
   NewPatient,
   Patient,
+  QuestionnaireRecord,
   Slot,
 } from '#cluster/contracts/patient.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
@@ -52,6 +53,7 @@ export type Write =
       readonly record: ConsentRecord;
       readonly pdf?: string;
     }
+  | { readonly kind: 'questionnaire'; readonly patient: Patient; readonly record: QuestionnaireRecord }
   | { readonly kind: 'http'; readonly requestId: string; readonly values: Values };
 
 export interface NewWrite {

@@ -64,6 +64,7 @@ const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = {
   register: 'registration',
   callNote: 'callNotes',
   consent: 'consents',
+  questionnaire: 'questionnaires',
 };
 
 async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchange): Promise<Confirmation> {
@@ -93,6 +94,9 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
       return changed({ ...write.appointment, status: 'cancelled' });
     case 'callNote':
       await supported(adapter.sendCallNote?.(patient, write.note, exchange));
+      return { events: [] };
+    case 'questionnaire':
+      await supported(adapter.sendQuestionnaire?.(patient, write.record, exchange));
       return { events: [] };
     case 'consent':
       await supported(adapter.sendConsent?.(patient, write.record, write.pdf ?? '', exchange));

@@ -1,5 +1,5 @@
 /** Reads the patient index. Every lookup uses an index of the store, and nothing is held in memory. */
-import type { Appointment, Medication, Patient, Report } from '#cluster/contracts/patient.js';
+import type { Appointment, Encounter, Medication, Patient, Report } from '#cluster/contracts/patient.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { present } from '../records.js';
@@ -29,9 +29,10 @@ interface Items {
   readonly appointment: Appointment;
   readonly report: Report;
   readonly medication: Medication;
+  readonly encounter: Encounter;
 }
 
-export interface IndexedItem<Kind extends ItemKind> {
+export interface IndexedItem<Kind extends keyof Items> {
   readonly ref: string;
   readonly item: Items[Kind];
   readonly changedWallMs: number;
@@ -113,7 +114,7 @@ export class IndexReader {
    * Returns the latest items of a patient and of the records merged into it, in no particular order.
    * @param textRef The one report whose text is returned.
    */
-  async listItems<Kind extends ItemKind>(
+  async listItems<Kind extends keyof Items>(
     { ref, mergedRefs }: IndexedPatient,
     kind: Kind,
     textRef = '',

@@ -103,7 +103,7 @@ const MISSING = `FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms 
 const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
 
 type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
-type ItemEvent = EventOf<ItemKind>;
+type ItemEvent = EventOf<ItemKind | 'encounter'>;
 
 export const dayOf = (wallMs: number | undefined): number | null =>
   wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
@@ -113,6 +113,8 @@ function itemOf(event: ItemEvent): {
   readonly wallMs: number | undefined;
 } {
   if (event.kind === 'appointment') return { item: event.appointment, wallMs: event.appointment.startWallMs };
+  if (event.kind === 'encounter')
+    return { item: event.encounter, wallMs: event.encounter.endWallMs ?? event.encounter.startWallMs };
   const item = event.kind === 'report' ? event.report : { date: '', ...event.medication };
   return { item, wallMs: item.wallMs };
 }

@@ -202,6 +202,7 @@ export class ReviewList {
     return readAgain(bytes, config, {
       timeZone: this.#context.timeZone,
       wallMs: source.exportedWallMs ?? wallMs,
+      isHistory: source.exportedWallMs !== undefined,
       patientId,
     });
   }

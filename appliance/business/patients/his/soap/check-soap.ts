@@ -18,6 +18,7 @@ const OPERATIONS_OF_USE: Readonly<Record<InterfaceUse, readonly SoapOperation['n
   medication: ['listMedication'],
   callNotes: ['sendCallNote'],
   consents: [],
+  questionnaires: [],
 };
 
 function isAccepted(action: () => unknown): boolean {

@@ -34,12 +34,13 @@ const ALL_USES: readonly InterfaceUse[] = [
   'medication',
   'callNotes',
   'consents',
+  'questionnaires',
 ];
 const USES: Readonly<Record<InterfaceKind, readonly InterfaceUse[]>> = {
   // HL7 receives reports without being asked, and has no medication query.
   hl7: ALL_USES.filter((use) => use !== 'reports' && use !== 'medication'),
   fhir: ALL_USES,
-  soap: ALL_USES.filter((use) => use !== 'consents'),
+  soap: ALL_USES.filter((use) => use !== 'consents' && use !== 'questionnaires'),
   http: [],
 };
 const TAGS = {

@@ -1,0 +1,188 @@
+/**
+ * The table of contacts, each of which is one questionnaire of one patient. Both nodes work on it at once. A change fails
+ * its whole transaction unless the row is as it was read, so a message or a ticket that goes with it exists once.
+ */
+import { nowOf } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { DataContext } from '../../base/context.js';
+import {
+  isFinal,
+  type ContactProblem,
+  type ContactState,
+  type EndReason,
+  type FollowUpChannel,
+} from './model/codes.js';
+import type { Answer } from './model/questionnaire.js';
+import type { Plan } from './schemas.js';
+
+export interface Contact {
+  readonly id: string;
+  readonly enrolmentId: string;
+  readonly revision: number;
+  readonly day: number;
+  readonly state: ContactState;
+  /** How many of `FOLLOW_UP_CHANNELS` have been tried or passed over. */
+  readonly step: number;
+  /** That of the last invitation or answer. */
+  readonly channel: FollowUpChannel | null;
+  readonly problem: ContactProblem | null;
+  /** The ID of the last SMS or automated call. */
+  readonly deliveryId: string | null;
+  readonly tokenHash: string | null;
+  /** The wrong dates of birth by link and by keypad. */
+  readonly failures: number;
+  /** Identifies the browser, call or agent that was verified last. */
+  readonly sessionHash: string | null;
+  readonly sessionUntilWallMs: number;
+  /** The account that has reserved the patient. */
+  readonly agent: string | null;
+  readonly agentAttempts: number;
+  readonly agentFailures: number;
+  /** From when any agent may take the patient. Null if the patient is not on the agents' list. */
+  readonly agentDueWallMs: number | null;
+  readonly answers: readonly Answer[];
+  readonly answeredWallMs: number | null;
+  /** The latest one. */
+  readonly ticketId: string | null;
+  readonly writeId: string | null;
+  readonly opensWallMs: number;
+  readonly expiresWallMs: number;
+  /** When the job next looks at the contact. Null once it is closed and its answers have been passed on. */
+  readonly dueWallMs: number | null;
+  readonly patientRef: string;
+  readonly enrolledWallMs: number;
+  readonly endReason: EndReason | null;
+  readonly planId: string;
+  readonly version: number;
+  readonly plan: Plan;
+}
+
+type ContactRow = Omit<Contact, 'answers' | 'plan'> & {
+  readonly sealed: string | null;
+  readonly versionId: string;
+};
+
+const SEALED = 'follow_up_contacts.sealed';
+const ATTEMPTS_MAX = 8;
+/** Keyed by the property of `Contact`. */
+const CHANGEABLE = {
+  state: 'state',
+  step: 'step',
+  channel: 'channel',
+  problem: 'problem',
+  deliveryId: 'delivery_id',
+  tokenHash: 'token_hash',
+  failures: 'failures',
+  sessionHash: 'session_hash',
+  sessionUntilWallMs: 'session_until_wall_ms',
+  agent: 'agent',
+  agentAttempts: 'agent_attempts',
+  agentFailures: 'agent_failures',
+  agentDueWallMs: 'agent_due_wall_ms',
+  answeredWallMs: 'answered_wall_ms',
+  ticketId: 'ticket_id',
+  writeId: 'write_id',
+  dueWallMs: 'due_wall_ms',
+} as const;
+const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][];
+
+/** CROSS JOIN makes SQLite start from the index of the contacts. */
+const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
+    expires_wall_ms AS expiresWallMs, sealed, ${COLUMNS.map(([name, column]) => `${column} AS ${name}`).join(', ')},
+    patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, end_reason AS endReason, e.plan_id AS planId,
+    version_id AS versionId, version
+  FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
+  CROSS JOIN follow_up_versions v ON v.id = version_id`;
+/** Violates NOT NULL if the row has changed. */
+const SAVE = `UPDATE follow_up_contacts SET revision = iif(revision = ?, revision + 1, NULL), changed_wall_ms = ?,
+  answer_count = ?, sealed = ?, ${COLUMNS.map(([, column]) => `${column} = ?`).join(', ')} WHERE id = ?`;
+const SET_END = `UPDATE follow_up_enrolments SET end_reason = ?1, is_final = ?2, changed_wall_ms = ?3
+  WHERE id = ?4 AND NOT is_final AND end_reason IS NOT ?1`;
+const HAS_ENDED = '(SELECT end_reason IS NOT NULL FROM follow_up_enrolments WHERE id = ?2)';
+const CLOSE = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wall_ms = ?1, agent_due_wall_ms = NULL,
+    state = iif(answer_count > 0, 'partial', 'cancelled'), due_wall_ms = iif(answer_count > 0, ?1, NULL)
+  WHERE enrolment_id = ?2 AND state IN ('scheduled', 'open') AND ${HAS_ENDED}`;
+const REOPEN = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wall_ms = ?1, state = 'scheduled', step = 0,
+    due_wall_ms = MAX(opens_wall_ms, ?1)
+  WHERE enrolment_id = ?2 AND state = 'cancelled' AND expires_wall_ms > ?1 AND NOT ${HAS_ENDED}`;
+
+/** Ends an enrolment and its unfinished contacts or, with null, continues them. A final end stays. Safe to repeat. */
+export function planEnd(
+  enrolmentId: string,
+  reason: EndReason | null,
+  nowWallMs: number,
+): readonly Statement[] {
+  return [
+    [SET_END, reason, Number(isFinal(reason)), nowWallMs, enrolmentId],
+    [reason === null ? REOPEN : CLOSE, nowWallMs, enrolmentId],
+  ];
+}
+
+/** Runs work that reads and then writes, and runs it again if another writer came in between. */
+export async function retryIfChanged<Result>(work: () => Promise<Result>): Promise<Result> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!isOperatingError(error, 'STORE_REFUSED') || attempt >= ATTEMPTS_MAX) throw error;
+    }
+  }
+}
+
+export class ContactStore {
+  readonly #context: DataContext;
+  /** Keyed by version ID. */
+  readonly #plans = new Map<string, Plan>();
+
+  constructor(context: DataContext) {
+    this.#context = context;
+  }
+
+  /** Reads from the leader. @param condition What follows WHERE, with its parameters. */
+  async list(...[condition, ...values]: Statement): Promise<readonly Contact[]> {
+    const { store, dataKey } = this.#context;
+    const contacts: Contact[] = [];
+    const rows = await store.read<ContactRow>([`${SELECT} WHERE ${condition}`, ...values]);
+    for (const { sealed, versionId, ...row } of rows) {
+      const answers = sealed === null ? [] : (JSON.parse(dataKey.decrypt(SEALED, sealed)) as Answer[]);
+      contacts.push({ ...row, answers, plan: await this.#getPlan(versionId) });
+    }
+    return contacts;
+  }
+
+  async find(...condition: Statement): Promise<Contact | undefined> {
+    return (await this.list(...condition))[0];
+  }
+
+  /** Returns the contacts that the job must look at, longest due first. */
+  listDue(limit: number): Promise<readonly Contact[]> {
+    return this.list('due_wall_ms <= ? ORDER BY due_wall_ms LIMIT ?', nowOf(this.#context.clock), limit);
+  }
+
+  /** The statement makes its transaction fail with STORE_REFUSED if the contact has changed since it was read. */
+  planSave(contact: Contact): Statement {
+    const { dataKey, clock } = this.#context;
+    const { id, revision, answers } = contact;
+    const sealed = answers.length === 0 ? null : dataKey.encrypt(SEALED, JSON.stringify(answers));
+    const count = answers.filter(({ value }) => value !== '').length;
+    return [SAVE, revision, nowOf(clock), count, sealed, ...COLUMNS.map(([name]) => contact[name]), id];
+  }
+
+  /** @returns The contact as it is now stored. */
+  async save(contact: Contact): Promise<Contact> {
+    await this.#context.store.write([this.planSave(contact)]);
+    return { ...contact, revision: contact.revision + 1 };
+  }
+
+  async #getPlan(versionId: string): Promise<Plan> {
+    let plan = this.#plans.get(versionId);
+    if (plan === undefined) {
+      const sql = 'SELECT content FROM follow_up_versions WHERE id = ?';
+      const [row] = await this.#context.store.read([sql, versionId]);
+      plan = JSON.parse(String(row?.['content'])) as Plan;
+      this.#plans.set(versionId, plan);
+    }
+    return plan;
+  }
+}

@@ -1,0 +1,137 @@
+/** Starts and ends the enrolments of the patients whose data has changed. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
+import { RecipientStore } from '../campaigns/recipient-store.js';
+import { SEALED } from '../sms/sms-outbox.js';
+import { planEnd, retryIfChanged } from './contact-store.js';
+import type { FollowedPatient } from './followed-patients.js';
+import { isFinal } from './model/codes.js';
+import { decideEnrolments, type Enrolment, type EnrollingPlan } from './model/decide-enrolments.js';
+import { contactHoursAt, windowsOf } from './model/schedule.js';
+import type { FollowUpParts } from './parts.js';
+import type { FollowUpSettings, Plan } from './schemas.js';
+import { readFollowUpSettings } from './settings.js';
+
+interface Check {
+  readonly kind: 'patient' | 'number';
+  readonly key: string;
+  readonly wallMs: number;
+  /** The opt-out of a number. */
+  readonly sealed: string | null;
+}
+
+/** Kept small because a write blocks all others. */
+const BATCH = 50;
+const CHECKS = `SELECT kind, key, c.wall_ms AS wallMs, o.sealed FROM follow_up_checks c
+  LEFT JOIN sms_opt_outs o ON o.number_hash = c.key ORDER BY kind, key, c.wall_ms LIMIT ${String(BATCH)}`;
+const OF_CHECKS = '(kind, key, wall_ms) IN (SELECT value ->> 0, value ->> 1, value ->> 2 FROM json_each(?1))';
+/** Violates NOT NULL if the other node has handled one of the checks, perhaps with newer data. */
+const ASSERT_PENDING = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL
+  WHERE (SELECT COUNT(*) FROM follow_up_checks WHERE ${OF_CHECKS}) < json_array_length(?1)`;
+const ENROLLING = `SELECT p.id AS planId, version_id AS versionId, content, enrols_since_wall_ms AS sinceWallMs
+  FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE enrols_since_wall_ms IS NOT NULL`;
+const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content ->> 'trigger' AS "trigger", day, end_reason AS endReason,
+    ends_wall_ms AS endsWallMs,
+    (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress
+  FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id
+  WHERE patient_ref IN ${LISTED} ORDER BY created_wall_ms, e.id`;
+const ADD_ENROLMENT = `INSERT INTO follow_up_enrolments
+    (id, plan_id, version_id, department, patient_ref, day, end_reason, is_final, ends_wall_ms, created_wall_ms, changed_wall_ms)
+  VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?10) ON CONFLICT DO NOTHING`;
+const ADD_CONTACT = `INSERT INTO follow_up_contacts
+    (id, enrolment_id, day, opens_wall_ms, expires_wall_ms, due_wall_ms, changed_wall_ms)
+  VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+
+function planAdd(
+  { his, clock, timeZone }: FollowUpParts,
+  settings: FollowUpSettings,
+  patientRef: string,
+  { planId, versionId, plan, day, endReason, endsWallMs }: Enrolment & EnrollingPlan,
+): readonly Statement[] {
+  const nowWallMs = nowOf(clock);
+  // Both sites derive the same ID, so a failback joins their rows.
+  const id = his.outreach.keys.hash('enrolment', planId, patientRef, day);
+  const identity = [id, planId, versionId, plan.department, patientRef, day];
+  const windows = endReason === null ? windowsOf(plan, day, timeZone) : [];
+  return [
+    [ADD_ENROLMENT, ...identity, endReason, Number(isFinal(endReason)), endsWallMs, nowWallMs],
+    ...windows
+      .filter(({ expiresWallMs }) => expiresWallMs > nowWallMs)
+      .map(({ day: count, opensWallMs, expiresWallMs }): Statement => {
+        const dueWallMs = contactHoursAt(settings, opensWallMs, timeZone).fromWallMs;
+        return [
+          ADD_CONTACT,
+          `${id}-${String(count)}`,
+          id,
+          count,
+          opensWallMs,
+          expiresWallMs,
+          dueWallMs,
+          nowWallMs,
+        ];
+      }),
+  ];
+}
+
+async function listPatients(
+  parts: FollowUpParts,
+  checks: readonly Check[],
+): Promise<readonly FollowedPatient[]> {
+  const { patients, dataKey } = parts;
+  const refs = new Set<string>();
+  for (const { kind, key, sealed } of checks) {
+    if (kind === 'patient') refs.add(key);
+    if (sealed === null) continue;
+    const { number } = JSON.parse(dataKey.decrypt(SEALED, sealed)) as { number: string };
+    for (const { ref } of await patients.listHolders(number)) refs.add(ref);
+  }
+  const found = await Promise.all([...refs].map((ref) => patients.find(ref)));
+  return [...new Map(found.flatMap((one) => (one === undefined ? [] : [[one.ref, one] as const]))).values()];
+}
+
+/** @returns Whether more checks may be waiting. */
+async function handleBatch(parts: FollowUpParts): Promise<boolean> {
+  const { store, his, patients, clock, timeZone } = parts;
+  const checks = await store.read<Check>([CHECKS]);
+  if (checks.length === 0 || !(await patients.load())) return false;
+  await his.outreach.catchUp();
+  const [rows, settings, changed] = await Promise.all([
+    store.read<Omit<EnrollingPlan, 'plan'> & { content: string }>([ENROLLING]),
+    readFollowUpSettings(parts),
+    listPatients(parts, checks),
+  ]);
+  const plans = rows.map(({ content, ...row }) => ({ ...row, plan: JSON.parse(content) as Plan }));
+  const optedOut = await new RecipientStore(parts).filterDoNotContact(changed.map(({ number }) => number));
+  const planPatient = async (followed: FollowedPatient): Promise<readonly Statement[]> => {
+    const { ref, mergedRefs, patient, number } = followed;
+    const [encounters, enrolments] = await Promise.all([
+      patients.listEncounters(followed),
+      store.read<Enrolment>([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
+    ]);
+    const facts = {
+      isDeceased: patient.isDeceased === true,
+      isOptedOut: optedOut.has(number),
+      encounters,
+      enrolments,
+    };
+    const { added, current } = decideEnrolments(facts, plans, nowOf(clock), timeZone);
+    return [
+      ...added.flatMap((enrolment) => planAdd(parts, settings, ref, enrolment)),
+      ...current.flatMap(({ id, endReason }) => planEnd(id, endReason, nowOf(clock))),
+    ];
+  };
+  const statements = (await Promise.all(changed.map(planPatient))).flat();
+  const handled = JSON.stringify(checks.map(({ kind, key, wallMs }) => [kind, key, wallMs]));
+  await store.write([
+    [ASSERT_PENDING, handled],
+    [`DELETE FROM follow_up_checks WHERE ${OF_CHECKS}`, handled],
+    ...statements,
+  ]);
+  return checks.length === BATCH;
+}
+
+/** Resolves once the enrolments reflect the patient index and the opt-outs. Call it before contacting a patient. */
+export async function updateEnrolments(parts: FollowUpParts): Promise<void> {
+  while (parts.isServing() && (await retryIfChanged(() => handleBatch(parts))));
+}

@@ -1,0 +1,172 @@
+/** What the managers of a plan see of its patients, and the outcomes of all plans. */
+import { addDays, dayOf, isDay, listDays, periodOf, weekdayOf, type Days } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { sum } from '#cluster/base/lists.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import type { Actor } from '../../base/model/actor.js';
+import { ContactStore, planEnd } from './contact-store.js';
+import type { EndReason } from './model/codes.js';
+import { progressOf } from './model/questionnaire.js';
+import { findManaged, manages } from './model/roles.js';
+import type { ContactView, EnrolmentFilter, EnrolmentSummary, OutcomeWeek } from './schemas.js';
+
+type SummaryRow = Pick<EnrolmentSummary, 'id' | 'planName' | 'version' | 'day'> & {
+  readonly patientRef: string;
+  readonly endReason: EndReason | null;
+  readonly contacts: string;
+};
+
+type DayRow = Pick<OutcomeWeek, 'patients' | 'reached' | 'questionnaires' | 'completed'> & {
+  readonly day: string;
+};
+
+interface TicketRow {
+  readonly createdWallMs: number;
+  readonly dueWallMs: number;
+  readonly respondedWallMs: number | null;
+}
+
+const LISTED_MAX = 200;
+const IN_SCOPE = '(?1 IS NULL OR +department IN (SELECT value FROM json_each(?1)))';
+const SUMMARIES = `SELECT e.id, patient_ref AS patientRef, content ->> 'name' AS planName, version, day, end_reason AS endReason,
+    (SELECT json_group_array(json_object('day', c.day, 'state', state, 'hasTicket', json(iif(ticket_id IS NULL, 'false', 'true'))))
+      FROM follow_up_contacts c WHERE enrolment_id = e.id) AS contacts
+  FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id`;
+/** A patient who has refused contact counts as not reached. One whose plan ended before its first day does not count. */
+const ENROLMENT_DAYS = `SELECT day, COUNT(*) AS patients, SUM(answers > 0) AS reached, SUM(closed) AS questionnaires,
+    SUM(completed) AS completed
+  FROM (SELECT e.day, TOTAL(answer_count) AS answers, TOTAL(state IN ('answered', 'partial', 'missed')) AS closed,
+      TOTAL(state = 'answered') AS completed
+    FROM follow_up_enrolments e LEFT JOIN follow_up_contacts ON enrolment_id = e.id
+    WHERE e.day BETWEEN ? AND ? AND end_reason IS NOT 'superseded' GROUP BY e.day, e.rowid
+    HAVING end_reason IN ('optedOut', 'declined') OR TOTAL(state NOT IN ('scheduled', 'cancelled')) > 0)
+  GROUP BY day`;
+const TICKETS = `SELECT created_wall_ms AS createdWallMs, response_due_wall_ms AS dueWallMs, responded_wall_ms AS respondedWallMs
+  FROM tickets WHERE created_wall_ms BETWEEN ? AND ? AND type = 'followUp' AND channel = 'followUp'`;
+
+function scopeOf(actor: Actor): string | null {
+  const departments = findManaged(actor);
+  return departments && JSON.stringify(departments);
+}
+
+async function conditionOf(
+  { business }: ServiceContext,
+  { planId, patientId }: EnrolmentFilter,
+): Promise<Statement> {
+  if (patientId === undefined) return planId === undefined ? ['true'] : ['e.plan_id = ?', planId];
+  const { cards } = await business('patientCards', { identifier: patientId, refresh: false });
+  const refs = JSON.stringify(cards.flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs]));
+  return [`patient_ref IN ${LISTED} AND e.plan_id = COALESCE(?, e.plan_id)`, refs, planId ?? null];
+}
+
+/** Lists the latest 200 enrolments of the actor's departments. */
+export async function listEnrolments(
+  context: ServiceContext,
+  actor: Actor,
+  filter: EnrolmentFilter,
+): Promise<EnrolmentSummary[]> {
+  const [condition, ...values] = await conditionOf(context, filter);
+  const rows = await context.store.readLatest<SummaryRow>([
+    `${SUMMARIES} WHERE ${IN_SCOPE} AND ${condition} ORDER BY day DESC LIMIT ${String(LISTED_MAX)}`,
+    scopeOf(actor),
+    ...values,
+  ]);
+  if (rows.length === 0) return [];
+  const { names } = await context.business('patientNames', {
+    refs: rows.map(({ patientRef }) => patientRef),
+  });
+  return rows.map(({ patientRef, endReason, contacts: json, ...row }, at) => {
+    const contacts = (JSON.parse(json) as EnrolmentSummary['contacts']).toSorted((a, b) => a.day - b.day);
+    const isActive = contacts.some(({ state }) => state === 'scheduled' || state === 'open');
+    return {
+      ...row,
+      patientName: names[at] ?? '',
+      contacts,
+      status: endReason ?? (isActive ? 'active' : 'finished'),
+    };
+  });
+}
+
+/** @returns The patient's ref. @throws PANEL_NOT_FOUND, also for an enrolment of another department. */
+async function getPatientRef({ store }: DataContext, actor: Actor, id: string): Promise<string> {
+  const sql = 'SELECT patient_ref AS ref, department FROM follow_up_enrolments WHERE id = ?';
+  const [row] = await store.readLatest<{ ref: string; department: string }>([sql, id]);
+  if (row === undefined || !manages(actor, row.department))
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'enrolment', id });
+  return row.ref;
+}
+
+/** Returns the questionnaires of an enrolment with their answers. @throws PANEL_NOT_FOUND */
+export async function viewEnrolment(
+  context: DataContext,
+  actor: Actor,
+  id: string,
+  language: 'zh' | 'en',
+): Promise<{ readonly patientRef: string; readonly contacts: ContactView[] }> {
+  const patientRef = await getPatientRef(context, actor, id);
+  const stored = await new ContactStore(context).list('enrolment_id = ? ORDER BY c.day', id);
+  const writes = await context.store.readLatest<{ id: string; state: string }>([
+    `SELECT id, state FROM his_outbox WHERE id IN ${LISTED}`,
+    JSON.stringify(stored.map(({ writeId }) => writeId)),
+  ]);
+  const contacts = stored.map(
+    ({ day, opensWallMs, state, channel, problem, ticketId, writeId, plan, answers }) => {
+      const { score, level, lines } = progressOf(plan, answers, language);
+      // The outbox forgets a write 30 days after it has been settled.
+      const writeState =
+        writeId === null ? null : (writes.find((one) => one.id === writeId)?.state ?? 'settled');
+      return { day, opensWallMs, state, channel, problem, score, level, lines, ticketId, writeState };
+    },
+  );
+  return { patientRef, contacts };
+}
+
+/** @returns The patient's ref. @throws PANEL_NOT_FOUND */
+export async function stopEnrolment(context: DataContext, actor: Actor, id: string): Promise<string> {
+  const patientRef = await getPatientRef(context, actor, id);
+  await context.store.write(planEnd(id, 'stopped', nowOf(context.clock)));
+  return patientRef;
+}
+
+const mondayOf = (day: string): string => addDays(day, -weekdayOf(day));
+
+/**
+ * Returns one row for each week that the days touch, for the whole hospital.
+ * @throws PANEL_BAD_REQUEST
+ */
+export async function readOutcomes(context: DataContext, days: Days): Promise<OutcomeWeek[]> {
+  const { store, clock, timeZone } = context;
+  const [first, last] = days;
+  if (!days.every(isDay) || last < first || Date.parse(last) - Date.parse(first) > 731 * DAY_MS)
+    throw badField('to', 'is not valid', 'Choose a period of at most two years.');
+  const { from, to } = periodOf(days, timeZone);
+  const [dayRows, ticketRows] = await Promise.all([
+    store.scan<DayRow>([ENROLMENT_DAYS, ...days]),
+    store.scan<TicketRow>([TICKETS, from, to]),
+  ]);
+  const tickets = ticketRows.map((row) => ({ ...row, week: mondayOf(dayOf(row.createdWallMs, timeZone)) }));
+  return [...new Set(listDays(days).map(mondayOf))].map((week) => {
+    const total = (name: Exclude<keyof DayRow, 'day'>): number =>
+      sum(dayRows.filter(({ day }) => mondayOf(day) === week).map((row) => row[name]));
+    const opened = tickets.filter((one) => one.week === week);
+    const times = opened
+      .flatMap(({ createdWallMs, respondedWallMs }) =>
+        respondedWallMs === null ? [] : respondedWallMs - createdWallMs,
+      )
+      .toSorted((a, b) => a - b);
+    return {
+      week,
+      patients: total('patients'),
+      reached: total('reached'),
+      questionnaires: total('questionnaires'),
+      completed: total('completed'),
+      tickets: opened.length,
+      lateTickets: opened.filter((one) => (one.respondedWallMs ?? clock.wallMs()) > one.dueWallMs).length,
+      responseMs: times[Math.floor(times.length / 2)] ?? null,
+    };
+  });
+}

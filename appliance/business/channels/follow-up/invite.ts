@@ -1,0 +1,243 @@
+/** Handles the contacts that are due: invites the patient by the next channel, closes the contact, or files its answers. */
+import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import { LISTED } from '#cluster/store/store.js';
+import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import { admitContacts } from '../contact-limit/contact-limit.js';
+import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
+import { planEnd, type Contact } from './contact-store.js';
+import type { FollowedPatient } from './followed-patients.js';
+import { FOLLOW_UP_CHANNELS, type ContactProblem, type FollowUpChannel } from './model/codes.js';
+import { progressOf } from './model/questionnaire.js';
+import { contactHoursAt } from './model/schedule.js';
+import { GREETING, invitationText, shortName } from './patient-texts.js';
+import type { FollowUpParts } from './parts.js';
+import type { FollowUpSettings } from './schemas.js';
+import { readFollowUpSettings } from './settings.js';
+
+interface Invitation {
+  /** As it is stored once the invitation has been queued. */
+  readonly contact: Contact;
+  /** As it was read. */
+  readonly before: Contact;
+  readonly patient: FollowedPatient;
+  /** Undefined for an automated call. */
+  readonly draft: SmsDraft | undefined;
+}
+
+/** Kept small because a write blocks all others. */
+const BATCH = 100;
+/** A missing number, gateway or interface may be supplied while the contact is open. */
+const RETRY_MS = 2 * HOUR_MS;
+const FILING_MS_MAX = 30 * DAY_MS;
+const UNSENT = `SELECT id FROM (SELECT id, state, problem FROM sms_messages WHERE id IN ${LISTED}
+    UNION ALL SELECT id, state, problem FROM outbound_calls WHERE id IN ${LISTED})
+  WHERE state IN ('expired', 'limited') OR problem = 'contactLimit'`;
+const IS_REPLACED = 'SELECT 1 FROM his_removals WHERE ref IN (?, ?) AND person IS NOT NULL AND wall_ms >= ?';
+
+/** The same on both sites. It opens only the page that asks for the date of birth. */
+const tokenOf = ({ his }: FollowUpParts, { id }: Contact): string =>
+  his.outreach.keys.hash('followUpLink', id);
+
+/** Passes the answers of a closed contact to the outbox, in which the contact's ID makes them unique. */
+async function file(parts: FollowUpParts, contact: Contact): Promise<Contact> {
+  const { his, patients, store, clock } = parts;
+  const { id, planId, version, plan, day, patientRef, enrolledWallMs, expiresWallMs } = contact;
+  const followed = await patients.find(patientRef);
+  const replaced = await store.read([IS_REPLACED, patientRef, followed?.ref ?? '', enrolledWallMs]);
+  if (followed === undefined || replaced.length > 0)
+    return { ...contact, problem: 'otherPerson', dueWallMs: null };
+  const { lines, score } = progressOf(plan, contact.answers);
+  const writeId = await his.writeQuestionnaire(followed.patient, {
+    id,
+    planId,
+    version,
+    title: plan.name,
+    day,
+    answeredWallMs: contact.answeredWallMs ?? nowOf(clock),
+    isComplete: contact.state === 'answered',
+    score,
+    items: lines,
+  });
+  if (writeId !== undefined) return { ...contact, writeId, problem: null, dueWallMs: null };
+  const isRetried = clock.wallMs() < expiresWallMs + FILING_MS_MAX;
+  return { ...contact, problem: 'noInterface', dueWallMs: isRetried ? nowOf(clock) + RETRY_MS : null };
+}
+
+/** Returns undefined if the gateway, its template or the address of the links is missing. */
+async function findDraft(
+  parts: FollowUpParts,
+  { publicUrl, templateId }: FollowUpSettings,
+  contact: Contact,
+  { number, patient }: FollowedPatient,
+): Promise<SmsDraft | undefined> {
+  if (publicUrl === undefined) return undefined;
+  const token = tokenOf(parts, contact);
+  const [link, name] = [`${publicUrl.replace(/\/$/, '')}/f/${token}`, shortName(patient.name)];
+  const draft = draftSms(number, { link, token, name, text: invitationText(name, link) }, templateId);
+  try {
+    await parts.sms.preview(draft);
+    return draft;
+  } catch (error) {
+    if (isOperatingError(error, 'SMS_DISABLED') || isOperatingError(error, 'SMS_INVALID')) return undefined;
+    throw error;
+  }
+}
+
+/** Each channel gets a day, or its share of the time that is left. */
+function moveTo(contact: Contact, channel: FollowUpChannel, nowWallMs: number): Contact {
+  const step = FOLLOW_UP_CHANNELS.indexOf(channel) + 1;
+  const later = FOLLOW_UP_CHANNELS.slice(step).filter((one) => contact.plan.channels.includes(one));
+  const waitMs = Math.min(DAY_MS, Math.ceil((contact.expiresWallMs - nowWallMs) / (later.length + 1)));
+  return {
+    ...contact,
+    state: 'open',
+    step,
+    channel,
+    problem: null,
+    deliveryId: null,
+    dueWallMs: nowWallMs + waitMs,
+  };
+}
+
+const postpone = (contact: Contact, untilWallMs: number): Contact => ({
+  ...contact,
+  dueWallMs: Math.min(untilWallMs, contact.expiresWallMs),
+});
+
+async function decideInvitation(
+  parts: FollowUpParts,
+  settings: FollowUpSettings,
+  contact: Contact,
+): Promise<Contact | Invitation> {
+  const { patients, clock, timeZone } = parts;
+  const nowWallMs = nowOf(clock);
+  const channels = FOLLOW_UP_CHANNELS.slice(contact.step).filter((one) =>
+    contact.plan.channels.includes(one),
+  );
+  if (channels.length === 0) return postpone(contact, Infinity);
+  const { fromWallMs } = contactHoursAt(settings, Math.max(nowWallMs, contact.opensWallMs), timeZone);
+  if (fromWallMs > nowWallMs) return postpone(contact, fromWallMs);
+  const retry = (problem: ContactProblem): Contact => postpone({ ...contact, problem }, nowWallMs + RETRY_MS);
+  const patient = await patients.find(contact.patientRef);
+  if (patient === undefined || patient.number === '') return retry('noNumber');
+  const canIdentify = await patients.canIdentifyAlone(patient);
+  const isMobile = isMobileNumber(patient.number);
+  for (const channel of channels) {
+    const moved = moveTo(contact, channel, nowWallMs);
+    if (channel === 'agent') return { ...moved, agentDueWallMs: nowWallMs };
+    if (!canIdentify) continue;
+    if (channel === 'call') return { contact: moved, before: contact, patient, draft: undefined };
+    const draft = isMobile ? await findDraft(parts, settings, contact, patient) : undefined;
+    if (draft !== undefined)
+      return {
+        contact: { ...moved, tokenHash: sha256Of(tokenOf(parts, contact)) },
+        before: contact,
+        patient,
+        draft,
+      };
+  }
+  if (!canIdentify) return retry('cannotVerify');
+  return retry(isMobile ? 'noSms' : 'notMobile');
+}
+
+async function decide(
+  parts: FollowUpParts,
+  settings: FollowUpSettings,
+  contact: Contact,
+): Promise<Contact | Invitation> {
+  const nowWallMs = nowOf(parts.clock);
+  const { state, sessionUntilWallMs, expiresWallMs, answeredWallMs } = contact;
+  if (state !== 'scheduled' && state !== 'open') return file(parts, contact);
+  // A patient who is answering is neither interrupted nor invited again.
+  if (sessionUntilWallMs > nowWallMs) return { ...contact, dueWallMs: sessionUntilWallMs };
+  if (expiresWallMs > nowWallMs) return decideInvitation(parts, settings, contact);
+  const closed = { ...contact, agentDueWallMs: null };
+  return answeredWallMs === null
+    ? { ...closed, state: 'missed', dueWallMs: null }
+    : file(parts, { ...closed, state: 'partial' });
+}
+
+/** Queues the invitations for which the contact limit has room. @returns The other contacts, postponed. */
+async function send(
+  parts: FollowUpParts,
+  settings: FollowUpSettings,
+  invitations: readonly Invitation[],
+): Promise<readonly Contact[]> {
+  const { sms, dialer, contacts, clock, timeZone } = parts;
+  const keyed = invitations.map((invitation) => {
+    const { contact, patient } = invitation;
+    const counted = { key: `follow-up ${contact.id} ${String(contact.revision)}`, patientRef: patient.ref };
+    return { ...invitation, counted, key: counted.key, number: patient.number };
+  });
+  const held = await admitContacts(
+    parts,
+    keyed.map(({ counted, number }) => ({ ...counted, number })),
+  );
+  const admitted = keyed.filter(({ key }) => !held.has(key));
+  // What still waits in an outbox at the end of the contact hours expires, and is sent again on the next day.
+  const validMs = contactHoursAt(settings, nowOf(clock), timeZone).toWallMs - nowOf(clock);
+  const planRest = (some: readonly Invitation[]) => (ids: readonly string[]) =>
+    some.map(({ contact }, at) => contacts.planSave({ ...contact, deliveryId: ids[at] ?? null }));
+  const byLink = admitted.flatMap(({ draft, ...rest }) => (draft === undefined ? [] : { ...rest, draft }));
+  const messages = byLink.map(({ key, counted, draft }) => ({ key, contact: counted, ...draft }));
+  if (messages.length > 0) await sms.queue({ purpose: 'survey', validMs, messages }, planRest(byLink));
+  const byCall = admitted.filter(({ draft }) => draft === undefined);
+  const calls = byCall.map(({ key, counted, number }) => ({
+    key,
+    contact: counted,
+    number,
+    speech: [{ kind: 'text', text: GREETING } as const],
+    keys: '',
+  }));
+  await dialer.queue({ purpose: 'followUp', validMs, calls }, planRest(byCall));
+  return keyed.flatMap(({ key, before }) => {
+    const freeWallMs = held.get(key);
+    return freeWallMs === undefined ? [] : postpone({ ...before, problem: 'contactLimit' }, freeWallMs);
+  });
+}
+
+/**
+ * @returns Whether more contacts may be due.
+ * @throws STORE_REFUSED if the other node has handled one of them first.
+ */
+export async function handleDueContacts(parts: FollowUpParts): Promise<boolean> {
+  const { store, contacts, patients, clock } = parts;
+  const due = await contacts.listDue(BATCH);
+  if (due.length === 0 || !(await patients.load())) return false;
+  // A failback can bring the end of an enrolment without the change to its contacts.
+  const ended = due.filter(
+    ({ endReason, state }) => endReason !== null && ['scheduled', 'open'].includes(state),
+  );
+  if (ended.length > 0) {
+    await store.write(
+      ended.flatMap(({ enrolmentId, endReason }) => planEnd(enrolmentId, endReason, nowOf(clock))),
+    );
+    return true;
+  }
+  const deliveryIds = JSON.stringify(due.map(({ deliveryId }) => deliveryId));
+  const [settings, unsent] = await Promise.all([
+    readFollowUpSettings(parts),
+    store.read([UNSENT, deliveryIds, deliveryIds]),
+  ]);
+  const decided = await Promise.all(
+    due.map((contact) => {
+      const wasUnsent = unsent.some(({ id }) => id === contact.deliveryId);
+      return decide(
+        parts,
+        settings,
+        wasUnsent ? { ...contact, step: contact.step - 1, deliveryId: null } : contact,
+      );
+    }),
+  );
+  const postponed = await send(
+    parts,
+    settings,
+    decided.filter((one) => 'before' in one),
+  );
+  const changed = [...decided.flatMap((one) => ('before' in one ? [] : one)), ...postponed];
+  if (changed.length > 0) await store.write(changed.map((contact) => contacts.planSave(contact)));
+  return due.length === BATCH;
+}

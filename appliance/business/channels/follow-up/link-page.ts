@@ -1,0 +1,139 @@
+/** Serves the patient's link, one question at a time. The pages have no script, set no cookie and load nothing else. */
+import { randomBytes } from 'node:crypto';
+import { nowOf } from '#cluster/base/clock.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import type { FormResponse } from '#cluster/surveys/form.js';
+import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
+import { retryIfChanged } from './contact-store.js';
+import { TEXT_LENGTH_MAX, textIn } from './model/questionnaire.js';
+import { PAGE_TEXTS, shortName } from './patient-texts.js';
+import type { FollowUpParts } from './parts.js';
+import type { Question } from './schemas.js';
+
+type Language = Respondent['language'];
+
+const STATUSES = {
+  done: 200,
+  worrying: 200,
+  emergency: 200,
+  declined: 200,
+  locked: 403,
+  closed: 404,
+  unavailable: 503,
+} as const;
+
+const STYLE = `
+*{box-sizing:border-box}
+body{margin:0;background:#fff;color:#1c2526;font:18px/1.5 system-ui,sans-serif}
+main{max-width:32rem;margin:auto;padding:16px}
+h1{margin:0 0 12px;color:#566364;font-size:16px}
+fieldset{min-width:0;margin:0;padding:0;border:0}
+legend{padding:0 0 10px;font-size:20px;font-weight:600}
+fieldset label{display:block;margin-bottom:8px;padding:12px;border:1px solid #8a9797;border-radius:8px}
+label:has(:checked){border-color:#0b7468;background:#e3f4f1}
+[type=radio]{margin:0 10px 0 0;accent-color:#0b7468}
+[name=birth],textarea{display:block;width:100%;padding:10px;border:1px solid #8a9797;border-radius:8px;font:inherit}
+button{width:100%;margin-top:12px;padding:12px;border:0;border-radius:8px;background:#0b7468;color:#fff;font:inherit}
+details,footer{margin-top:20px;color:#566364;font-size:14px}
+footer{display:flex;justify-content:space-between}
+a{color:#0b7468}
+[role=alert]{padding:10px;border-radius:8px;background:#fdecea;color:#9c1f15;font-weight:600}`;
+
+const escapeHtml = (text: string): string =>
+  text.replaceAll(/[&<>"']/g, (character) => `&#${String(character.charCodeAt(0))};`);
+
+function pageOf(status: number, language: Language, content: string, hasSwitch = false): FormResponse {
+  const words = PAGE_TEXTS[language];
+  const html = `<!doctype html>
+<html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1"><meta name="robots" content="noindex">
+<title>${words.title}</title><style>${STYLE}</style>
+<main><h1>${words.title}</h1>${content}<footer><span>${words.footer}</span>${hasSwitch ? words.other : ''}</footer></main></html>`;
+  return { status, html };
+}
+
+/** @param notice HTML that precedes the message. */
+function messagePage(message: keyof typeof STATUSES, language: Language, notice = ''): FormResponse {
+  const role = message === 'emergency' || message === 'unavailable' ? 'alert' : 'status';
+  return pageOf(
+    STATUSES[message],
+    language,
+    `${notice}<p role="${role}">${PAGE_TEXTS[language][message]}</p>`,
+  );
+}
+
+function identifyPage(name: string, isWrong: boolean, language: Language): FormResponse {
+  const words = PAGE_TEXTS[language];
+  const content = `<p>${words.identify.split('{name}').join(escapeHtml(name))}</p>
+${isWrong ? `<p role="alert">${words.wrong}</p>` : ''}<form method="post" autocomplete="off">
+<label>${words.birthDate}<input name="birth" required inputmode="numeric" maxlength="10"></label>
+<button>${words.next}</button></form>`;
+  return pageOf(isWrong ? 400 : 200, language, content, true);
+}
+
+function questionPage(
+  { id, texts, options }: Question,
+  { secret, language }: Respondent,
+  notice: string,
+): FormResponse {
+  const words = PAGE_TEXTS[language];
+  const form = `<form method="post" autocomplete="off"><input type="hidden" name="session" value="${escapeHtml(secret)}">`;
+  const choices = options.map(
+    (option, at) =>
+      `<label><input type="radio" name="value" value="${String(at + 1)}" required>${escapeHtml(textIn(option.texts, language))}</label>`,
+  );
+  const freeText = `<textarea name="value" rows="4" maxlength="${String(TEXT_LENGTH_MAX)}" aria-labelledby="question" placeholder="${words.optional}"></textarea>`;
+  const content = `${notice}${form}<input type="hidden" name="question" value="${id}">
+<fieldset><legend id="question">${escapeHtml(textIn(texts, language))}</legend>${choices.join('') || freeText}</fieldset>
+<button>${words.next}</button></form>
+<details><summary>${words.decline}</summary>${form}<button name="decline">${words.declineConfirm}</button></form></details>`;
+  return pageOf(200, language, content);
+}
+
+async function visit(
+  parts: FollowUpParts,
+  token: string,
+  form: URLSearchParams,
+  respondent: Respondent,
+): Promise<FormResponse> {
+  const { language } = respondent;
+  let contact = await findCurrent(parts, 'token_hash = ?', sha256Of(token));
+  if (contact === undefined) return messagePage('closed', language);
+  const [birth, questionId] = [form.get('birth'), form.get('question')];
+  const isRepeated = contact.answers.some((one) => one.questionId === questionId);
+  if (birth !== null)
+    contact = await verify(parts, contact, respondent, birth.normalize('NFKC').replaceAll(/\D/g, ''));
+  else if (questionId !== null)
+    contact = await answer(parts, contact, respondent, { questionId, value: form.get('value') ?? '' });
+  const step = stepOf(contact, respondent, nowOf(parts.clock));
+  if (step.kind === 'identify') {
+    const followed = await parts.patients.find(contact.patientRef);
+    return identifyPage(shortName(followed?.patient.name), birth !== null, language);
+  }
+  if (step.kind === 'locked' || step.kind === 'closed') return messagePage(step.kind, language);
+  // A patient who goes back to report a symptom must not believe that the hospital has been told.
+  const notice = isRepeated ? `<p role="alert">${PAGE_TEXTS[language].repeated}</p>` : '';
+  if (step.kind !== 'question') return messagePage(step.kind, language, notice);
+  if (!form.has('decline')) return questionPage(step.question, respondent, notice);
+  await decline(parts, contact);
+  return messagePage('declined', language);
+}
+
+/** Never rejects. */
+export async function serveLinkPage(
+  parts: FollowUpParts,
+  request: Readonly<Record<'token' | 'body' | 'language', string>>,
+): Promise<FormResponse> {
+  const language = request.language.startsWith('en') ? 'en' : 'zh';
+  if (!parts.isServing()) return messagePage('unavailable', language);
+  const form = new URLSearchParams(request.body);
+  const secret = form.has('birth') ? randomBytes(16).toString('base64url') : (form.get('session') ?? '');
+  try {
+    return await retryIfChanged(() =>
+      visit(parts, request.token, form, { channel: 'link', secret, language }),
+    );
+  } catch (error) {
+    parts.log.warn({ err: error }, 'cannot serve a follow-up questionnaire');
+    return messagePage('unavailable', language);
+  }
+}

@@ -1,0 +1,44 @@
+/** The codes of follow-up plans. They are stored, so never rename one. Pure. */
+
+export const PLAN_TRIGGERS = ['discharge', 'visit'] as const;
+
+/** In the order in which they are tried. `call` is an automated call that is answered by keypad. */
+export const FOLLOW_UP_CHANNELS = ['link', 'call', 'agent'] as const;
+export type FollowUpChannel = (typeof FOLLOW_UP_CHANNELS)[number];
+
+/** Lowest first. */
+export const ANSWER_LEVELS = ['normal', 'worrying', 'emergency'] as const;
+export type AnswerLevel = (typeof ANSWER_LEVELS)[number];
+
+/** `partial` has some answers and `missed` has none. `cancelled`: the plan ended first. */
+export const CONTACT_STATES = ['scheduled', 'open', 'answered', 'partial', 'missed', 'cancelled'] as const;
+export type ContactState = (typeof CONTACT_STATES)[number];
+
+/** Why the patient has not been reached, or why the answers are not in the HIS. */
+export const CONTACT_PROBLEMS = [
+  'noNumber',
+  'notMobile',
+  'noSms',
+  'cannotVerify',
+  'contactLimit',
+  'noAnswer',
+  'wrongNumber',
+  'noInterface',
+  'otherPerson',
+] as const;
+export type ContactProblem = (typeof CONTACT_PROBLEMS)[number];
+
+/** The ends that a person has decided. The others follow the HIS, and are undone if it corrects itself. */
+export const FINAL_REASONS = ['optedOut', 'declined', 'stopped'] as const;
+
+/**
+ * - `withdrawn`: the HIS has cancelled the discharge or the visit, or moved it to another day.
+ * - `superseded`: the plan has started again for the patient, or a merged record is in it already.
+ * - `optedOut`: the number is on the do-not-contact list. `declined`: the patient has refused this plan.
+ */
+export const END_REASONS = ['deceased', 'readmitted', 'withdrawn', 'superseded', ...FINAL_REASONS] as const;
+export type EndReason = (typeof END_REASONS)[number];
+
+export function isFinal(reason: EndReason | null): boolean {
+  return FINAL_REASONS.some((one) => one === reason);
+}

@@ -1,0 +1,152 @@
+/**
+ * Decides which plans a patient is in, from all that the index knows. The result does not depend on the order in which
+ * the HIS's messages have arrived, or on how often. Pure.
+ */
+import { dayOf } from '#cluster/base/calendar.js';
+import { foldKeyword } from '#cluster/base/written-text.js';
+import type { Encounter } from '#cluster/contracts/patient.js';
+import type { Plan } from '../schemas.js';
+import { isFinal, type EndReason } from './codes.js';
+import { windowsOf } from './schedule.js';
+
+export interface EnrollingPlan {
+  readonly planId: string;
+  readonly versionId: string;
+  readonly plan: Plan;
+  readonly sinceWallMs: number;
+}
+
+export interface Enrolment {
+  readonly id: string;
+  readonly planId: string;
+  readonly trigger: Plan['trigger'];
+  /** The local date of the discharge or visit. With the plan and the person, it identifies an enrolment. */
+  readonly day: string;
+  readonly endReason: EndReason | null;
+  readonly endsWallMs: number;
+  /** Rises with each invitation, and much more with answers. */
+  readonly progress: number;
+}
+
+/** Covers the patient's record and those that were merged into it. */
+export interface PatientFacts {
+  readonly isDeceased: boolean;
+  readonly isOptedOut: boolean;
+  readonly encounters: readonly Encounter[];
+  /** Oldest first. */
+  readonly enrolments: readonly Enrolment[];
+}
+
+type NewEnrolment = Enrolment & EnrollingPlan;
+
+/** Returns the time from which a plan counts its days, if the encounter is of the plan's kind. */
+function findAnchor(encounter: Encounter, trigger: Plan['trigger']): number | undefined {
+  const { isInpatient, status, startWallMs, endWallMs } = encounter;
+  if (trigger === 'discharge') return isInpatient === true && status === 'ended' ? endWallMs : undefined;
+  return isInpatient === false && status !== 'cancelled' ? (startWallMs ?? endWallMs) : undefined;
+}
+
+/** Systems write ICD codes with and without their point. */
+const foldCode = (code: string): string => code.normalize('NFKC').replaceAll(/[.\s]/g, '').toUpperCase();
+
+function matches({ hisDepartments, diagnoses }: Plan, encounter: Encounter): boolean {
+  const departments = (encounter.departments ?? []).map(foldKeyword);
+  const codes = (encounter.diagnoses ?? []).map(foldCode);
+  return (
+    (hisDepartments.length === 0 || hisDepartments.some((one) => departments.includes(foldKeyword(one)))) &&
+    (diagnoses.length === 0 || diagnoses.some((one) => codes.some((code) => code.startsWith(foldCode(one)))))
+  );
+}
+
+/** Only the live feed enrols, and only from the day on which the plan began to enrol. */
+function listCandidates(
+  facts: PatientFacts,
+  enrolling: EnrollingPlan,
+  zone: string,
+): readonly NewEnrolment[] {
+  const { planId, plan, sinceWallMs } = enrolling;
+  const days = facts.encounters.flatMap((encounter) => {
+    const anchorWallMs = findAnchor(encounter, plan.trigger);
+    const isWanted = anchorWallMs !== undefined && encounter.isLive === true && matches(plan, encounter);
+    return isWanted ? dayOf(anchorWallMs, zone) : [];
+  });
+  return [...new Set(days)]
+    .filter((day) => day >= dayOf(sinceWallMs, zone))
+    .filter((day) => !facts.enrolments.some((one) => one.planId === planId && one.day === day))
+    .map((day) => ({
+      ...enrolling,
+      id: '',
+      trigger: plan.trigger,
+      day,
+      endReason: null,
+      endsWallMs: windowsOf(plan, day, zone).at(-1)?.expiresWallMs ?? 0,
+      progress: 0,
+    }));
+}
+
+function listAnchors({ encounters }: PatientFacts, { trigger, day }: Enrolment, zone: string): number[] {
+  return encounters
+    .flatMap((encounter) => findAnchor(encounter, trigger) ?? [])
+    .filter((wallMs) => dayOf(wallMs, zone) === day);
+}
+
+/** A later stay counts even if only its discharge is known. One that ended on the same day is the same discharge. */
+function isReadmitted(
+  facts: PatientFacts,
+  enrolment: Enrolment,
+  anchorWallMs: number,
+  zone: string,
+): boolean {
+  return facts.encounters.some((encounter) => {
+    const { isInpatient, status, startWallMs } = encounter;
+    if (isInpatient !== true || status === 'cancelled') return false;
+    const dischargedWallMs = findAnchor(encounter, 'discharge');
+    if (dischargedWallMs === undefined) return (startWallMs ?? 0) > anchorWallMs;
+    return dayOf(dischargedWallMs, zone) > enrolment.day;
+  });
+}
+
+function decideEnd(
+  facts: PatientFacts,
+  enrolment: Enrolment,
+  all: readonly Enrolment[],
+  zone: string,
+): EndReason | null {
+  if (isFinal(enrolment.endReason)) return enrolment.endReason;
+  if (facts.isDeceased) return 'deceased';
+  const anchors = listAnchors(facts, enrolment, zone);
+  if (anchors.length === 0) return 'withdrawn';
+  if (isReadmitted(facts, enrolment, Math.max(...anchors), zone)) return 'readmitted';
+  const ofPlan = all.filter(({ planId }) => planId === enrolment.planId);
+  const [kept] = ofPlan
+    .filter(({ day }) => day === enrolment.day)
+    .toSorted(
+      (a, b) => Number(isFinal(b.endReason)) - Number(isFinal(a.endReason)) || b.progress - a.progress,
+    );
+  const hasLater = ofPlan.some((one) => one.day > enrolment.day && listAnchors(facts, one, zone).length > 0);
+  if (kept !== enrolment || hasLater) return 'superseded';
+  if (ofPlan.some(({ endReason }) => endReason === 'declined')) return 'declined';
+  return facts.isOptedOut ? 'optedOut' : null;
+}
+
+/**
+ * @returns `added`: the new enrolments, without an ID. A patient who has refused contact is added as ended, so that the
+ *   coverage counts them. `current`: the known enrolments whose time is not over, each with the end that now applies.
+ */
+export function decideEnrolments(
+  facts: PatientFacts,
+  plans: readonly EnrollingPlan[],
+  nowWallMs: number,
+  zone: string,
+): { readonly added: readonly NewEnrolment[]; readonly current: readonly Enrolment[] } {
+  const candidates = plans.flatMap((plan) => listCandidates(facts, plan, zone));
+  const all = [...facts.enrolments, ...candidates];
+  const decide = <T extends Enrolment>(enrolments: readonly T[]): readonly T[] =>
+    enrolments
+      .filter(({ endsWallMs }) => endsWallMs > nowWallMs)
+      .map((enrolment) => ({ ...enrolment, endReason: decideEnd(facts, enrolment, all, zone) }));
+  return {
+    added: decide(candidates).filter(({ endReason }) => endReason === null || isFinal(endReason)),
+    current: decide(facts.enrolments),
+  };
+}

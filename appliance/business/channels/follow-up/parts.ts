@@ -1,0 +1,23 @@
+import type { FeatureContext } from '../../base/feature.js';
+import type { HisFeature } from '../../patients/his/feature.js';
+import type { Conversations } from '../conversations/feature.js';
+import type { DialerFeature } from '../dialer/feature.js';
+import type { InboxFeature } from '../inbox/feature.js';
+import type { SmsFeature } from '../sms/feature.js';
+import type { ContactStore } from './contact-store.js';
+import type { FollowedPatients } from './followed-patients.js';
+
+/** The other features that plans use. */
+export interface FollowUpServices {
+  readonly his: HisFeature;
+  readonly sms: SmsFeature;
+  readonly dialer: DialerFeature;
+  readonly inbox: InboxFeature;
+  readonly conversations: Conversations;
+}
+
+/** What the modules of this feature share in the business process. */
+export interface FollowUpParts extends FeatureContext, FollowUpServices {
+  readonly contacts: ContactStore;
+  readonly patients: FollowedPatients;
+}

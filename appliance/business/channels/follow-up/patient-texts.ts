@@ -1,0 +1,61 @@
+/** What patients read and hear. No text names the plan, the department or a diagnosis. */
+
+/** A call control of an earlier release speaks only this. */
+export const GREETING = '您好，这里是医院的随访电话。';
+
+/** Keeps the end of a Chinese name, because a family shares its beginning. */
+export function shortName(name = ''): string {
+  const characters = Array.from(name.trim());
+  return /\p{Script=Han}/u.test(name) ? `*${characters.at(-1) ?? ''}` : `${characters[0] ?? ''}*`;
+}
+
+export function invitationText(name: string, link: string): string {
+  return `${name}您好，医院想了解您的近况，请填写问卷 ${link} 退订回TD`;
+}
+
+export const PAGE_TEXTS = {
+  zh: {
+    title: '医院随访',
+    identify: '这份问卷是给 {name} 的。为保护隐私，请输入这位患者的出生日期。',
+    birthDate: '出生日期（8 位数字，如 19650308）',
+    wrong: '出生日期不符。请确认填写的是短信中这位患者的出生日期。',
+    repeated: '该题此前已提交，不能修改。如答错了或情况有变，请致电医院；紧急时请拨打 120。',
+    next: '继续',
+    optional: '没有可不填。',
+    decline: '不再接受这项随访',
+    declineConfirm: '确认停止',
+    declined: '已停止这项随访。',
+    done: '问卷已提交，感谢您的配合。',
+    worrying: '问卷已提交，护士会尽快与您联系。如症状加重，请立即就医。',
+    emergency: '您的情况可能很紧急，请立即拨打 120。我们已通知医院，并会尽快给您来电。',
+    locked: '错误次数过多，链接已锁定。如需帮助，请致电医院。',
+    closed: '链接无效或已结束。',
+    unavailable: '暂时无法保存，请稍后再试。如感到不适，请致电医院或拨打 120。',
+    footer: '如有急症，请立即拨打 120。',
+    other: '<a href="?lang=en" lang="en">English</a>',
+  },
+  en: {
+    title: 'Hospital follow-up',
+    identify:
+      "This questionnaire is for {name}. To protect their privacy, please enter this patient's date of birth.",
+    birthDate: 'Date of birth (8 digits, such as 19650308)',
+    wrong: 'The date does not match. Please enter that of the patient whom the message names.',
+    repeated:
+      'That question was already answered, and cannot be changed. To correct it, call the hospital, or 120 in an emergency.',
+    next: 'Continue',
+    optional: 'You can leave this empty.',
+    decline: 'Stop this follow-up',
+    declineConfirm: 'Yes, stop it',
+    declined: 'This follow-up has been stopped.',
+    done: 'Thank you. Your answers have been submitted.',
+    worrying: 'Thank you. A nurse will contact you soon. If you get worse, see a doctor at once.',
+    emergency:
+      'This may be an emergency. Call 120 now. We have alerted the hospital, and will call you as soon as we can.',
+    locked: 'There were too many wrong attempts, and the link is locked. Please call the hospital.',
+    closed: 'This link is not valid, or is no longer open.',
+    unavailable:
+      'We cannot save your answer now. Please try again later. If you feel unwell, call the hospital or 120.',
+    footer: 'In an emergency, call 120 now.',
+    other: '<a href="?lang=zh" lang="zh-CN">中文</a>',
+  },
+} as const;

@@ -1,0 +1,159 @@
+/** Edits and approves plans. A draft never reaches a patient, and a patient keeps the version that enrolled them. */
+import { lastDays, periodOf } from '#cluster/base/calendar.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { ServiceContext } from '../../base/context.js';
+import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
+import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
+import { EXAMPLE_PLANS } from './model/examples.js';
+import { findPlanProblem } from './model/questionnaire.js';
+import { manages } from './model/roles.js';
+import type { EditedPlan, Plan, PlanView } from './schemas.js';
+
+interface PlanRow {
+  readonly id: string;
+  readonly revision: number;
+  readonly draft: string;
+  readonly versionId: string | null;
+  readonly isEnrolling: number;
+  readonly content: string | null;
+  readonly version: number | null;
+  readonly approvedBy: string;
+  readonly approvedWallMs: number;
+}
+
+const PLANS = `SELECT p.id, revision, draft, version_id AS versionId, enrols_since_wall_ms IS NOT NULL AS isEnrolling,
+    content, version, approved_by AS approvedBy, wall_ms AS approvedWallMs
+  FROM follow_up_plans p LEFT JOIN follow_up_versions v ON v.id = p.version_id`;
+const PATIENTS = `SELECT plan_id AS planId, COUNT(*) AS count FROM follow_up_enrolments INDEXED BY follow_up_enrolments_end
+  WHERE ends_wall_ms > ? AND end_reason IS NULL GROUP BY plan_id`;
+const SAVE = `INSERT INTO follow_up_plans (id, revision, draft, changed_wall_ms) VALUES (?1, ?2 + 1, ?3, ?4)
+  ON CONFLICT DO UPDATE SET revision = ?2 + 1, draft = ?3, changed_wall_ms = ?4 WHERE revision = ?2`;
+const ADD_VERSION = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms)
+  SELECT ?, id, (SELECT COUNT(*) + 1 FROM follow_up_versions WHERE plan_id = p.id), draft, ?, ?
+  FROM follow_up_plans p WHERE id = ? AND revision = ? ON CONFLICT DO NOTHING`;
+/** The first approval starts the plan. A later one leaves a paused plan paused. */
+const USE_VERSION = `UPDATE follow_up_plans SET revision = revision + 1, version_id = ?1, changed_wall_ms = ?2,
+  enrols_since_wall_ms = iif(version_id IS NULL, ?2, enrols_since_wall_ms) WHERE id = ?3 AND revision = ?4`;
+const SWITCH = `UPDATE follow_up_plans SET enrols_since_wall_ms = iif(?1, COALESCE(enrols_since_wall_ms, ?2), NULL),
+  changed_wall_ms = ?2 WHERE id = ?3`;
+
+/** A plan enrols from the start of the day on which it begins, so the encounters that have arrived since are read again. */
+function planCatchUp({ clock, timeZone }: ServiceContext): Statement {
+  const sql = `INSERT INTO follow_up_checks SELECT 'patient', patient_ref, changed_wall_ms FROM his_items
+    WHERE changed_wall_ms >= ? AND +kind = 'encounter' ON CONFLICT DO NOTHING`;
+  return [sql, periodOf(lastDays(1, clock.wallMs(), timeZone), timeZone).from];
+}
+
+const parsePlan = (json: string): Plan => JSON.parse(json) as Plan;
+
+/** The department of the version in force owns a plan, so that a draft cannot take it away. */
+const ownerOf = ({ content, draft }: PlanRow): string => parsePlan(content ?? draft).department;
+
+async function findRow({ store }: ServiceContext, id: string): Promise<PlanRow | undefined> {
+  return (await store.read<PlanRow>([`${PLANS} WHERE p.id = ?`, id]))[0];
+}
+
+/** @throws PANEL_NOT_FOUND, also for a plan of another department. */
+async function getRow(context: ServiceContext, actor: Actor, id: string): Promise<PlanRow> {
+  const row = await findRow(context, id);
+  if (row === undefined || !manages(actor, ownerOf(row)))
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'plan', id });
+  return row;
+}
+
+/** Lists the plans of the actor's departments, followed by the examples that have not been adopted. */
+export async function listPlans(context: ServiceContext, actor: Actor): Promise<PlanView[]> {
+  const { store, clock, accounts } = context;
+  const [rows, counts] = await Promise.all([
+    store.readLatest<PlanRow>([`${PLANS} ORDER BY p.rowid`]),
+    store.readReplica<{ planId: string; count: number }>([PATIENTS, nowOf(clock)]),
+  ]);
+  const saved = rows
+    .filter((row) => manages(actor, ownerOf(row)))
+    .map(({ id, revision, draft, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
+      id,
+      revision,
+      draft: parsePlan(draft),
+      isExample: version === null && EXAMPLE_PLANS.has(id),
+      needsApproval: draft !== content,
+      approved:
+        version === null ? null : { version, by: accounts.nameOf(approvedBy), wallMs: approvedWallMs },
+      isEnrolling: isEnrolling === 1,
+      patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
+    }));
+  const examples = [...EXAMPLE_PLANS]
+    .filter(([id]) => rows.every((row) => row.id !== id))
+    .map(([id, draft]) => ({
+      id,
+      revision: 0,
+      draft,
+      isExample: true,
+      needsApproval: true,
+      approved: null,
+      isEnrolling: false,
+      patients: 0,
+    }));
+  return [...saved, ...examples];
+}
+
+/**
+ * Saves a draft. Its revision is the one that was edited, or 0 for a new plan or an example. Safe to repeat.
+ * @throws PANEL_BAD_REQUEST, PANEL_NOT_FOUND, PANEL_CONFLICT
+ */
+export async function savePlan(
+  context: ServiceContext,
+  actor: Actor,
+  id: string,
+  { revision, ...plan }: EditedPlan,
+): Promise<void> {
+  checkKnownDepartment(context.directory(), plan.department);
+  if (!manages(actor, plan.department)) throw badField('department', 'is not valid', DEPARTMENT_FIX);
+  const problem = findPlanProblem(plan);
+  if (problem !== undefined) throw badField(problem.path, 'is not valid', problem.fix);
+  if (revision > 0) await getRow(context, actor, id);
+  const draft = JSON.stringify(plan);
+  await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock)]]);
+  if ((await findRow(context, id))?.draft !== draft) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
+}
+
+/**
+ * Puts the draft in force for the patients who are enrolled from now on, and returns the number of its version.
+ * @param revision The one that the clinician has read.
+ * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST, PANEL_CONFLICT
+ */
+export async function approvePlan(
+  context: ServiceContext,
+  actor: Actor,
+  id: string,
+  revision: number,
+): Promise<number> {
+  const { draft } = await getRow(context, actor, id);
+  if (!actor.departments.includes(parsePlan(draft).department))
+    throw badField('department', 'is not a department of the clinician', DEPARTMENT_FIX);
+  const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
+  await context.store.write([
+    [ADD_VERSION, versionId, actor.accountId, nowWallMs, id, revision],
+    [USE_VERSION, versionId, nowWallMs, id, revision],
+    planCatchUp(context),
+  ]);
+  const after = await findRow(context, id);
+  if (after?.versionId !== versionId) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
+  return after.version ?? 0;
+}
+
+/**
+ * Pauses or resumes the enrolment. The patients who are enrolled are still followed.
+ * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST
+ */
+export async function setEnrolling(
+  context: ServiceContext,
+  actor: Actor,
+  id: string,
+  isEnrolling: boolean,
+): Promise<void> {
+  if ((await getRow(context, actor, id)).versionId === null)
+    throw badField('isEnrolling', 'the plan is not approved', 'Have a clinician approve the plan first.');
+  await context.store.write([[SWITCH, Number(isEnrolling), nowOf(context.clock), id], planCatchUp(context)]);
+}

@@ -1,0 +1,109 @@
+/** The methods of follow-up plans in the business process (docs/developer/follow-up.md). */
+import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+import { method, type Done } from '../base/contract.js';
+import { array, oneOf, optional, string, text } from '../base/params.js';
+
+const id = text(64);
+
+/** What an automated call does next. */
+export interface KeypadTurn {
+  readonly speech: readonly SpeechSegment[];
+  /** Absent if the call ends after the speech. */
+  readonly input?: {
+    /** Send it back with the digits, so that a repeated request cannot answer the next question. */
+    readonly id: string;
+    readonly digits: number;
+    /** The keys that mean an emergency. Call control acts on them even if the answer cannot be stored. */
+    readonly emergencyKeys: string;
+  };
+  /** The call goes to the emergency seats. */
+  readonly isEmergency?: true;
+}
+
+/** For call control, on the socket of the self-service contract. */
+export const FOLLOW_UP_CALL_CONTRACT = {
+  /**
+   * Stores what the callee has entered, if anything, and returns the next turn. Safe to repeat, on either node.
+   * @param outboundId The ID of the automated call.
+   */
+  continueFollowUpCall: method({
+    outboundId: id,
+    callId: id,
+    inputId: optional(id),
+    digits: optional(text(8)),
+  }).returns<KeypadTurn>(),
+};
+
+export type FollowUpCallContract = typeof FOLLOW_UP_CALL_CONTRACT;
+
+/** For the public listener. */
+export const FOLLOW_UP_PAGE_CONTRACT = {
+  /** Serves `/f/<token>`. `body` is a URL-encoded form, and is empty for a GET request. */
+  followUpPage: method({ token: text(100), body: string, language: string }).returns<{
+    readonly status: number;
+    readonly html: string;
+  }>(),
+};
+
+interface Texts {
+  readonly zh: string;
+  readonly en?: string;
+}
+
+export const FOLLOW_UP_STEPS = [
+  'identify',
+  'locked',
+  'question',
+  'done',
+  'worrying',
+  'emergency',
+  'closed',
+] as const;
+
+/** A patient whom an agent has reserved. It says nothing about the plan until the patient has been verified. */
+export interface FollowUpTask {
+  readonly id: string;
+  readonly name: string;
+  readonly number: string;
+  readonly attempts: number;
+  /** Another patient with this number has the same date of birth. */
+  readonly hasTwin: boolean;
+  readonly step: (typeof FOLLOW_UP_STEPS)[number];
+  readonly planName?: string;
+  /** Without options, the answer is free text. */
+  readonly question?: { readonly id: string; readonly texts: Texts; readonly options: readonly Texts[] };
+}
+
+export const FOLLOW_UP_RESULTS = ['noAnswer', 'wrongNumber', 'declined', 'release'] as const;
+
+/** `agent` is an account ID. Without `departments`, the agent works for all of them. */
+const agent = { agent: id, departments: optional(array(id)) };
+
+/** For the panel. A method with an `id` throws PANEL_NOT_FOUND unless the agent has reserved that task. */
+export const FOLLOW_UP_CONTRACT = {
+  followUpCalls: method(agent).returns<{
+    readonly due: number;
+    readonly isQuiet: boolean;
+    readonly task: FollowUpTask | null;
+  }>(),
+  /** Reserves the patient who has waited longest, unless the agent has one already. */
+  takeFollowUpCall: method(agent).returns<{ readonly id: string | null }>(),
+  /** Returns the number if the patient may be called now. */
+  dialFollowUpCall: method({ ...agent, id }).returns<{ readonly number: string }>(),
+  /** @param digits The date of birth as `YYYYMMDD`, or the last six digits of the ID number. */
+  verifyFollowUpCall: method({ ...agent, id, digits: text(8) }).returns<{
+    readonly isVerified: boolean;
+    readonly patientRef: string;
+  }>(),
+  /** @param value Free text, or the position of an option from 1. */
+  answerFollowUpCall: method({ ...agent, id, questionId: id, value: string }).returns<Done>(),
+  finishFollowUpCall: method({ ...agent, id, result: oneOf(...FOLLOW_UP_RESULTS) }).returns<Done>(),
+  /** Returns the names in the order of the refs. Follows merges. */
+  patientNames: method({ refs: array(id) }).returns<{ readonly names: readonly string[] }>(),
+};
+
+export type FollowUpContract = typeof FOLLOW_UP_CONTRACT;
+
+declare module './business.js' {
+  interface PanelMethods extends FollowUpContract {}
+}

@@ -1,0 +1,148 @@
+/** The tables of follow-up plans (docs/developer/follow-up.md). `sealed` holds the answers. */
+import { trackChanges } from '../changes.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
+
+/** Whether the patient with this surviving record, or a record that was merged into it, has ever been enrolled. */
+const isEnrolled = (
+  survivor: string,
+): string => `EXISTS (SELECT 1 FROM follow_up_enrolments WHERE patient_ref IN
+    (SELECT ${survivor} UNION ALL SELECT ref FROM his_patients WHERE merged_into = ${survivor}))`;
+
+const queueCheck = (kind: 'patient' | 'number', key: string, wallMs: string): string =>
+  `BEGIN INSERT INTO follow_up_checks VALUES ('${kind}', ${key}, ${wallMs}) ON CONFLICT DO NOTHING; END`;
+
+const HAS_PLANS = 'EXISTS (SELECT 1 FROM follow_up_versions)';
+const ITEM_SURVIVOR = '(SELECT COALESCE(merged_into, ref) FROM his_patients WHERE ref = NEW.patient_ref)';
+const KEPT_DAYS = 400;
+
+export const FOLLOW_UP_TABLES = defineTables({
+  migrations: {
+    49: [
+      // `draft` is the plan as it was last saved. It enrols only while `enrols_since_wall_ms` is set.
+      `CREATE TABLE follow_up_plans (
+  id TEXT NOT NULL PRIMARY KEY,
+  revision INTEGER NOT NULL,
+  draft TEXT NOT NULL,
+  version_id TEXT,
+  enrols_since_wall_ms INTEGER,
+  changed_wall_ms INTEGER NOT NULL)`,
+      // What a clinician has approved. A row never changes.
+      `CREATE TABLE follow_up_versions (
+  id TEXT NOT NULL PRIMARY KEY,
+  plan_id TEXT NOT NULL,
+  version INTEGER NOT NULL,
+  content TEXT NOT NULL,
+  approved_by TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL)`,
+      // `day` is the local date of the discharge or visit. `is_final` marks an end that the HIS cannot take back.
+      `CREATE TABLE follow_up_enrolments (
+  id TEXT NOT NULL PRIMARY KEY,
+  plan_id TEXT NOT NULL,
+  version_id TEXT NOT NULL,
+  department TEXT NOT NULL,
+  patient_ref TEXT NOT NULL,
+  day TEXT NOT NULL,
+  end_reason TEXT,
+  is_final INTEGER NOT NULL DEFAULT 0,
+  created_wall_ms INTEGER NOT NULL,
+  ends_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL)`,
+      'CREATE INDEX follow_up_enrolments_patient ON follow_up_enrolments (patient_ref)',
+      'CREATE INDEX follow_up_enrolments_plan ON follow_up_enrolments (plan_id, day)',
+      'CREATE INDEX follow_up_enrolments_day ON follow_up_enrolments (day)',
+      'CREATE INDEX follow_up_enrolments_end ON follow_up_enrolments (ends_wall_ms, plan_id, end_reason)',
+      // One questionnaire of one patient. appliance/business/channels/follow-up/contact-store.ts describes the columns.
+      `CREATE TABLE follow_up_contacts (
+  id TEXT NOT NULL PRIMARY KEY,
+  enrolment_id TEXT NOT NULL,
+  day INTEGER NOT NULL,
+  revision INTEGER NOT NULL DEFAULT 0,
+  state TEXT NOT NULL DEFAULT 'scheduled',
+  step INTEGER NOT NULL DEFAULT 0,
+  channel TEXT,
+  problem TEXT,
+  delivery_id TEXT,
+  token_hash TEXT,
+  failures INTEGER NOT NULL DEFAULT 0,
+  session_hash TEXT,
+  session_until_wall_ms INTEGER NOT NULL DEFAULT 0,
+  agent TEXT,
+  agent_attempts INTEGER NOT NULL DEFAULT 0,
+  agent_failures INTEGER NOT NULL DEFAULT 0,
+  agent_due_wall_ms INTEGER,
+  answer_count INTEGER NOT NULL DEFAULT 0,
+  answered_wall_ms INTEGER,
+  ticket_id TEXT,
+  write_id TEXT,
+  opens_wall_ms INTEGER NOT NULL,
+  expires_wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT)`,
+      'CREATE INDEX follow_up_contacts_enrolment ON follow_up_contacts (enrolment_id, state, answer_count)',
+      'CREATE INDEX follow_up_contacts_expiry ON follow_up_contacts (expires_wall_ms)',
+      'CREATE INDEX follow_up_contacts_due ON follow_up_contacts (due_wall_ms) WHERE due_wall_ms IS NOT NULL',
+      'CREATE INDEX follow_up_contacts_token ON follow_up_contacts (token_hash) WHERE token_hash IS NOT NULL',
+      'CREATE INDEX follow_up_contacts_delivery ON follow_up_contacts (delivery_id) WHERE delivery_id IS NOT NULL',
+      'CREATE INDEX follow_up_contacts_agent ON follow_up_contacts (agent) WHERE agent IS NOT NULL',
+      'CREATE INDEX follow_up_contacts_calls ON follow_up_contacts (agent_due_wall_ms) WHERE agent_due_wall_ms IS NOT NULL',
+      // The patients and numbers whose enrolments must be decided again. Triggers fill it, so it also follows a restore,
+      // a failback and the writes of release 1.0.
+      `CREATE TABLE follow_up_checks (
+  kind TEXT NOT NULL,
+  key TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (kind, key, wall_ms))`,
+      ...['INSERT', 'UPDATE'].flatMap((event) => [
+        `CREATE TRIGGER follow_up_encounter_${event.toLowerCase()} AFTER ${event} ON his_items
+  WHEN NEW.kind = 'encounter' AND ${HAS_PLANS} AND (NEW.fields ->> 'isLive' IS NOT NULL OR ${isEnrolled(ITEM_SURVIVOR)})
+  ${queueCheck('patient', 'NEW.patient_ref', 'NEW.changed_wall_ms')}`,
+        `CREATE TRIGGER follow_up_opt_out_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
+  WHEN NEW.is_opted_out AND ${HAS_PLANS} ${queueCheck('number', 'NEW.number_hash', 'NEW.wall_ms')}`,
+      ]),
+      `CREATE TRIGGER follow_up_patient_update AFTER UPDATE OF fields, merged_into ON his_patients
+  WHEN ${HAS_PLANS} AND (NEW.merged_into IS NOT OLD.merged_into OR ${isEnrolled('COALESCE(NEW.merged_into, NEW.ref)')})
+  ${queueCheck('patient', 'NEW.ref', 'NEW.changed_wall_ms')}`,
+      // An enrolment from the other site or from a backup may have ended here.
+      `CREATE TRIGGER follow_up_enrolment_insert AFTER INSERT ON follow_up_enrolments
+  ${queueCheck('patient', 'NEW.patient_ref', 'NEW.changed_wall_ms')}`,
+      ...trackChanges('follow_up_checks'),
+      ...trackChanges('follow_up_contacts'),
+    ],
+  },
+  tables: {
+    follow_up_plans: {
+      retention: 'bounded',
+      merge: { order: 219, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    follow_up_versions: {
+      retention: {
+        forever: { en: 'They show what a clinician has approved.', zh: '证明医师审核过的内容。' },
+      },
+      merge: { order: 216, since: ALWAYS, version: [], pageRows: 10 },
+      restore: 'records',
+      encrypted: [],
+    },
+    follow_up_contacts: {
+      retention: { expire: [{ days: KEPT_DAYS, after: 'expires_wall_ms' }] },
+      // Answers outrank a later change, such as the expiry at a site that has not seen them.
+      merge: { order: 217, since: 'changed_wall_ms >= ?', version: ['answer_count', 'changed_wall_ms'] },
+      restore: 'records',
+      encrypted: ['follow_up_contacts.sealed'],
+    },
+    follow_up_enrolments: {
+      retention: { expire: [{ days: KEPT_DAYS, after: 'ends_wall_ms' }] },
+      merge: { order: 218, since: 'changed_wall_ms >= ?', version: ['is_final', 'changed_wall_ms'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    follow_up_checks: {
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
+  },
+});

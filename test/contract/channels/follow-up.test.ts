@@ -1,0 +1,361 @@
+/** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a real store. */
+import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import { dayOf } from '#cluster/base/calendar.js';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import type { FollowUpTask } from '#cluster/contracts/follow-up.js';
+import type { QuestionnaireRecord } from '#cluster/contracts/patient.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
+
+const WANG: Person = { id: 'P1', name: '王珅', birth: '19500517', number: '13911110001' };
+const LI: Person = { id: 'P2', name: '李弢', birth: '19610203', number: '13911110002' };
+const YE: Person = { id: 'P3', name: '葉芳', birth: '19720809', number: '13911110003' };
+/** Anything that hints at the plan, its diagnosis, a question or an answer. */
+const CLINICAL = /心力衰竭|heart|I50|CARD|气短|breath|体重|weight|加重|discharge/i;
+
+let store: StorePort;
+let panel: TicketPanel;
+
+async function open(
+  t: TestContext,
+  changes?: Parameters<FollowUpScene['approve']>[0],
+): Promise<FollowUpScene> {
+  const scene = await FollowUpScene.open(t, store, panel);
+  if (changes !== undefined) await scene.approve(changes);
+  return scene;
+}
+
+const query = (sql: string) => store.query([sql], 'weak', 5000);
+const readTickets = () =>
+  query('SELECT priority, department, response_due_wall_ms > created_wall_ms AS hasDeadline FROM tickets');
+const readEmergencies = () =>
+  query('SELECT state, callback FROM conversations WHERE emergency_wall_ms IS NOT NULL');
+
+async function untilRecord(scene: FollowUpScene, { id }: Person): Promise<QuestionnaireRecord> {
+  const prefix = `questionnaire ${id} `;
+  const { received } = scene.nodes.site.his;
+  const request = await scene.until('the HIS has the answers', () =>
+    received.find((one) => one.startsWith(prefix)),
+  );
+  return JSON.parse(request.slice(prefix.length)) as QuestionnaireRecord;
+}
+
+/** Has a new agent take the next patient. */
+async function takeCall(scene: FollowUpScene) {
+  await scene.tick(3);
+  const agent = await scene.user('agent');
+  const { id } = JSON.parse((await agent('follow-up/calls/next', {})).body) as { id: string };
+  const read = async () => (JSON.parse((await agent('follow-up/calls')).body) as { task: FollowUpTask }).task;
+  return { id, read, post: (action: string, body: object) => agent(`follow-up/calls/${id}/${action}`, body) };
+}
+
+spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+    await resetStore(store);
+    panel = await openTicketPanel(t, store);
+  });
+
+  it('lead from a discharge to a ticket and one record in the HIS, although each node fails once', async (t) => {
+    const scene = await open(t, {});
+    const { a, b, his } = scene.nodes.site;
+    await scene.sendAdt('A03', WANG);
+    await scene.sendAdt('A03', WANG);
+    await scene.sendAdt('A03', LI, { diagnosis: 'J18.9' });
+    const submit = scene.browse(await scene.untilToken(WANG));
+    assert.match(await submit({ birth: WANG.birth }, a), 'short of breath');
+    assert.match(await submit({ value: '3' }, a), 'gained weight');
+    assert.equal(await readTickets(), [{ priority: 'high', department: 'reception', hasDeadline: 1 }]);
+
+    a.storeState = 'lost';
+    assert.match(await submit({ value: '1' }, a), 'cannot save your answer');
+    await submit({ value: '1' }, b);
+    await submit({ value: '1' }, b);
+    assert.match(await submit({ value: '1' }, b), 'anything else');
+    assert.match(await submit({ value: '' }, b), 'A nurse will contact you');
+    [a.storeState, b.storeState] = ['up', 'lost'];
+    const { score, isComplete, version, items } = await untilRecord(scene, WANG);
+    assert.equal([score, isComplete, version], [2, true, 1]);
+    assert.equal(
+      items.map(({ id, level }) => `${id} ${level}`),
+      ['breath worrying', 'weight normal', 'swelling normal', 'medicine normal'],
+    );
+
+    b.storeState = 'up';
+    assert.equal(await scene.readStatuses(), ['王珅 active']);
+    const counts = [
+      his.count('questionnaire'),
+      (await readTickets()).length,
+      scene.nodes.centre.smsReceived().length,
+    ];
+    assert.equal(counts, [1, 1, 1]);
+    const [{ id } = { id: '' }] = await scene.listEnrolments();
+    const { body } = await (await scene.user('clinician'))(`follow-up/enrolments/${id}?language=en`);
+    const [{ ticketId }] = JSON.parse(body) as [{ ticketId: string }];
+    assert.match(body, '"writeState":"done"');
+    assert.match((await (await scene.user('agent'))(`tickets/${ticketId}`)).body, '比出院时加重');
+  });
+
+  it('open a ticket for a high score, and file an abandoned questionnaire when it expires', async (t) => {
+    const scene = await open(t, { channels: ['link'] });
+    for (const person of [WANG, LI]) await scene.sendAdt('A03', person);
+    const submit = scene.browse(await scene.untilToken(WANG));
+    for (const fields of [{ birth: WANG.birth }, { value: '2' }, { value: '2' }]) await submit(fields);
+    assert.match(await submit({ question: 'breath', value: '4' }), 'already answered');
+    assert.equal(await readTickets(), []);
+    await submit({ value: '2' });
+    await store.execute(
+      [['UPDATE tickets SET responded_wall_ms = created_wall_ms + ?', 20 * MINUTE_MS]],
+      5000,
+    );
+    const day = dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai');
+    scene.nodes.skip(3 * DAY_MS);
+    const { score, isComplete } = await untilRecord(scene, WANG);
+    assert.equal([score, isComplete], [3, false]);
+
+    const supervisor = await scene.user('supervisor');
+    const [week] = JSON.parse(
+      (await supervisor(`outcomes/follow-up?from=${day}&to=${day}`)).body,
+    ) as OutcomeWeek[];
+    const counts = { patients: 2, reached: 1, questionnaires: 2, completed: 0, tickets: 1, lateTickets: 0 };
+    assert.equal(week, { week: week?.week, ...counts, responseMs: 20 * MINUTE_MS });
+    assert.is((await supervisor('outcomes/follow-up?from=0001-01-01&to=9999-01-01')).status, 400);
+  });
+
+  for (const [kind, values] of [
+    ['an option', ['4']],
+    ['free text', ['1', '1', '1', '1', '他昏迷了，叫不醒']],
+  ] as const)
+    it(`take the emergency path for ${kind} by link`, async (t) => {
+      const scene = await open(t, {});
+      await scene.sendAdt('A03', WANG);
+      const submit = scene.browse(await scene.untilToken(WANG));
+      let page = await submit({ birth: WANG.birth });
+      for (const value of values) page = await submit({ value });
+      assert.match(page, 'Call 120 now');
+      assert.equal(await readTickets(), [{ priority: 'urgent', department: 'reception', hasDeadline: 1 }]);
+      assert.equal(await readEmergencies(), [{ state: 'queued', callback: 'requested' }]);
+      await untilRecord(scene, WANG);
+      await scene.tick(3);
+      assert.not.match(
+        scene.nodes.centre
+          .smsReceived()
+          .map(({ text }) => text.replace(/\/f\/\S+/, ''))
+          .join(),
+        CLINICAL,
+      );
+    });
+
+  it('try the keypad and then an agent, a day apart and only within the contact hours', async (t) => {
+    const scene = await open(t, {});
+    await scene.sendAdt('A03', WANG);
+    await scene.untilToken(WANG);
+    assert.equal(await scene.nodes.claimCalls(), []);
+    scene.nodes.skip(DAY_MS + 12 * HOUR_MS);
+    await scene.tick(2);
+    assert.equal(await scene.nodes.claimCalls(), []);
+    scene.nodes.skipTo(9);
+    const press = await scene.answerCall();
+    assert.not.match(await press(), CLINICAL);
+    assert.not.match(await press(LI.birth), CLINICAL);
+    assert.match(await press(WANG.birth), /气短.*"emergencyKeys":"4"/);
+    assert.match(await press('7'), /ivrInvalid.*气短/);
+    assert.match(await press('1', scene.nodes.site.a), '体重');
+
+    scene.nodes.skip(8 * HOUR_MS);
+    const { read, post } = await takeCall(scene);
+    await post('verify', { digits: WANG.birth });
+    assert.is((await read()).question?.id, 'weight');
+    assert.is((await post('answer', { questionId: 'weight', value: '9' })).status, 400);
+    for (const value of ['1', '1', '2', '2', ''])
+      await post('answer', { questionId: (await read()).question?.id, value });
+    assert.is((await read()).step, 'worrying');
+    assert.is((await untilRecord(scene, WANG)).items.at(-1)?.answer, '药吃完了');
+  });
+
+  it('take the emergency path by keypad and with an agent', async (t) => {
+    const scene = await open(t, { channels: ['call', 'agent'] });
+    await scene.sendAdt('A03', WANG);
+    const press = await scene.answerCall();
+    await press();
+    await press(WANG.birth);
+    assert.match(await press('4'), '"isEmergency":true');
+
+    await scene.approve({ channels: ['agent'] });
+    await scene.sendAdt('A03', LI);
+    const { read, post } = await takeCall(scene);
+    await post('verify', { digits: LI.birth });
+    await post('answer', { questionId: 'breath', value: '4' });
+    assert.is((await read()).step, 'emergency');
+    assert.equal(
+      (await readTickets()).map((ticket) => ticket['priority']),
+      ['urgent', 'urgent'],
+    );
+    assert.is((await readEmergencies()).length, 2);
+    assert.equal([(await untilRecord(scene, WANG)).version, (await untilRecord(scene, LI)).version], [1, 2]);
+  });
+
+  it('end on readmission, death, opt-out and refusal, and then contact none of these patients', async (t) => {
+    const scene = await open(t, {});
+    const zhao = { id: 'P4', name: '赵敏', birth: '19400101', number: '13911110004' };
+    const zhou = { id: 'P5', name: '周伟', birth: '19450101', number: '13911110005' };
+    const people = [WANG, LI, YE, zhao, zhou];
+    for (const person of people) await scene.sendAdt('A03', person);
+    for (const person of people) await scene.untilToken(person);
+    await scene.sendAdt('A01', WANG, { visit: 'V2' });
+    await scene.sendAdt('A08', LI, { patient: { 30: 'Y' } });
+    await scene.nodes.centre.smsReply({ from: YE.number, text: 'TD' });
+    const submit = scene.browse(await scene.untilToken(zhao));
+    await submit({ birth: zhao.birth });
+    assert.match(await submit({ question: '', decline: '' }), 'has been stopped');
+    await scene.until('the opt-out is read', async () => (await query('SELECT 1 FROM sms_opt_outs'))[0]);
+    assert.equal(await scene.readStatuses(), [
+      '周伟 active',
+      '李弢 deceased',
+      '王珅 readmitted',
+      '葉芳 optedOut',
+      '赵敏 declined',
+    ]);
+    for (const person of [WANG, LI, YE])
+      assert.match(
+        await scene.browse(await scene.untilToken(person))({ birth: person.birth }),
+        'no longer open',
+      );
+
+    scene.nodes.skip(7 * DAY_MS);
+    await scene.until('the next link is sent', () => scene.tokensOf(zhou)[1]);
+    await scene.tick(2);
+    assert.equal(
+      people.map((person) => scene.tokensOf(person).length),
+      [1, 1, 1, 1, 2],
+    );
+    assert.equal(await scene.nodes.claimCalls(), []);
+
+    await scene.sendAdt('A03', WANG, { visit: 'V2' });
+    await scene.until('the second discharge starts the plan again', () => scene.tokensOf(WANG)[1]);
+  });
+
+  it('drop a waiting call after a readmission, and continue if the HIS cancels the admission', async (t) => {
+    const scene = await open(t, { channels: ['call'] });
+    await scene.sendAdt('A03', WANG);
+    await scene.until('the call waits', async () => (await query('SELECT 1 FROM outbound_calls'))[0]);
+    await scene.tick();
+    await scene.sendAdt('A01', WANG, { visit: 'V2' });
+    assert.equal(await scene.nodes.claimCalls(), []);
+    assert.equal(await query('SELECT problem FROM outbound_calls'), [{ problem: 'followUpEnded' }]);
+    await scene.sendAdt('A11', WANG, { visit: 'V2' });
+    await scene.answerCall();
+  });
+
+  it("reveal nothing to a relative on a shared phone, even one who knows another patient's date of birth", async (t) => {
+    const scene = await open(t, {});
+    const wife = { ...LI, number: WANG.number };
+    for (const person of [WANG, wife]) await scene.sendAdt('A03', person);
+    const [token, wifeToken] = [await scene.untilToken(WANG), await scene.untilToken(wife)];
+    const { entries } = await scene.nodes.site.a.panel('smsMessages');
+    for (const { id } of entries)
+      assert.match((await scene.nodes.site.a.panel('smsText', { id })).text, '/f/*** ');
+    const [own, hers] = [scene.browse(token), scene.browse(wifeToken)];
+    await own({ birth: WANG.birth });
+    assert.match(await own({ value: '3' }), 'gained weight');
+    const [, session = ''] = /name="session" value="([^"]+)"/.exec(await hers({ birth: wife.birth })) ?? [];
+
+    const seen = [
+      await scene.browse(token)({}),
+      await scene.browse(token)({ session, question: 'weight', value: '3' }),
+      await scene.browse(token)({ session: '', decline: '' }),
+      await scene.browse(token)({ birth: wife.birth }),
+      await scene.browse(token)({ birth: '' }),
+      ...scene.nodes.centre.smsReceived().map(({ text }) => text.replace(/\/f\/\S+/, '')),
+    ];
+    for (const text of seen) assert.not.match(text.replace(/<style>.*<\/style>/s, ''), CLINICAL);
+    assert.not.match(await scene.browse(token)({ birth: WANG.birth }), 'More than at discharge');
+    await Promise.all(['1', '2', '3'].map((day) => scene.browse(token)({ birth: `1950010${day}` })));
+    assert.match(await scene.browse(token)({ birth: WANG.birth }), 'the link is locked');
+    assert.equal(await query('SELECT answer_count AS count FROM follow_up_contacts WHERE answer_count > 0'), [
+      { count: 1 },
+    ]);
+  });
+
+  it('leave twins on one number to an agent, who sees the plan only after the check', async (t) => {
+    const scene = await open(t, {});
+    await scene.sendAdt('A08', { ...WANG, id: 'P9', name: '王瑜' });
+    await scene.sendAdt('A03', WANG);
+    const { id, read, post } = await takeCall(scene);
+    assert.equal([scene.nodes.centre.smsReceived(), await scene.nodes.claimCalls()], [[], []]);
+    assert.match((await post('verify', { digits: LI.birth })).body, 'false');
+    const task = await read();
+    assert.equal([task.hasTwin, task.step, task.number], [true, 'identify', '+86139****0001']);
+    assert.not.match(JSON.stringify({ ...task, id: '' }), CLINICAL);
+    assert.is((await post('answer', { questionId: 'breath', value: '1' })).status, 400);
+    assert.is(
+      (await (await scene.user('agent'))(`follow-up/calls/${id}/verify`, { digits: WANG.birth })).status,
+      404,
+    );
+
+    await post('finish', { result: 'release' });
+    assert.match((await (await scene.user('agent', 'pharmacy'))('follow-up/calls/next', {})).body, 'null');
+    const [enrolment] = await scene.listEnrolments();
+    const outsider = await scene.user('supervisor', 'pharmacy');
+    assert.is((await outsider(`follow-up/enrolments/${enrolment!.id}?language=zh`)).status, 404);
+    assert.is((await outsider('follow-up/enrolments/search', {})).body, '[]');
+  });
+
+  it('wait for room in the contact limit', async (t) => {
+    const scene = await open(t, { channels: ['link'], days: [0, 1, 2] });
+    await (
+      await scene.user('dutyManager')
+    )('contact-limit', { perDay: 1, perWeek: 1 });
+    await scene.sendAdt('A03', WANG);
+    await scene.untilToken(WANG);
+    scene.nodes.skip(DAY_MS + HOUR_MS);
+    await scene.tick(3);
+    assert.equal(await query('SELECT problem FROM follow_up_contacts WHERE day = 1'), [
+      { problem: 'contactLimit' },
+    ]);
+    assert.is(scene.tokensOf(WANG).length, 1);
+  });
+
+  it('enrol no one until a clinician of the department approves, and then include the discharges of that day', async (t) => {
+    const scene = await open(t);
+    const [supervisor, clinician] = [await scene.user('supervisor'), await scene.user('clinician')];
+    const examples = JSON.parse((await clinician('follow-up/plans')).body) as PlanView[];
+    assert.equal(
+      examples.map(({ isExample, needsApproval }) => isExample && needsApproval),
+      [true, true],
+    );
+    const path = 'follow-up/plans/example-heart-failure';
+    const backward = PLAN.questions.toReversed();
+    assert.match(
+      (await supervisor(path, { ...PLAN, questions: backward, revision: 0 })).body,
+      'questions.2.options.0.next',
+    );
+    for (const { id, draft } of examples)
+      assert.is(
+        (await supervisor(`follow-up/plans/${id}`, { ...draft, department: 'reception', revision: 0 }))
+          .status,
+        200,
+      );
+    await scene.sendAdt('A03', WANG);
+    assert.equal(await scene.readStatuses(), []);
+
+    assert.is((await supervisor(`${path}/approve`, { revision: 1 })).status, 403);
+    assert.is(
+      (await (await scene.user('clinician', 'pharmacy'))(`${path}/approve`, { revision: 1 })).status,
+      404,
+    );
+    await supervisor(path, { ...PLAN, revision: 1 });
+    assert.is((await clinician(`${path}/approve`, { revision: 1 })).status, 409);
+    assert.is((await clinician(`${path}/approve`, { revision: 2 })).status, 200);
+    assert.equal(await scene.readStatuses(), ['王珅 active']);
+
+    await supervisor(`${path}/enrolling`, { isEnrolling: false });
+    await scene.sendAdt('A03', LI);
+    await supervisor(`follow-up/enrolments/${(await scene.listEnrolments())[0]!.id}/stop`, {});
+    assert.equal(await scene.readStatuses(), ['王珅 stopped']);
+  });
+});

@@ -1,0 +1,187 @@
+/** A panel and two business processes with an approved follow-up plan. Each node receives HL7 on a port of its own. */
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
+import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import type { EnrolmentSummary, Plan, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import type { FOLLOW_UP_PAGE_CONTRACT, FollowUpCallContract } from '#cluster/contracts/follow-up.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { findFreePortRange } from '../free-port.js';
+import { inboundOn, openHl7Adapter, TIME_ZONE } from '../his/hl7-peer.js';
+import { line, pid } from '../his/hl7-text.js';
+import type { OpenedPanel } from '../panel/open-panel.js';
+import type { TestContext } from '../spec.js';
+import { notYet, waitFor } from '../wait.js';
+import { clientOf, type BusinessNode } from './business-node.js';
+import { CampaignScene } from './campaign-scene.js';
+import { INTERFACE } from './his-scene.js';
+
+export interface Person {
+  readonly id: string;
+  readonly name: string;
+  /** `YYYYMMDD`. */
+  readonly birth: string;
+  readonly number: string;
+}
+
+type User = (url: string, payload?: object) => Promise<{ readonly status: number; readonly body: string }>;
+
+export const PLAN: Plan = {
+  ...EXAMPLE_PLANS.get('example-heart-failure')!,
+  department: 'reception',
+  days: [0, 7],
+};
+
+export class FollowUpScene {
+  readonly nodes: CampaignScene;
+  readonly #panel: OpenedPanel;
+  readonly #feeds: Socket[] = [];
+  #sequence = 0;
+
+  private constructor(nodes: CampaignScene, panel: OpenedPanel) {
+    this.nodes = nodes;
+    this.#panel = panel;
+  }
+
+  /** It is 10:00 at the nodes. @param panel It must be on the same store, and it asks node B. */
+  static async open(t: TestContext, store: StorePort, panel: OpenedPanel): Promise<FollowUpScene> {
+    const nodes = await CampaignScene.open(t, store);
+    const scene = new FollowUpScene(nodes, panel);
+    const { a, b, his } = nodes.site;
+    await store.execute([['DELETE FROM tickets']], 10_000);
+    nodes.skip(panel.clock.wallMs() - nodes.nowWallMs);
+    nodes.skipTo(10);
+    const inbound = { isTls: false, sources: ['127.0.0.1'] };
+    await a.panel('putInterface', {
+      config: { ...INTERFACE, inbound, uses: ['questionnaires'] },
+      by: 'test',
+    });
+    await scene.tick();
+    await waitFor('both nodes listen', () => his.sinks.size === 2);
+    for (const sink of his.sinks) {
+      const port = await findFreePortRange(1);
+      await openHl7Adapter(t, { inbound: inboundOn(port) }, a.clock).listen(sink);
+      const socket = connect(port, '127.0.0.1');
+      t.defer(() => void socket.destroy());
+      scene.#feeds.push(socket);
+    }
+    for (const [name, method] of Object.entries(b.business.panelMethods))
+      if (/followUp|^patient|^(sms|chat)Settings/i.test(name)) panel.answers.set(name, method);
+    const settings = { publicUrl: 'https://chat.example', fromHour: 9, toHour: 20 };
+    await (
+      await scene.user('dutyManager')
+    )('follow-up/settings', settings);
+    return scene;
+  }
+
+  /** Logs in a new user. A request with a payload is a POST. */
+  async user(role: string, department = 'reception'): Promise<User> {
+    const { server, headers, logIn } = this.#panel;
+    const own = headers(await logIn([role], [department]));
+    return async (path, payload) => {
+      const request = payload === undefined ? {} : ({ method: 'POST', payload } as const);
+      const { statusCode, body } = await server.inject({ url: `/api/${path}`, headers: own, ...request });
+      return { status: statusCode, body };
+    };
+  }
+
+  /** Saves and approves a version of the plan `heart`. */
+  async approve(changes: Partial<Plan> = {}): Promise<void> {
+    const clinician = await this.user('clinician');
+    const plans = JSON.parse((await clinician('follow-up/plans')).body) as PlanView[];
+    const revision = plans.find(({ id }) => id === 'heart')?.revision ?? 0;
+    await clinician('follow-up/plans/heart', { ...PLAN, ...changes, revision });
+    const { status, body } = await clinician('follow-up/plans/heart/approve', { revision: revision + 1 });
+    if (status !== 200) throw new Error(`the plan was not approved: ${body}`);
+  }
+
+  /** Lets the pause of the job pass, and runs the jobs of both nodes at once. */
+  async tick(count = 1): Promise<void> {
+    for (let done = 0; done < count; done += 1) {
+      this.nodes.skip(1000);
+      await this.nodes.tick();
+    }
+  }
+
+  until<T>(description: string, probe: () => Promise<T | undefined> | T | undefined): Promise<T> {
+    const ticking = async () => {
+      await this.tick();
+      return (await probe()) ?? notYet(this.nodes.centre.smsReceived());
+    };
+    return waitFor(description, ticking, { intervalMs: 100 }) as Promise<T>;
+  }
+
+  /** Sends an ADT message about an inpatient stay that happens now. */
+  async sendAdt(
+    event: string,
+    { id, name, birth, number }: Person,
+    { visit = 'V1', diagnosis = 'I50.9', patient = {} } = {},
+  ): Promise<void> {
+    this.#sequence += 1;
+    this.nodes.skip(2000);
+    const now = new Timestamps(TIME_ZONE).format(this.nodes.nowWallMs).slice(0, 14);
+    const segments = [
+      `MSH|^~\\&|HIS|DEMO|||${now}||ADT^${event}|M${String(this.#sequence)}|P|2.5||||||UNICODE UTF-8`,
+      pid(id, name, { 7: birth, 13: number, ...patient }),
+      line('PV1', { 2: 'I', 3: 'CARD', 19: visit }),
+      line('DG1', { 1: '1', 3: diagnosis }),
+    ];
+    const socket = this.#feeds[this.#sequence % this.#feeds.length]!;
+    socket.write(`\v${segments.join('\r')}\r\x1c\r`);
+    const answer = String(await once(socket, 'data'));
+    if (!answer.includes('MSA|AA')) throw new Error(`the message was refused: ${answer}`);
+  }
+
+  /** Returns the tokens of the links that were sent to a patient, whom the SMS names by the last character. */
+  tokensOf({ name, number }: Person): readonly string[] {
+    return this.nodes.centre
+      .smsReceived()
+      .filter(({ to, text }) => to.endsWith(number) && text.includes(`*${name.slice(-1)}`))
+      .flatMap(({ text }) => /\/f\/([\w-]+)/.exec(text)?.[1] ?? []);
+  }
+
+  untilToken(person: Person): Promise<string> {
+    return this.until('the patient has a link', () => this.tokensOf(person)[0]);
+  }
+
+  /** Returns a function that submits the link's current page with these fields, as a browser does, and returns the next. */
+  browse(token: string): (fields: Record<string, string>, node?: BusinessNode) => Promise<string> {
+    let hidden = {};
+    return async (fields, node = this.nodes.site.b) => {
+      const body = new URLSearchParams({ ...hidden, ...fields }).toString();
+      const client = clientOf<typeof FOLLOW_UP_PAGE_CONTRACT>(node.business.publicMethods);
+      const { status, html } = await client('followUpPage', { token, body, language: 'en' });
+      const inputs = [...html.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g)];
+      if (status !== 503) hidden = Object.fromEntries(inputs.map(([, name = '', value]) => [name, value]));
+      return html;
+    };
+  }
+
+  /** Answers the next automated call. The function that it returns enters digits, and returns the next turn as JSON. */
+  async answerCall(): Promise<(digits?: string, node?: BusinessNode) => Promise<string>> {
+    const call = await this.until('the patient is called', async () => (await this.nodes.claimCalls())[0]);
+    let inputId = '';
+    return async (digits, node = this.nodes.site.b) => {
+      const turn = await clientOf<FollowUpCallContract>(node.business.callMethods)('continueFollowUpCall', {
+        outboundId: call.id,
+        callId: `call-${call.id}`,
+        ...(digits !== undefined && { inputId, digits }),
+      });
+      inputId = turn.input?.id ?? '';
+      return JSON.stringify(turn);
+    };
+  }
+
+  async listEnrolments(): Promise<readonly EnrolmentSummary[]> {
+    await this.tick(2);
+    const { body } = await (await this.user('supervisor'))('follow-up/enrolments/search', {});
+    return JSON.parse(body) as EnrolmentSummary[];
+  }
+
+  /** Returns each enrolment as the patient's name and the status, sorted. */
+  async readStatuses(): Promise<readonly string[]> {
+    return (await this.listEnrolments())
+      .map(({ patientName, status }) => `${patientName} ${status}`)
+      .toSorted();
+  }
+}

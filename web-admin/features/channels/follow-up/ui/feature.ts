@@ -1,0 +1,32 @@
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { messages } from '../messages.ts';
+import { CallsTodo, PlansTodo } from './todo.tsx';
+
+export const followUp: UiFeature = {
+  messages,
+  outcomeCharts: [{ position: 30, component: lazyPage(() => import('./follow-up-outcomes.tsx')) }],
+  pages: [
+    {
+      route: 'follow-up-calls',
+      entry: 'workspace',
+      position: 45,
+      title: 'nav.followUpCalls',
+      component: lazyPage(() => import('./calls-page.tsx')),
+      roles: AGENT_ROLES,
+      todo: CallsTodo,
+    },
+    {
+      route: 'follow-up',
+      entry: 'outreach',
+      position: 25,
+      title: 'nav.followUp',
+      component: lazyPage(() => import('./follow-up-page.tsx')),
+      roles: PLAN_MANAGERS,
+      todo: PlansTodo,
+      actions: [{ title: 'followUp.newPlan' }],
+    },
+  ],
+};

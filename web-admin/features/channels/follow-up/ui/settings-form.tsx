@@ -1,0 +1,54 @@
+/** The settings that all plans share. */
+import { Row } from 'antd';
+import type { ReactNode } from 'react';
+import { FOLLOW_UP_SETTERS } from '#appliance/business/channels/follow-up/model/roles.ts';
+import type { FollowUpSettings } from '#appliance/business/channels/follow-up/schemas.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+
+export function SettingsForm(): ReactNode {
+  const t = useTexts();
+  const mayEdit = useHasRole(...FOLLOW_UP_SETTERS);
+  const query = useApi('GET /api/follow-up/settings');
+  const sms = useApi('GET /api/sms/settings', { enabled: mayEdit });
+  const templates = (sms.data?.settings.templates ?? [])
+    .filter(({ text }) => /\{(link|token)\}/.test(text))
+    .map(({ id, name }) => ({ value: id, label: name }));
+  return (
+    <QueryResult query={query}>
+      {(settings) => (
+        <PageForm<FollowUpSettings>
+          name="followUp"
+          initial={settings}
+          mayEdit={mayEdit}
+          save={(values) => callApi('POST /api/follow-up/settings', { body: withoutBlanks(values) })}
+          savedText={t('followUp.saved')}
+        >
+          <Row gutter={16}>
+            <TextField
+              span={8}
+              name="publicUrl"
+              label={t('followUp.publicUrl')}
+              extra={t('followUp.publicUrlHelp')}
+            />
+            <SelectField
+              span={6}
+              name="templateId"
+              label={t('followUp.template')}
+              allowClear
+              placeholder={t('followUp.builtInText')}
+              options={templates}
+            />
+            <IntegerField span={5} name="fromHour" label={t('followUp.fromHour')} />
+            <IntegerField span={5} name="toHour" label={t('followUp.toHour')} />
+          </Row>
+        </PageForm>
+      )}
+    </QueryResult>
+  );
+}
