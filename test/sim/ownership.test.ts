@@ -65,11 +65,12 @@ class Simulation {
    */
   starve(forMs: number): number {
     const before = this.generation;
-    for (const endMs = this.nowMs + forMs; this.nowMs < endMs; this.run(this.#rng.integer(20, 1000))) {
+    for (const endMs = this.nowMs + forMs; this.nowMs < endMs;) {
       const node = this.#rng.pick(this.nodes);
       // A node that has just resumed runs for a few polls.
       if (this.nowMs > node.frozenUntilMs + 100)
         node.frozenUntilMs = this.nowMs + this.#rng.integer(20, this.#rng.pick([200, 600, 2500]));
+      this.run(this.#rng.integer(20, 1000));
     }
     this.run(3000);
     return this.generation - before;

@@ -174,8 +174,8 @@ export function wireTestCalls(
     },
     flushPartner: async () => {
       const { partner, seats } = later();
-      // A partner without a link gets no notice, so it must not hold an address on which the call can return.
-      return partner.isUp ? partner.flush() : [...serviceAddresses.keys()].every((id) => seats.isHolder(id));
+      // A partner that has no notice must not hold an address on which the call can return.
+      return (await partner.flush()) || [...serviceAddresses.keys()].every((id) => seats.isHolder(id));
     },
     rng: options.rng,
     onUnknownCaller: (incoming, peer, isAnswered) => {

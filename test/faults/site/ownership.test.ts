@@ -50,7 +50,8 @@ async function waitUntilSettled(pattern = /^(Settled Other|Other Settled) /): Pr
 
 /** Moves every address back to its home node and waits until the site has settled. */
 async function waitForFailback(): Promise<void> {
-  await waitUntilSettled();
+  // After a stall, takeovers are damped until the failback.
+  await waitUntilSettled(/^(Settled (Other|Damping)|(Other|Damping) Settled) /);
   await box.failBackAll();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
   await waitUntilSettled();
