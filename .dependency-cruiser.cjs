@@ -144,6 +144,7 @@ const PANEL_IMPORTS = [
   SERVICES,
   '^(web-admin|ops)/',
   '^firmware-config/(defaults|flows|intent|knowledge|sms|speech)/',
+  '^firmware-config/preflight/decide-(number|password)-problems[.]ts$',
   BASE,
   SCHEMA,
   SCHEMA_CHECK,

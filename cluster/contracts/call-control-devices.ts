@@ -120,6 +120,8 @@ export const DEVICE_METHODS = {
   phoneSecrets: method({ id: optional(id), mac: optional(id) }).returns<PhoneSecrets>(),
   /** Sends OPTIONS to a trunk, or to each contact that a phone has registered with this node. */
   testDevice: method({ kind: oneOf('phone', 'trunk'), id }).returns<readonly DeviceAnswer[]>(),
+  /** Like `testDevice`, for several phones at once. The result is keyed by seat ID, and is empty for an unknown one. */
+  testPhones: method({ ids: array(id) }).returns<Readonly<Record<string, readonly DeviceAnswer[]>>>(),
   /** Asks each device that is registered with this node for the seat to fetch its configuration. */
   resyncPhone: method({ id }).returns<readonly DeviceAnswer[]>(),
   exportConfig: method({}).returns<SiteConfig>(),

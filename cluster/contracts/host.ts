@@ -53,6 +53,21 @@ export interface MachineFacts {
   readonly wallMs: number;
 }
 
+/** What a machine has just tested about itself. */
+export interface HostInspection {
+  /** The machine's clock before and after its tests. */
+  readonly startedWallMs: number;
+  readonly endedWallMs: number;
+  /** Null if it cannot be determined. */
+  readonly isClockSynchronised: boolean | null;
+  /** From a new comparison of the kernel's rules with the rendered ones. */
+  readonly firewall: FirewallStatus;
+  /** The cluster certificates, by file name. The expiry is null for a file that is not a readable certificate. */
+  readonly certificates: readonly { readonly name: string; readonly expiresWallMs: number | null }[];
+  /** The version that the running rqlited reports, or why it does not. Null on a vault host, which has no store. */
+  readonly store: { readonly version: string } | { readonly problem: string } | null;
+}
+
 export type HistoryRange = 'hour' | 'day' | 'month';
 
 /** Averages over one step of a history; `calls` is the peak. */
@@ -76,6 +91,8 @@ export const HOST_CONTRACT = {
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
   hostStatus: method({}).returns<HostStatus>(),
   hostFacts: method({}).returns<MachineFacts>(),
+  /** Inspects this machine or, in a site made by `wardline init`, any other. */
+  inspectHost: method({ hostId: text(8) }).returns<HostInspection>(),
   /** Oldest first, in steps of ten seconds, five minutes or one hour. */
   usageHistory: method({ range: oneOf('hour', 'day', 'month') }).returns<readonly UsageSample[]>(),
   /** The end of a service's log, without secrets and patient data. */

@@ -145,6 +145,14 @@ export class RqliteClient implements StorePort {
     };
   }
 
+  /**
+   * Returns the version of the running rqlited, such as `v8.30.5`. The build from npm reports only `8`.
+   * @throws STORE_UNAVAILABLE
+   */
+  async readVersion(deadlineMs: number): Promise<string> {
+    return textOf(fieldsOf(fieldsOf(await this.#read('/status', deadlineMs))['build'])['version']);
+  }
+
   /** True when rqlited runs under this Raft ID, and its cluster has a member with that ID and suffrage. */
   async isMember(raftId: string, suffrage: 'Voter' | 'Nonvoter', deadlineMs: number): Promise<boolean> {
     const body = await this.#read('/status', deadlineMs).catch(() => undefined);

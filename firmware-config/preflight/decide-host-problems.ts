@@ -1,4 +1,5 @@
 /** Decides whether a host can run as a given node. Every problem names the field or component and gives a fix. Pure. */
+import { CLOCK_OFFSET_MS_MAX } from '../schema/defaults.js';
 import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
@@ -20,8 +21,6 @@ const DATA_FREE_BYTES_MIN = 2 * GIB;
 const MEMORY_BYTES_MIN = 2 * GIB;
 /** A witness runs only the store. */
 const WITNESS_MEMORY_BYTES_MIN = 512 * MIB;
-/** Records from two nodes are ordered by timestamp. NTP on a LAN is accurate to a few milliseconds. */
-const CLOCK_OFFSET_MS_MAX = 500;
 
 /** Returns a path such as `site.nodes[1]`, as used in the other messages. */
 function nodePath(site: Site, nodeId: string): string {

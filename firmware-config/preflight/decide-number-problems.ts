@@ -9,10 +9,14 @@ import type { Routing } from '../schema/routing.js';
 /** China: police, fire brigade, ambulance. */
 const SERVICES = ['110', '119', '120'];
 
-export function decideNumberProblems({ numberPlan, numbers, outbound, otherwise }: Routing): Problem[] {
+export function listUndialableServices({ numberPlan, numbers, outbound, otherwise }: Routing): string[] {
   if (numberPlan.countryCode !== '86' || otherwise !== undefined) return [];
   const rules = [...numbers, ...outbound.filter(({ trunkIds }) => trunkIds.length > 0)];
-  const missed = SERVICES.filter((service) => !rules.some(({ number }) => matchesNumber(number, service)));
+  return SERVICES.filter((service) => !rules.some(({ number }) => matchesNumber(number, service)));
+}
+
+export function decideNumberProblems(routing: Routing): Problem[] {
+  const missed = listUndialableServices(routing);
   if (missed.length === 0) return [];
   const problem = `${missed.join(', ')} cannot be dialled from any internal phone`;
   return [

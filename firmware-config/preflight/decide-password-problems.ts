@@ -8,7 +8,7 @@ import { makeHa1 } from '../secrets/telephony-secrets.js';
 
 const GUESSES = ['1234', '123456'];
 
-function isGuessable({ extension, user, ha1 }: TelephonySeat, realm: string): boolean {
+export function isGuessable({ extension, user, ha1 }: TelephonySeat, realm: string): boolean {
   return [extension, user, ...GUESSES].some((guess) => {
     const { sha256, md5 } = makeHa1(user, realm, guess);
     return ha1.sha256 === sha256 || ha1.md5 === md5;

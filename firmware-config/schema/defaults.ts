@@ -83,3 +83,6 @@ export const DEFAULTS = {
   /** All of China uses this time zone. */
   timeZone: 'Asia/Shanghai',
 } as const;
+
+/** Records from two nodes are ordered by timestamp. NTP on a LAN is accurate to a few milliseconds. */
+export const CLOCK_OFFSET_MS_MAX = 500;

@@ -173,16 +173,23 @@ export function backupPlan(services: BackupServices): Plan {
   };
 }
 
+/** Restores the backup or upload into a temporary store. It changes nothing in the site's own. */
+export async function checkBackup(
+  services: BackupServices,
+  params: Params,
+  signal: AbortSignal,
+): Promise<Findings> {
+  const opened = await openSource(services, params, signal);
+  await opened.close();
+  return findingsOf(opened);
+}
+
 /** Takes the parameter `backupId` or `uploadId`. */
 export function backupCheckPlan(services: BackupServices): Plan {
   return {
     isLocal: true,
     steps: () => [
-      step(services, 'checkBackup', async ({ params, signal }) => {
-        const opened = await openSource(services, params, signal);
-        await opened.close();
-        return findingsOf(opened);
-      }),
+      step(services, 'checkBackup', ({ params, signal }) => checkBackup(services, params, signal)),
     ],
   };
 }

@@ -81,21 +81,21 @@ export function consoleUser(): string {
 }
 
 function formatStep({ state, title, duration, findings, failure }: StepText): string {
-  const details = state === 'undone' ? [] : [...findings, failure].filter(Boolean);
+  const details = state === 'undone' ? [] : [...findings, ...failure.split('\n')].filter(Boolean);
   const head = `${MARKS[state].padEnd(7)} ${title}${duration === '' ? '' : ` (${duration})`}`;
   return [head, ...details.map((line) => `          ${line}`)].join('\n');
 }
 
 /**
- * Prints the steps of an operation as they finish, or with `--json` its final record. Sets the exit code to 1 unless it
- * passes. Ctrl-C aborts the operation; a second one only stops following it.
+ * Yields an operation repeatedly, the last time when it has finished, and sets the exit code to 1 unless it passes.
+ * Ctrl-C aborts the operation; a second one only stops following it.
  */
-export async function followOperation(operationId: string, options: PanelOptions): Promise<void> {
+export async function* pollOperation(
+  operationId: string,
+  options: PanelOptions,
+): AsyncGenerator<DescribedOperation> {
   const panel = panelClient<OperationsContract>(options);
   const clock = new RealClock();
-  const print = (line: string): void => {
-    if (options.json !== true) process.stdout.write(`${line}\n`);
-  };
   process.once('SIGINT', () => {
     process.stderr.write('Aborting. Press Ctrl-C again to leave without waiting.\n');
     panel('abort', { operationId, by: consoleUser() }).catch((error: unknown) => {
@@ -114,20 +114,27 @@ export async function followOperation(operationId: string, options: PanelOptions
       }
     }
   };
-  const shown = new Map<string, StepText['state']>();
-  print(`${(await read()).title}, operation ${operationId}`);
   for (;;) {
-    const { operation, title, steps } = await read();
-    for (const step of steps) {
-      if (step.state !== (shown.get(step.id) ?? 'pending')) print(formatStep(step));
-      shown.set(step.id, step.state);
-    }
-    if (isFinished(operation)) {
-      print(`${title}: ${operation.state}`);
-      if (options.json === true) process.stdout.write(`${JSON.stringify(operation, null, 2)}\n`);
-      if (operation.state !== 'passed') process.exitCode = 1;
+    const described = await read();
+    yield described;
+    if (isFinished(described.operation)) {
+      if (described.operation.state !== 'passed') process.exitCode = 1;
       return;
     }
     await clock.sleep(POLL_INTERVAL_MS);
+  }
+}
+
+/** Prints the steps of an operation as they finish, or with `--json` its final record. See `pollOperation`. */
+export async function followOperation(operationId: string, options: PanelOptions): Promise<void> {
+  const print = (line: string): void => {
+    if (options.json !== true) process.stdout.write(`${line}\n`);
+  };
+  let shown: ReadonlyMap<string, StepText['state']> | undefined;
+  for await (const { operation, title, steps } of pollOperation(operationId, options)) {
+    if (shown === undefined) print(`${title}, operation ${operationId}`);
+    for (const step of steps) if (step.state !== (shown?.get(step.id) ?? 'pending')) print(formatStep(step));
+    shown = new Map(steps.map(({ id, state }) => [id, state]));
+    if (isFinished(operation)) printResult(options, operation, [`${title}: ${operation.state}`]);
   }
 }

@@ -3,7 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { every } from '#cluster/base/every.js';
 import { runCommand } from '#cluster/base/run-command.js';
-import type { HostServiceStatus, HostStatus } from '#cluster/contracts/host.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
+import type { FirewallStatus, HostServiceStatus, HostStatus } from '#cluster/contracts/host.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
 import { nftablesPath } from '#firmware-config/render/nftables.js';
@@ -27,8 +28,14 @@ async function findWatched(
   return childPid > 0 && hasLink ? [{ service, pid: childPid, hasOneEventLoop: true }] : [];
 }
 
-/** @returns A function that gives the latest findings. */
-export function startGuards(context: HostContext): () => Pick<HostStatus, 'firewall' | 'frozen'> {
+export interface Guards {
+  /** Returns the latest findings. */
+  readonly read: () => Pick<HostStatus, 'firewall' | 'frozen'>;
+  /** Checks the firewall now. */
+  readonly checkFirewall: () => Promise<FirewallStatus>;
+}
+
+export function startGuards(context: HostContext): Guards {
   const { node, services, manager, clock, log } = context;
   const firewall = new FirewallGuard({
     file: nftablesPath(node),
@@ -39,14 +46,18 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
   });
   const isUnused = node.loopbackAddress !== undefined;
   const freezes = new FreezeGuard({ restart: (service) => manager.control(service, 'restart'), clock, log });
+  const inTurn = createSerialQueue();
+  const checkFirewall = async (unit: HostServiceStatus | undefined): Promise<void> => {
+    if (!isUnused) await inTurn(() => firewall.check(unit?.state === 'failed'));
+  };
   const check = async (): Promise<void> => {
     // The firewall is checked even if the service manager does not answer.
     const [unit, ...daemons] = await manager
       .status([FIREWALL_UNIT, ...services.filter((name) => DAEMONS.includes(name))])
       .catch(() => []);
-    const hasUnitFailed = unit?.state === 'failed';
-    if (!isUnused) await firewall.check(hasUnitFailed);
-    if (hasUnitFailed && firewall.status.problem === null) await manager.control(FIREWALL_UNIT, 'restart');
+    await checkFirewall(unit);
+    if (unit?.state === 'failed' && firewall.status.problem === null)
+      await manager.control(FIREWALL_UNIT, 'restart');
     await freezes.check((await Promise.all(daemons.map((one) => findWatched(context, one)))).flat());
   };
   every(CHECK_INTERVAL_MS, { clock, startsNow: true }, () =>
@@ -54,5 +65,16 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
       log.warn({ err: error }, 'cannot restart a service');
     }),
   );
-  return () => ({ firewall: { ...firewall.status, isUnused }, frozen: freezes.restarts });
+  const read: Guards['read'] = () => ({
+    firewall: { ...firewall.status, isUnused },
+    frozen: freezes.restarts,
+  });
+  return {
+    read,
+    checkFirewall: async () => {
+      const [unit] = await manager.status([FIREWALL_UNIT]).catch(() => []);
+      await checkFirewall(unit);
+      return read().firewall;
+    },
+  };
 }

@@ -6,7 +6,7 @@ import type { HostStatus, MeasuredCapacity } from '#cluster/contracts/host.js';
 import { relayLoopbackOf } from '#firmware-config/derive/site-nodes.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { opsErrors } from '../errors.js';
-import { startGuards } from './guards.js';
+import type { Guards } from './guards.js';
 import type { HostContext, HostHandlers } from './host-context.js';
 import { measureCapacity } from './measure-capacity.js';
 import { scrub } from './scrub.js';
@@ -43,16 +43,16 @@ async function measureNode(context: HostContext): Promise<MeasuredCapacity> {
 
 export function machineMethods(
   context: HostContext,
+  guards: Guards,
 ): HostHandlers<'hostStatus' | 'hostFacts' | 'readLog' | 'measureCapacity' | 'restartMachine'> {
   const { node, services, manager, clock, log } = context;
-  const readGuards = startGuards(context);
   const startId = String(clock.wallMs());
   let measuring: Promise<MeasuredCapacity> | undefined;
   let restartedMs = -Infinity;
   const readStartIds = async () => ({ services: startId, reboot: (await manager.readBoot()).id });
   return {
     hostStatus: async () => ({
-      ...readGuards(),
+      ...guards.read(),
       capacity: await readFile(capacityFile(context), 'utf8')
         .then((text) => JSON.parse(text) as HostStatus['capacity'])
         .catch(() => null),

@@ -19,7 +19,9 @@ import { readHostConfigs } from '#firmware-config/load/read-config.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { opsErrors } from '../errors.js';
+import { startGuards } from './guards.js';
 import type { HostContext } from './host-context.js';
+import { inspectHost } from './inspect-host.js';
 import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
 import { mediaNetworks } from './media-networks.js';
@@ -42,11 +44,12 @@ async function main(): Promise<void> {
     clock,
     log,
   };
+  const guards = startGuards(context);
   const handlers: Handlers<HostContract> = {
     ...serviceControl(context),
-    ...(await openMembership(context)),
+    ...(await openMembership(context, () => inspectHost(context, guards))),
     ...mediaNetworks(context),
-    ...machineMethods(context),
+    ...machineMethods(context, guards),
     ...usageMonitor(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>

@@ -1,7 +1,8 @@
-/** Connects the membership service (ops/membership) and the upgrade service (ops/upgrade) to this machine. */
+/** Connects the membership service (ops/membership) and the upgrade service (ops/upgrade) to this machine and the others. */
 import { runCommand } from '#cluster/base/run-command.js';
 import { implement, type Handlers } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
+import type { HostInspection } from '#cluster/contracts/host.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
 import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
 import { followCredentials } from '#cluster/pki/credentials.js';
@@ -9,23 +10,20 @@ import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '#firmware-config/render/nftables.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
-import { UPGRADE_PEER_CONTRACT, type Versions } from '../membership/contract.js';
+import { INSPECTION_PEER_CONTRACT, UPGRADE_PEER_CONTRACT, type Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
 import { invalidParam, MembershipService } from '../membership/membership-service.js';
 import { stateFile } from '../membership/state-files.js';
 import { UpgradeService } from '../upgrade/upgrade-service.js';
-import type { HostContext } from './host-context.js';
+import type { HostContext, HostHandlers } from './host-context.js';
 
 const MAINTENANCE_INTERVAL_MS = 10_000;
 const VERSIONS_CACHE_MS = 60_000;
 
-export async function openMembership({
-  site,
-  node,
-  manager,
-  clock,
-  log,
-}: HostContext): Promise<Handlers<MembershipContract & UpgradeContract>> {
+export async function openMembership(
+  { site, node, manager, clock, log }: HostContext,
+  inspect: () => Promise<HostInspection>,
+): Promise<Handlers<MembershipContract & UpgradeContract> & HostHandlers<'inspectHost'>> {
   // The other methods of the host service must work even if these files are damaged.
   const credentials = await stateFile(node)
     .find()
@@ -66,12 +64,20 @@ export async function openMembership({
       (await manager.status(required)).filter(({ state }) => state !== 'running').map(({ name }) => name),
     refreshIssuedFiles: () => service.refreshIssuedFiles(),
   });
-  const handlers = { ...service.handlers, ...upgrade.handlers };
+  const handlers = {
+    ...service.handlers,
+    ...upgrade.handlers,
+    inspectHost: async ({ hostId }: { readonly hostId: string }) =>
+      hostId === node.nodeId ? inspect() : (await service.connect(hostId))('inspect'),
+  };
   if (credentials === undefined) return handlers;
 
   const server = service.createServer(credentials, (hostId) => {
     const isFullNode = site.nodes.some(({ id, role }) => id === hostId && role === 'full');
-    return implement(UPGRADE_PEER_CONTRACT, upgrade.peerHandlers(isFullNode), invalidParam);
+    return {
+      ...implement(UPGRADE_PEER_CONTRACT, upgrade.peerHandlers(isFullNode), invalidParam),
+      ...(isFullNode ? implement(INSPECTION_PEER_CONTRACT, { inspect }, invalidParam) : {}),
+    };
   });
   server.on('error', (error) => {
     log.error({ err: error }, 'cannot serve the other hosts; retrying');

@@ -1,5 +1,6 @@
 /** The contracts of the host service's network port. */
 import { method } from '#cluster/base/contract.js';
+import type { HostInspection } from '#cluster/contracts/host.js';
 import { MEMBERSHIP_CONTRACT, type SyncStatus } from '#cluster/contracts/membership.js';
 import { boolean, integer, object, text } from '#cluster/base/params.js';
 import { UPGRADE_CONTRACT } from '#cluster/contracts/upgrade.js';
@@ -79,3 +80,9 @@ export const UPGRADE_PEER_CONTRACT = {
 };
 
 export type UpgradePeerContract = typeof UPGRADE_PEER_CONTRACT;
+
+/** For the host services of the full nodes. Release 1.0 does not have it. */
+export const INSPECTION_PEER_CONTRACT = { inspect: method({}).returns<HostInspection>() };
+
+/** Everything that one host service can ask of another. */
+export type HostPeerContract = PeerContract & UpgradePeerContract & typeof INSPECTION_PEER_CONTRACT;

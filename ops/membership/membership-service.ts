@@ -28,13 +28,7 @@ import {
   lacksBusinessUser,
   mustBorrowFile,
 } from './business-login.js';
-import {
-  JOIN_CONTRACT,
-  PEER_CONTRACT,
-  type PeerContract,
-  type UpgradePeerContract,
-  type Versions,
-} from './contract.js';
+import { JOIN_CONTRACT, PEER_CONTRACT, type HostPeerContract, type Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { Invitations } from './invitations.js';
 import {
@@ -81,7 +75,7 @@ export function invalidParam({ field, expected }: InvalidParam): Error {
 export class MembershipService {
   readonly #options: MembershipOptions;
   readonly #invitations: Invitations;
-  readonly #clients = new Map<string, Client<PeerContract & UpgradePeerContract>>();
+  readonly #clients = new Map<string, Client<HostPeerContract>>();
   readonly #inTurn = createSerialQueue();
   #retriedMs = -Infinity;
 
@@ -120,10 +114,7 @@ export class MembershipService {
   }
 
   /** Creates the server for other machines, which is not listening yet. */
-  createServer(
-    credentials: Credentials,
-    upgradeMethods: (hostId: string) => RpcMethods = () => ({}),
-  ): Server {
+  createServer(credentials: Credentials, otherMethods: (hostId: string) => RpcMethods = () => ({})): Server {
     const invitations = this.#invitations;
     const anonymousMethods = implement(
       JOIN_CONTRACT,
@@ -135,12 +126,12 @@ export class MembershipService {
       invalidParam,
     );
     const methodsFor = (peer: ServiceName): RpcMethods =>
-      peer.service === 'host' ? { ...this.#peerMethods(peer.hostId), ...upgradeMethods(peer.hostId) } : {};
+      peer.service === 'host' ? { ...this.#peerMethods(peer.hostId), ...otherMethods(peer.hostId) } : {};
     return createMtlsServer({ credentials, methodsFor, anonymousMethods, log: this.#options.log });
   }
 
   /** @throws SITE_NOT_MANAGED, CONFIG_INVALID if the site has no such host. */
-  async connect(hostId: string): Promise<Client<UpgradePeerContract>> {
+  async connect(hostId: string): Promise<Client<HostPeerContract>> {
     return this.#clientOf(await stateFile(this.#options.node).get(), hostId);
   }
 
@@ -276,11 +267,11 @@ export class MembershipService {
     return pin !== undefined && !revoked.includes(pin);
   }
 
-  #clientOf({ site }: SiteState, hostId: string): Client<PeerContract & UpgradePeerContract> {
+  #clientOf({ site }: SiteState, hostId: string): Client<HostPeerContract> {
     const { credentials = { ca: '', cert: '', key: '' } } = this.#options;
     const client =
       this.#clients.get(hostId) ??
-      mtlsClient<PeerContract & UpgradePeerContract>({
+      mtlsClient<HostPeerContract>({
         credentials,
         peer: { service: 'host', hostId },
         address: getHost(site, hostId).address,
@@ -289,6 +280,7 @@ export class MembershipService {
         methodDeadlinesMs: {
           sync: 2 * PEER_DEADLINE_MS,
           upgradeStatus: 2 * PEER_DEADLINE_MS,
+          inspect: 3 * PEER_DEADLINE_MS,
           advanceUpgrade: 3 * PEER_DEADLINE_MS,
           advanceRotation: 3 * PEER_DEADLINE_MS,
           readPackage: CHUNK_DEADLINE_MS,

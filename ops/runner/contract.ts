@@ -14,7 +14,7 @@ export interface StepText {
   /** Empty until the step has finished. */
   readonly duration: string;
   readonly findings: readonly string[];
-  /** Empty unless the step or its undo failed. */
+  /** One line for each problem. Empty unless the step or its undo failed. */
   readonly failure: string;
 }
 

@@ -21,6 +21,10 @@ export interface ExecutionOptions {
 }
 
 export function toFailure(error: unknown): Failure {
+  if (error instanceof AggregateError && error.errors.every((one) => isOperatingError(one))) {
+    const [first, ...others] = error.errors.map((one) => toFailure(one));
+    if (first !== undefined) return others.length === 0 ? first : { ...first, others };
+  }
   if (isOperatingError(error)) {
     const { code, message, action } = error;
     const details = Object.entries(error.details).flatMap(([name, value]): [string, string][] =>

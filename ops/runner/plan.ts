@@ -29,7 +29,10 @@ export interface Step {
   readonly deadlineMs: number;
   /** Returns findings if the step's goal is already reached; the action is then skipped. */
   readonly check?: (context: StepContext) => Promise<Findings | undefined>;
-  /** Must be safe to repeat, because a runner may be killed before it saves the result. Throws to fail. */
+  /**
+   * Must be safe to repeat, because a runner may be killed before it saves the result.
+   * Throws to fail; an AggregateError of operational errors reports several problems.
+   */
   readonly run: (context: StepContext) => Promise<Findings>;
   /** Runs in reverse order after a failure or abort, also for the step that was interrupted. Must be safe to repeat. */
   readonly undo?: (context: StepContext) => Promise<void>;
@@ -49,6 +52,8 @@ export interface Plan {
   readonly isLocal?: true;
   /** The plan may start although an operation of an unresponsive node is unfinished. */
   readonly isUrgent?: true;
+  /** An urgent plan that starts on the same node aborts this one. Only for plans that have nothing to undo. */
+  readonly isPreemptible?: true;
 }
 
 export interface Failure {
@@ -57,6 +62,8 @@ export interface Failure {
   readonly action: string;
   /** The values in the message, for its translation. */
   readonly details?: Params;
+  /** The further problems that a check has found. */
+  readonly others?: readonly Failure[];
 }
 
 export interface StepRecord {

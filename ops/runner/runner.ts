@@ -29,6 +29,8 @@ const SILENCE_MS = 20_000;
 export class Runner {
   readonly #options: RunnerOptions;
   #execution: Execution | undefined;
+  /** Resolves when the latest execution has ended. */
+  #ended: Promise<void> = Promise.resolve();
   /** When the current revision of each other node's operation was first seen. */
   #seen = new Map<string, { readonly revision: number; readonly sinceMs: number }>();
   #timer: Timer | undefined;
@@ -73,6 +75,7 @@ export class Runner {
     const plan = this.#getPlan(kind);
     const steps = this.preview(kind, params).map((id) => ({ id, state: 'pending' as const }));
     const unfinished = await operations.findUnfinished();
+    if (plan.isUrgent === true) await this.#preempt(participants[0] ?? kind);
     // A local operation of a dead node must not block the site forever.
     const blocks = (other: Operation): boolean =>
       plan.isUrgent !== true && (other.nodeId === nodeId || !this.#isSilent(other));
@@ -120,11 +123,20 @@ export class Runner {
   async #execute(operation: Operation): Promise<void> {
     const plan = this.#getPlan(operation.kind);
     const execution = (this.#execution = new Execution(operation, plan, this.#options));
-    await execution.save();
-    void execution.run().then((finished) => {
+    const saved = execution.save();
+    this.#ended = saved.then(async () => {
+      const finished = await execution.run();
       this.#execution = undefined;
       if (finished !== undefined) this.#options.onFinished(finished);
     });
+    await saved;
+  }
+
+  /** Aborts this node's operation if its plan allows that, and waits until it has ended. */
+  async #preempt(by: string): Promise<void> {
+    const execution = this.#execution;
+    if (execution === undefined || this.#getPlan(execution.operation.kind).isPreemptible !== true) return;
+    await Promise.all([this.#ended, execution.abort(by)]);
   }
 
   #isSilent({ operationId, revision }: Operation): boolean {

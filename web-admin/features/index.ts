@@ -71,6 +71,7 @@ export { overview } from './console/overview/feature.js';
 export { settings } from './console/settings/feature.js';
 export { storage } from './console/storage/feature.js';
 export { setup } from './console/setup/feature.js';
+export { goLive } from './console/go-live/feature.js';
 export { metrics } from './console/metrics/feature.js';
 export { contacts } from './console/contacts/feature.js';
 export { outcomes } from './console/outcomes/feature.js';

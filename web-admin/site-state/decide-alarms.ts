@@ -102,7 +102,7 @@ const DISK_PERCENT = { warning: 85, critical: 95 };
 /** How long a takeover alarm is shown, so that an operator who arrives later still sees it. */
 const TAKEOVER_MS_SHOWN = 15 * 60_000;
 /** Warn early, because a hospital's CA can be slow to renew a certificate. */
-const CERTIFICATE_MS_LEFT = 30 * 86_400_000;
+export const CERTIFICATE_MS_LEFT = 30 * 86_400_000;
 
 /**
  * Returns true if a condition has lasted `minMs`. A start time in the future means that a clock was set back, so the

@@ -14,7 +14,7 @@ const POLL_INTERVAL_MS = 5000;
 /** Long enough for the host service to restart on a busy machine. */
 const MISSES_MAX = 6;
 /** A repair needs no urgent action, but an operator should still find out why it was necessary. */
-const REPAIR_SHOWN_MS = 3_600_000;
+export const REPAIR_SHOWN_MS = 3_600_000;
 
 export class HostMonitor {
   readonly #options: HostMonitorOptions;

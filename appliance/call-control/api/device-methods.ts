@@ -189,6 +189,11 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
           : contactsOf(getDevice(kind, telephony.seats, id).id);
       return askAll(targets, (uri) => signalling.probe(uri));
     },
+    testPhones: async ({ ids }) => {
+      const test = async (id: string) =>
+        [id, await askAll(contactsOf(id), (uri) => signalling.probe(uri))] as const;
+      return Object.fromEntries(await Promise.all(ids.map(test)));
+    },
     resyncPhone: ({ id }) =>
       askAll(contactsOf(getDevice('phone', telephony.seats, id).id), (uri) => signalling.checkSync(uri)),
   };

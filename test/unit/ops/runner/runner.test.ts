@@ -40,7 +40,13 @@ class Site {
     });
     const runner = new Runner({
       nodeId,
-      plans: { drill: { steps: () => STEP_IDS.map(makeStep), ...traits } },
+      plans: {
+        drill: { steps: () => STEP_IDS.map(makeStep), ...traits },
+        check: {
+          steps: () => [{ id: 'hang', deadlineMs: 50_000, run: () => new Promise(() => undefined) }],
+          isPreemptible: true,
+        },
+      },
       nextId: () => `op${String(operations.records.size)}`,
       onFinished: (operation) => this.finished.push(operation),
       operations,
@@ -85,6 +91,17 @@ spec('operation runner', (it) => {
     const site = new Site({ one: { run: () => Promise.reject(new Error('no')), continuesOnFailure: true } });
     await (await site.open('a')).start(REQUEST);
     assert.equal(await site.outcomes(), ['failed: failed done done']);
+  });
+
+  it('aborts a preemptible operation for an urgent one, and for no other', async () => {
+    const site = new Site();
+    const runner = await site.open('d', { isUrgent: true });
+    await runner.start({ ...REQUEST, kind: 'check' });
+    await site.clock.advance(STEP_MS);
+    assert.is(await codeOf(runner.start({ ...REQUEST, kind: 'check' })), 'OPERATION_IN_PROGRESS');
+    assert.is(await codeOf(runner.start(REQUEST)), 'accepted');
+    assert.is(await codeOf(runner.start(REQUEST)), 'OPERATION_IN_PROGRESS');
+    assert.equal(await site.outcomes(), ['aborted: failed', 'passed: done done done']);
   });
 
   it('neither aborts nor undoes past the point of no return', async () => {

@@ -4,6 +4,7 @@
  */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
@@ -47,9 +48,16 @@ export interface AlertServiceOptions {
   readonly log: Log;
 }
 
+interface TestResult {
+  readonly nodeId: string;
+  readonly problem: DeliveryProblem | null;
+}
+
 const TICK_MS = 1000;
 const PEER_INTERVAL_MS = 2000;
 const PEER_TIMEOUT_MS = 3000;
+/** Longer than one attempt, and shorter than a page waits. */
+const PEER_TEST_TIMEOUT_MS = 12_500;
 /** A panel that has not answered for this long is not the sender. A starting panel listens for as long. */
 const PEER_SILENCE_MS = 12_000;
 const STORE_INTERVAL_MS = 5000;
@@ -145,6 +153,20 @@ export class AlertService {
     return listPending(this.history.recent, channel, this.#options.clock.wallMs()).filter(
       ({ alert }) => alert.code !== 'alertDeliveryFailing' || alert.params['channel'] !== channel.name,
     );
+  }
+
+  /** Any node may become the sender, and the DR site has its own route to the receiver. Never rejects. */
+  testFromEveryPanel(channel: Channel): Promise<TestResult[]> {
+    const { node, peers } = this.#options;
+    const path = `/api/peer/alert-channels/${channel.channelId}/test`;
+    const testFrom = async (nodeId: string): Promise<TestResult> => {
+      if (nodeId === node) return { nodeId, problem: await this.sendTest(channel) };
+      return peers.request({ nodeId, method: 'POST', path, timeoutMs: PEER_TEST_TIMEOUT_MS }).then(
+        (result) => result as TestResult,
+        (error: unknown) => ({ nodeId, problem: { kind: 'node', detail: describeErrorChain(error) } }),
+      );
+    };
+    return Promise.all(this.panels.map(testFrom));
   }
 
   /** Sends a test message from this node. Never rejects. */

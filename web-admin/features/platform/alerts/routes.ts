@@ -1,8 +1,6 @@
 /** Routes for alerts and their channels. */
-import { describeErrorChain } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { AlertService } from './alert-service.js';
 import type { ChannelInput, ChannelView, Delivery } from './api.js';
@@ -10,10 +8,6 @@ import type { Channel } from './channels.js';
 import { alertErrors } from './errors.js';
 import { isSent } from './model/alerts.js';
 
-type TestResult = ApiResponse<'POST /api/peer/alert-channels/:channelId/test'>;
-
-/** Longer than one attempt, and shorter than a page waits. */
-const PEER_TEST_TIMEOUT_MS = 12_500;
 const SHOWN: readonly string[] = ['host', 'port', 'security', 'username', 'from', 'to', 'caCertificate'];
 
 function describeDelivery(
@@ -57,7 +51,7 @@ function auditDetailOf({ kind, severity, isEnabled, to, url }: ChannelInput): Re
 }
 
 function addChannelRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { alerts, identity, peers, settings } = parts;
+  const { alerts, identity, settings } = parts;
   const { channels } = alerts;
   const addressesOf = (input: ChannelInput) => (input.isEnabled ? { host: input, url: input.url } : {});
 
@@ -87,18 +81,9 @@ function addChannelRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return { done: true };
   });
 
-  // Any node may become the sender, and the DR site has its own route to the receiver.
   routes.add('POST /api/alert-channels/:channelId/test', async ({ params, session }) => {
     const channel = await channels.get(params.channelId);
-    const path = `/api/peer/alert-channels/${channel.channelId}/test`;
-    const testFrom = async (nodeId: string): Promise<TestResult> => {
-      if (nodeId === settings.node) return { nodeId, problem: await alerts.sendTest(channel) };
-      return peers.request({ nodeId, method: 'POST', path, timeoutMs: PEER_TEST_TIMEOUT_MS }).then(
-        (result) => result as TestResult,
-        (error: unknown) => ({ nodeId, problem: { kind: 'node', detail: describeErrorChain(error) } }),
-      );
-    };
-    const results = await Promise.all(alerts.panels.map(testFrom));
+    const results = await alerts.testFromEveryPanel(channel);
     const outcome = results.every(({ problem }) => problem === null) ? 'done' : 'failed';
     identity.audit(session.account.accountId, 'alertChannelTested', channel.name, outcome, {});
     return results;

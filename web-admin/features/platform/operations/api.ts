@@ -29,7 +29,9 @@ export const OperationView = Type.Unsafe<Omit<Operation, 'proof'>>(
         startedWallMs: Type.Optional(wallMs),
         durationMs: Type.Optional(Type.Number()),
         findings: Type.Optional(anyFields('What the step measured.')),
-        failure: Type.Optional(anyFields('The code, message, action and details of the error.')),
+        failure: Type.Optional(
+          anyFields('The code, message, action and details of the error, and any `others`.'),
+        ),
       }),
     ),
   }),

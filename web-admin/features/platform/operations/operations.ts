@@ -27,6 +27,7 @@ export interface OperationsOptions extends StoredOperationLogOptions {
 }
 
 const AUDIT_RETRY_MS = 600_000;
+const RECENT_RUNS = 20;
 
 export class Operations {
   readonly #options: OperationsOptions;
@@ -138,6 +139,16 @@ export class Operations {
   /** @throws STORE_... */
   list(filter: Parameters<StoredOperationLog['list']>[0]): Promise<readonly Operation[]> {
     return this.#log.list(filter);
+  }
+
+  /**
+   * Returns the latest operation of these kinds that has passed or failed.
+   * @throws STORE_...
+   */
+  async findLastCompleted(...kinds: string[]): Promise<Operation | undefined> {
+    const runs = await Promise.all(kinds.map((kind) => this.list({ kind, limit: RECENT_RUNS })));
+    const completed = runs.flat().filter(({ state }) => state === 'passed' || state === 'failed');
+    return completed.toSorted((a, b) => b.startedWallMs - a.startedWallMs)[0];
   }
 
   /**

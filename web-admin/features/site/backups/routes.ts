@@ -3,13 +3,20 @@ import { Readable } from 'node:stream';
 import { createClient } from '#cluster/base/contract.js';
 import { BackupCopies } from '#ops/backup/backup-copies.js';
 import { BackupFolder } from '#ops/backup/backup-folder.js';
-import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
+import {
+  backupCheckPlan,
+  backupPlan,
+  checkBackup,
+  restorePlan,
+  type BackupServices,
+} from '#ops/backup/backup-plans.js';
 import { BACKUP_CONTRACT, type BackupContract } from '#ops/backup/contract.js';
 import { Keyring } from '#ops/backup/keyring.js';
 import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
-import type { Params } from '#ops/runner/plan.js';
+import type { Findings, Params } from '#ops/runner/plan.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import type { BackupsView } from './api.js';
 import { BackupJob } from './backup-job.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
@@ -50,6 +57,38 @@ function openServices(parts: RouteParts): [BackupServices, BackupJob] {
     verifyAudit: () => void audit.verify().catch(() => undefined),
   };
   return [services, job];
+}
+
+const opened = new WeakMap<RouteParts, ReturnType<typeof openServices>>();
+
+/** Features are set up in any order, and must share one set of services. */
+function servicesOf(parts: RouteParts): ReturnType<typeof openServices> {
+  const services = opened.get(parts) ?? openServices(parts);
+  opened.set(parts, services);
+  return services;
+}
+
+/** What other features can ask of the backups. */
+export interface Backups {
+  readonly describe: () => Promise<BackupsView>;
+  /** Runs a trial restore. */
+  readonly verify: (backupId: string, signal: AbortSignal) => Promise<Findings>;
+}
+
+export function backupsOf(parts: RouteParts): Backups {
+  const [services, job] = servicesOf(parts);
+  return {
+    describe: async () => {
+      const [backups, state] = await Promise.all([services.copies.list(), job.find()]);
+      return {
+        backups,
+        schedule: state?.schedule ?? null,
+        nextWallMs: state?.nextWallMs ?? null,
+        kitWallMs: state?.key?.kitWallMs ?? null,
+      };
+    },
+    verify: (backupId, signal) => checkBackup(services, { backupId }, signal),
+  };
 }
 
 /** Returns whether a responding node has the backup. */
@@ -146,7 +185,7 @@ function addKitRoutes(routes: RouteRegistry, { identity, settings }: RouteParts,
 
 export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { operations, identity, live, schedule } = parts;
-  const [services, job] = openServices(parts);
+  const [services, job] = servicesOf(parts);
   const { folder, copies, keyring } = services;
   operations.register('backup', backupPlan(services));
   operations.register('backupCheck', backupCheckPlan(services));
@@ -161,15 +200,7 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
     const participants = [`${account.displayName} (${account.name})`];
     return operations.start({ kind, params, participants, actor: account.accountId });
   };
-  routes.add('GET /api/backups', async () => {
-    const [backups, state] = await Promise.all([copies.list(), job.find()]);
-    return {
-      backups,
-      schedule: state?.schedule ?? null,
-      nextWallMs: state?.nextWallMs ?? null,
-      kitWallMs: state?.key?.kitWallMs ?? null,
-    };
-  });
+  routes.add('GET /api/backups', backupsOf(parts).describe);
   routes.add('POST /api/backups', ({ session }) => start('backup', {}, session));
   routes.add('PUT /api/backups/schedule', async ({ body, session }) => {
     const { every, time, keepDays, keepMonths } = body;

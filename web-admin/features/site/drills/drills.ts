@@ -2,6 +2,7 @@
  * The kinds of drill. The page, the API, the command, the schedule and the alarms follow this table. A new kind needs an
  * entry, and the texts `drill.<kind>`, `drill.<kind>.help` and those that describe-operation.ts lists.
  */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Params, Plan, Step } from '#ops/runner/plan.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { DrillSite } from './drill-site.js';
@@ -49,6 +50,17 @@ export const DRILLS: Readonly<Record<string, Drill>> = {
     defaultSchedule: { every: 'never', day: 1, time: '03:00' },
   },
 };
+
+/** An upgrade and the go-live check ask for a drill within this time. */
+export const DRILL_AGE_MS_MAX = 30 * DAY_MS;
+
+/** Returns the drills that show a failover. The health check moves no call, so it counts only where none is possible. */
+export function failoverKindsOf(snapshot: SiteSnapshot): readonly [string, ...string[]] {
+  const hasPair = snapshot.nodes.some(
+    ({ nodeId, location }) => location === 'site' && findPartnerId(snapshot, nodeId) !== undefined,
+  );
+  return [hasPair ? 'nodeFailover' : 'healthCheck', 'fullSite'];
+}
 
 export function planOf(drill: Drill, site: DrillSite): Plan {
   return {

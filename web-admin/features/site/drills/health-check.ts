@@ -1,12 +1,13 @@
 /** The health check: independent checks that change nothing and disturb no call. */
 import type { Store } from '#cluster/store/store.js';
 import type { Findings, Step, StepContext } from '#ops/runner/plan.js';
+import type { Vaults } from '#web-admin/site-state/service-group.js';
 import { assertHealthy, placeSelfTest, retryFor, type DrillSite } from './drill-site.js';
 import { drillErrors } from './errors.js';
 
 const STEP_DEADLINE_MS = 60_000;
 /** A check is repeated for this long, so that one slow poll does not fail the drill. */
-const PATIENCE_MS = 8000;
+export const PATIENCE_MS = 8000;
 const STORE_LAG_MS_MAX = 10_000;
 const STORE_POLL_INTERVAL_MS = 20;
 const RECORDING_LAG_MS_MAX = 300_000;
@@ -21,7 +22,7 @@ export function checkServices(site: DrillSite, node: string, { signal }: StepCon
   });
 }
 
-async function checkCertificates(site: DrillSite): Promise<Findings> {
+export async function checkCertificates(site: DrillSite): Promise<Findings> {
   const { alarms, nodes } = site.snapshot();
   const alarm = alarms.find(({ code }) => /certificate/i.test(code));
   if (alarm !== undefined) throw drillErrors.DRILL_CERTIFICATE_EXPIRING({ node: alarm.params['node'] ?? '' });
@@ -75,18 +76,21 @@ export async function checkRecordings({ archives }: DrillSite): Promise<Findings
   };
 }
 
+/** @throws DRILL_VAULT_NOT_READY */
+export function assertVaultReady({ id: vault, status }: Vaults['all'][number]): void {
+  const alarm = status?.alarms.find(
+    ({ code }) => code === 'vaultKeyMissing' || code === 'vaultJournalFailed',
+  );
+  const state = alarm?.code ?? status?.state ?? 'not responding';
+  if (state !== 'unsealed') throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state });
+}
+
 /** @param location Default: both sites. */
 export async function checkVaults({ vaults }: DrillSite, location?: string): Promise<Findings> {
   const all = (await vaults.refresh()).filter(
     (vault) => location === undefined || vault.location === location,
   );
-  for (const { id: vault, status } of all) {
-    const alarm = status?.alarms.find(
-      ({ code }) => code === 'vaultKeyMissing' || code === 'vaultJournalFailed',
-    );
-    const state = alarm?.code ?? status?.state ?? 'not responding';
-    if (state !== 'unsealed') throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state });
-  }
+  for (const vault of all) assertVaultReady(vault);
   return { vaultsUnsealed: all.length };
 }
 

@@ -44,6 +44,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'deviceStatus',
     'transcript',
     'testDevice',
+    'testPhones',
     'resyncPhone',
   ]),
   admin: new Set<MethodName<Contracts['admin']>>([
@@ -60,6 +61,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'setMediaNetworks',
     'hostStatus',
     'hostFacts',
+    'inspectHost',
     'usageHistory',
     'readLog',
     'measureCapacity',

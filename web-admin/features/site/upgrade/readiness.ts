@@ -7,7 +7,7 @@ import { compareVersions } from '#ops/package/release.js';
 import { upgradeErrors } from '#ops/upgrade/errors.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { findFaults, type DrillSite } from '../drills/drill-site.js';
-import { findPartnerId } from '../drills/node-failover.js';
+import { DRILL_AGE_MS_MAX, failoverKindsOf } from '../drills/drills.js';
 import { findRestartRisks, isServing, type RestartRisk } from '../machines/node-drain.js';
 import type { Operations } from '../../platform/operations/operations.js';
 
@@ -38,7 +38,6 @@ export interface Refusal {
   readonly isOverridable: boolean;
 }
 
-const DRILL_AGE_MS_MAX = 30 * 86_400_000;
 const DRILLS_READ = 100;
 
 export function listFaults({ nodes }: SiteSnapshot, hostId: string, status?: UpgradeStatus): string[] {
@@ -58,13 +57,8 @@ function isServingNode({ nodes }: SiteSnapshot, id: string): boolean {
   return nodes.some((node) => node.nodeId === id && isServing(node));
 }
 
-/** The daily health check moves no call, so it counts only where no failover is possible. */
 async function hasRecentDrill({ site, operations }: UpgradeServices): Promise<boolean> {
-  const snapshot = site.snapshot();
-  const hasPair = snapshot.nodes.some(
-    ({ nodeId, location }) => location === 'site' && findPartnerId(snapshot, nodeId) !== undefined,
-  );
-  const kinds = [hasPair ? 'nodeFailover' : 'healthCheck', 'fullSite'];
+  const kinds = failoverKindsOf(site.snapshot());
   const drills = await Promise.all(
     kinds.map((kind) => operations.list({ kind, limit: DRILLS_READ }).catch(() => [])),
   );

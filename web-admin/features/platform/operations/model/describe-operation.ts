@@ -5,7 +5,8 @@
  *     operationStep.<id>      a step; for the ID `restart:a:calls`, {node} is A and {name} is calls
  *     finding.<name>          a finding, with {value}; finding.<name>.<id> overrides it for one step
  *     findingValue.<value>    optional, for a finding whose value is a code
- *     error.<code>            a failure, with {message}, {action} and the error's details
+ *     error.<code>            a failure, with {message}, {action} and the error's details; {reason} is the text
+ *                             that the detail `reasonKey` names
  *
  * A finding named `...WallMs` is shown as a time, and any other `...Ms` as seconds. `rtoMs` and `rpoMs` are the
  * measured RTO and RPO in the report.
@@ -38,13 +39,19 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
   return text ?? `${name}: ${value}`;
 }
 
-function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
-  const text = texts.find(`error.${code}`, { ...details, message, action });
-  return `${text ?? `${message}. ${action}`} (${code})`;
+/** Says what is wrong and what to do. */
+export function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
+  const reasonKey = details?.['reasonKey'];
+  const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey) ?? reasonKey };
+  return texts.find(`error.${code}`, { ...details, ...reason, message, action }) ?? `${message}. ${action}`;
+}
+
+export function listFailures({ failure }: StepRecord): readonly Failure[] {
+  return failure === undefined ? [] : [failure, ...(failure.others ?? [])];
 }
 
 export function describeStep(step: StepRecord, texts: OperationTexts): StepText {
-  const { id, state, durationMs, findings = {}, failure } = step;
+  const { id, state, durationMs, findings = {} } = step;
   const [word = '', node = '', name = ''] = id.split(':');
   return {
     id,
@@ -52,6 +59,8 @@ export function describeStep(step: StepRecord, texts: OperationTexts): StepText 
     title: texts.find(`operationStep.${word}`, { node: node.toUpperCase(), name }) ?? id,
     duration: durationMs === undefined ? '' : preciseDurationText(durationMs),
     findings: Object.entries(findings).map(([key, value]) => describeFinding(word, key, value, texts)),
-    failure: failure === undefined ? '' : describeFailure(failure, texts),
+    failure: listFailures(step)
+      .map((failure) => `${describeFailure(failure, texts)} (${failure.code})`)
+      .join('\n'),
   };
 }

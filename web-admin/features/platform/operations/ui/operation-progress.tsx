@@ -54,7 +54,11 @@ function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNo
       content: (
         <>
           {findings.join(' · ')}
-          {failure === '' ? null : <div role="alert">{failure}</div>}
+          {failure === '' ? null : (
+            <div role="alert" style={{ whiteSpace: 'pre-line' }}>
+              {failure}
+            </div>
+          )}
         </>
       ),
     };
@@ -73,7 +77,8 @@ export function OperationPreview(props: { readonly kind: string; readonly params
   );
 }
 
-function Summary({ operation }: { readonly operation: Operation }): ReactNode {
+/** The state, the participants, and the buttons for the report and for aborting. */
+export function OperationSummary({ operation }: { readonly operation: Operation }): ReactNode {
   const t = useTexts();
   const texts = useOperationTexts();
   const { account } = useSite();
@@ -133,7 +138,7 @@ export function OperationProgress(props: {
   return (
     <>
       {isError ? <Notice type="info" title={t('operation.reconnecting')} /> : null}
-      <Summary operation={operation} />
+      <OperationSummary operation={operation} />
       <StepList steps={operation.steps} />
     </>
   );

@@ -1,0 +1,49 @@
+/** Tests this machine for the go-live check. It changes nothing, except that the guard reloads a damaged firewall. */
+import { readdir, readFile } from 'node:fs/promises';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { HostInspection } from '#cluster/contracts/host.js';
+import { expiresWallMsOf } from '#cluster/pki/credentials.js';
+import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { pkiFolder } from '#firmware-config/paths/recording-files.js';
+import { storeLogin } from '#firmware-config/paths/store-files.js';
+import type { Guards } from './guards.js';
+import type { HostContext } from './host-context.js';
+
+const STORE_DEADLINE_MS = 3000;
+
+async function readCertificates({ node }: HostContext): Promise<HostInspection['certificates']> {
+  const folder = pkiFolder(node);
+  const names = (await readdir(folder)).filter((name) => name.endsWith('.pem') && !name.endsWith('-key.pem'));
+  return Promise.all(
+    names.map(async (name) => ({
+      name,
+      expiresWallMs: await readFile(`${folder}/${name}`, 'utf8')
+        .then((cert) => expiresWallMsOf({ cert }))
+        .catch(() => null),
+    })),
+  );
+}
+
+/** Asks the process and not its file, which may have been replaced since the process started. */
+async function readStoreVersion({ site, node, clock }: HostContext): Promise<HostInspection['store']> {
+  const own = getHost(site, node.nodeId);
+  if (own.role === 'vault') return null;
+  const { openStoreNode } = await import('#cluster/store/open-store.js');
+  const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock });
+  return store.readVersion(STORE_DEADLINE_MS).then(
+    (version) => ({ version }),
+    (error: unknown) => ({ problem: describeErrorChain(error) }),
+  );
+}
+
+export async function inspectHost(context: HostContext, guards: Guards): Promise<HostInspection> {
+  const { manager, clock } = context;
+  const startedWallMs = clock.wallMs();
+  const [isClockSynchronised, firewall, certificates, store] = await Promise.all([
+    manager.isClockSynchronised(),
+    guards.checkFirewall(),
+    readCertificates(context).catch(() => [{ name: pkiFolder(context.node), expiresWallMs: null }]),
+    readStoreVersion(context),
+  ]);
+  return { startedWallMs, endedWallMs: clock.wallMs(), isClockSynchronised, firewall, certificates, store };
+}

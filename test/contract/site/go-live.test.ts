@@ -1,0 +1,642 @@
+/** Breaks each line of the go-live check on a simulated site. test/faults/site/go-live.test.ts breaks real parts. */
+import { readFileSync } from 'node:fs';
+import { baseErrors } from '#cluster/base/base-errors.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
+import { backupErrors } from '#ops/backup/errors.js';
+import type { GoLiveLine } from '#ops/drill/go-live-contract.js';
+import { membershipErrors } from '#ops/membership/errors.js';
+import { goLiveErrors } from '#web-admin/features/console/go-live/errors.js';
+import { describeLines, LINES, type LineId } from '#web-admin/features/console/go-live/model/lines.js';
+import { describeStep } from '#web-admin/features/platform/operations/model/describe-operation.js';
+import { textsOf } from '#web-admin/features/platform/operations/texts.js';
+import type { SnapshotTrunk } from '#web-admin/site-state/site-snapshot.js';
+import { en, zh } from '#test/support/panel/panel-texts.js';
+import { createTestCa } from '#test/support/pki/test-credentials.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { linesOf, NOW, NUMBER, SimulatedGoLiveSite as Site } from '#test/support/site/go-live-site.js';
+import { assert, spec } from '#test/support/spec.js';
+import { createApprover } from '#test/support/vault/test-approver.js';
+import { pinKey, startTestVault, type TestVault } from '#test/support/vault/test-vault.js';
+
+interface Fault {
+  readonly line: LineId;
+  /** Without the prefix `GO_LIVE_`. */
+  readonly code: string;
+  readonly cause: (site: Site) => unknown;
+  /** Matches the English text. */
+  readonly advice: RegExp;
+  readonly page: string;
+  readonly isUntested?: true;
+  /** The other lines that the fault affects. */
+  readonly also?: readonly LineId[];
+}
+
+const unreachable = baseErrors.RPC_UNREACHABLE({ path: 'admin.sock', problem: 'refused' });
+
+function reportTrunk(site: Site, change: Partial<SnapshotTrunk>): void {
+  const status = { isUp: true, lastStatus: 200, isUntrusted: false, sinceWallMs: 0, fullSinceWallMs: null };
+  site.snapshot = {
+    ...site.snapshot,
+    trunks: [{ trunkId: 'main', node: 'b', registrations: [], ...status, ...change }],
+  };
+}
+
+function ignoreOptions(site: Site): void {
+  site.config.trunks = site.config.trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 }));
+  site.statuses.set('a main', 408);
+}
+
+function moveAddressOfB(site: Site): void {
+  const addresses = site.snapshot.addresses.map((one) =>
+    one.holder === 'b' ? { ...one, holder: 'a' } : one,
+  );
+  site.snapshot = { ...site.snapshot, addresses };
+}
+
+const FAULTS: readonly Fault[] = [
+  {
+    line: 'nodes',
+    code: 'DRILL_NODE_UNHEALTHY',
+    page: 'nodes',
+    advice: /Node b is not healthy: rtpengine/,
+    cause: (site) => site.changeNode('b', { isMediaReachable: false }),
+  },
+  {
+    line: 'nodes',
+    code: 'NODE_DRAINING',
+    page: 'nodes',
+    advice: /Node b is draining.*End the drain/,
+    cause: (site) => site.changeNode('b', { isDraining: true }),
+  },
+  {
+    line: 'nodes',
+    code: 'DRILL_ADDRESS_MISPLACED',
+    page: 'nodes',
+    advice: /not on node b.*fail it back/,
+    also: ['trunks', 'phones', 'emergency'],
+    cause: moveAddressOfB,
+  },
+  {
+    line: 'trunks',
+    code: 'NO_ADDRESS',
+    page: 'nodes',
+    advice: /Node b holds no service address/,
+    isUntested: true,
+    also: ['nodes', 'phones', 'emergency'],
+    cause: moveAddressOfB,
+  },
+  {
+    line: 'trunks',
+    code: 'NO_TRUNK',
+    page: 'trunks',
+    advice: /Add the trunk/,
+    also: ['emergency'],
+    cause: (site) => (site.config.trunks = []),
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_SILENT',
+    page: 'trunks',
+    advice: /backup does not answer node d.*host and port/,
+    cause: (site) => site.statuses.set('d backup', 503),
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_UNTRUSTED',
+    page: 'trunks',
+    advice: /certificate of trunk main.*sipTls\.caFile/,
+    cause: (site) => {
+      site.statuses.set('b main', 503);
+      reportTrunk(site, { isUntrusted: true });
+    },
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_UNREGISTERED',
+    page: 'trunks',
+    advice: /node b \(status 403\).*password/,
+    cause: (site) =>
+      reportTrunk(site, {
+        registrations: [{ homeNodeId: 'b', isRegistered: false, lastStatus: 403, sinceWallMs: 0 }],
+      }),
+  },
+  {
+    line: 'trunks',
+    code: 'TRUNK_NOT_PROBED',
+    page: 'trunks',
+    advice: /Place a test call/,
+    isUntested: true,
+    cause: ignoreOptions,
+  },
+  {
+    line: 'phones',
+    code: 'NO_PHONE',
+    page: 'phones',
+    advice: /Add the phones/,
+    cause: (site) => (site.config.phones = []),
+  },
+  {
+    line: 'phones',
+    code: 'PHONES_UNREGISTERED',
+    page: 'phones',
+    advice: /not registered: 8007\. Check their power/,
+    cause: (site) => site.statuses.set('seat-8007', null),
+  },
+  {
+    line: 'phones',
+    code: 'PHONES_SILENT',
+    page: 'phones',
+    advice: /do not answer: 8007\..*NAT/,
+    cause: (site) => site.statuses.set('seat-8007', 408),
+  },
+  {
+    line: 'phones',
+    code: 'PHONES_GUESSABLE',
+    page: 'phones',
+    advice: /easy to guess: 8001\./,
+    cause: ({ config }) =>
+      (config.phones = [{ ...config.phones[0]!, ha1: makeHa1('8001', config.realm, '1234') }]),
+  },
+  {
+    line: 'phones',
+    code: 'NOT_TESTED',
+    page: 'nodes',
+    advice: /could not be tested on machine a/,
+    isUntested: true,
+    also: ['emergency'],
+    cause: (site) => site.errors.set('a testPhones', unreachable),
+  },
+  {
+    line: 'emergency',
+    code: 'NO_EMERGENCY_NUMBER',
+    page: 'routing',
+    advice: /a rule of its own/,
+    cause: ({ config }) => (config.routing = { ...config.routing, numbers: config.routing.numbers.slice(1) }),
+  },
+  {
+    line: 'emergency',
+    code: 'UNDIALABLE',
+    page: 'routing',
+    advice: /^110, 119 cannot be dialled/,
+    cause: ({ config }) => (config.routing = { ...config.routing, outbound: [] }),
+  },
+  {
+    line: 'emergency',
+    code: 'EMERGENCY_UNSTAFFED',
+    page: 'agents',
+    advice: /would ring for \+861065129120, 120\./,
+    cause: (site) => (site.snapshot = { ...site.snapshot, seats: [] }),
+  },
+  {
+    line: 'emergency',
+    code: 'EMERGENCY_UNSTAFFED',
+    page: 'agents',
+    advice: /at a working phone/,
+    also: ['phones'],
+    cause: (site) => site.statuses.set('seat-8001', 408),
+  },
+  {
+    line: 'emergency',
+    code: 'EMERGENCY_ONE_SIDED',
+    page: 'phones',
+    advice: /belong to node a/,
+    cause: (site) => (site.oneSided = [{ departmentId: 'emergency', node: 'a', isOfEmergencies: true }]),
+  },
+  {
+    line: 'emergency',
+    code: 'DRILL_TEST_CALL_FAILED',
+    page: 'nodes',
+    advice: /through node a failed \(no audio\)/,
+    cause: (site) => (site.mediaFault = 'no audio'),
+  },
+  {
+    line: 'emergency',
+    code: 'TEST_CALL_FAILED',
+    page: 'trunks',
+    advice: /failed: No inbound audio.*media networks/,
+    cause: (site) => (site.testOutcome = 'silentIn'),
+  },
+  {
+    line: 'emergency',
+    code: 'LAST_TEST_CALL_FAILED',
+    page: 'trunks',
+    advice: /failed: Call did not loop back/,
+    cause: (site) => (site.lastTest = { outcome: 'notReturned', atWallMs: NOW }),
+  },
+  {
+    line: 'emergency',
+    code: 'TEST_CALL_UNPROVEN',
+    page: 'trunks',
+    advice: /Warn the emergency seats/,
+    isUntested: true,
+    cause: (site) => (site.lastTest = {}),
+  },
+  {
+    line: 'emergency',
+    code: 'TRUNK_BUSY',
+    page: 'trunks',
+    advice: /quieter time/,
+    isUntested: true,
+    cause: (site) => (site.usedChannels = 198),
+  },
+  {
+    line: 'clock',
+    code: 'CLOCK_ADRIFT',
+    page: 'nodes',
+    advice: /machine v is not synchronised.*chrony/,
+    cause: (site) => site.machines.set('v', { isClockSynchronised: false }),
+  },
+  {
+    line: 'clock',
+    code: 'CLOCK_UNKNOWN',
+    page: 'nodes',
+    advice: /timedatectl/,
+    isUntested: true,
+    cause: (site) => site.machines.set('a', { isClockSynchronised: null }),
+  },
+  {
+    line: 'clock',
+    code: 'CLOCK_OFFSET',
+    page: 'nodes',
+    advice: /b and a differ by 0\.6 s/,
+    cause: (site) => site.clockOffsetsMs.set('b', 600),
+  },
+  {
+    line: 'clock',
+    code: 'CLOCK_OFFSET',
+    page: 'nodes',
+    advice: /d and a differ by 90 s/,
+    cause: (site) => site.clockOffsetsMs.set('d', -90_000),
+  },
+  {
+    line: 'clock',
+    code: 'CLOCK_NOT_COMPARED',
+    page: 'nodes',
+    advice: /answers too slowly/,
+    isUntested: true,
+    cause: (site) => (site.delayMs = 900),
+  },
+  {
+    line: 'certificates',
+    code: 'CLUSTER_CERTIFICATE',
+    page: 'nodes',
+    advice: /machine v .*: vault\.pem, host\.pem\./,
+    cause: (site) =>
+      site.machines.set('v', {
+        certificates: [
+          { name: 'vault.pem', expiresWallMs: NOW + 29 * DAY_MS },
+          { name: 'host.pem', expiresWallMs: null },
+        ],
+      }),
+  },
+  {
+    line: 'certificates',
+    code: 'SERVED_CERTIFICATE',
+    page: 'nodes',
+    advice: /panel’s port on node d expires in 3 days/,
+    cause: (site) =>
+      site.changeNode('d', { certificates: [{ of: 'panel', expiresWallMs: NOW + 3.5 * DAY_MS }] }),
+  },
+  {
+    line: 'certificates',
+    code: 'NO_HANDSHAKE',
+    page: 'nodes',
+    advice: /SIP TLS port on node b makes no TLS handshake/,
+    cause: (site) =>
+      site.changeNode('b', { certificates: [{ of: 'panel', expiresWallMs: NOW + 99 * DAY_MS }] }),
+  },
+  {
+    line: 'firewall',
+    code: 'FIREWALL_UNUSED',
+    page: 'nodes',
+    advice: /without a firewall/,
+    cause: (site) =>
+      site.machines.set('a', { firewall: { isUnused: true, problem: null, repairedWallMs: null } }),
+  },
+  {
+    line: 'firewall',
+    code: 'FIREWALL_FAILED',
+    page: 'nodes',
+    advice: /machine v cannot be loaded: syntax error/,
+    cause: (site) => site.machines.set('v', { firewall: { problem: 'syntax error', repairedWallMs: null } }),
+  },
+  {
+    line: 'firewall',
+    code: 'FIREWALL_CHANGED',
+    page: 'nodes',
+    advice: /ufw or firewalld/,
+    cause: (site) =>
+      site.machines.set('d', { firewall: { problem: null, repairedWallMs: NOW - HOUR_MS / 2 } }),
+  },
+  {
+    line: 'firewall',
+    code: 'HOST_UNMANAGED',
+    page: 'nodes',
+    advice: /Check it by hand/,
+    isUntested: true,
+    also: ['clock', 'certificates'],
+    cause: (site) => site.errors.set('v', membershipErrors.SITE_NOT_MANAGED()),
+  },
+  ...['8', 'v8.26.8', 'v8.30.4'].map((version): Fault => ({
+    line: 'store',
+    code: 'STORE_FAULTY',
+    page: 'upgrade',
+    advice: new RegExp(`Machine d runs rqlited ${version},.* or later`),
+    cause: (site) => site.machines.set('d', { store: { version } }),
+  })),
+  {
+    line: 'store',
+    code: 'NOT_TESTED',
+    page: 'nodes',
+    advice: /reports no version/,
+    isUntested: true,
+    cause: (site) => site.machines.set('b', { store: { version: '' } }),
+  },
+  {
+    line: 'store',
+    code: 'DRILL_REPLICA_BEHIND',
+    page: 'nodes',
+    advice: /did not reach the store on node d/,
+    cause: (site) => site.staleReplicas.add('d'),
+  },
+  {
+    line: 'recordings',
+    code: 'DRILL_RECORDINGS_BEHIND',
+    page: 'recording-storage',
+    advice: /waiting 3600 s/,
+    cause: (site) => (site.recordingWaitMs = HOUR_MS),
+  },
+  {
+    line: 'backup',
+    code: 'NO_BACKUP',
+    page: 'backups',
+    advice: /Make one now/,
+    cause: (site) =>
+      (site.backups = {
+        ...site.backups,
+        backups: [{ ...site.backups.backups[0]!, createdWallMs: NOW - 3 * DAY_MS }],
+      }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_UNSCHEDULED',
+    page: 'backups',
+    advice: /Turn it on/,
+    cause: (site) =>
+      (site.backups = { ...site.backups, schedule: { ...site.backups.schedule!, every: 'never' } }),
+  },
+  {
+    line: 'backup',
+    code: 'NO_RECOVERY_KIT',
+    page: 'backups',
+    advice: /security administrator/,
+    cause: (site) => (site.backups = { ...site.backups, kitWallMs: null }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_UNUSABLE',
+    page: 'backups',
+    advice: /cannot be restored.*make a new backup/,
+    cause: (site) => site.errors.set('a verify', backupErrors.BACKUP_DAMAGED({ problem: 'bad checksum' })),
+  },
+  {
+    line: 'backup',
+    code: 'NO_BACKUP_TARGET',
+    page: 'backups',
+    advice: /Set up a backup target/,
+    cause: (site) => (site.target = undefined),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_TARGET_FAILED',
+    page: 'backups',
+    advice: /does not work: access denied/,
+    cause: (site) =>
+      (site.target = { ...site.target!, failure: { code: '', message: 'access denied', action: '' } }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_TARGET_FAILED',
+    page: 'backups',
+    advice: /does not work: a file is damaged/,
+    cause: (site) => (site.targetTrial = { wallMs: NOW, problem: 'a file is damaged' }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_TARGET_IDLE',
+    page: 'backups',
+    advice: /last two hours/,
+    isUntested: true,
+    cause: (site) => (site.target = { ...site.target!, checkedWallMs: NOW - 3 * HOUR_MS }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_TARGET_BEHIND',
+    page: 'backups',
+    advice: /out of date: Database/,
+    cause: (site) => (site.target = { ...site.target!, storeWallMs: null }),
+  },
+  {
+    line: 'backup',
+    code: 'BACKUP_TARGET_BEHIND',
+    page: 'backups',
+    advice: /out of date: Recordings/,
+    cause: (site) =>
+      (site.target = {
+        ...site.target!,
+        kinds: [{ ...site.target!.kinds[0]!, oldestWallMs: NOW - 3 * DAY_MS }],
+      }),
+  },
+  {
+    line: 'custodians',
+    code: 'NO_VAULT',
+    page: 'nodes',
+    advice: /Add a vault host/,
+    cause: (site) => (site.hasVault = false),
+  },
+  {
+    line: 'custodians',
+    code: 'NO_CEREMONY',
+    page: 'keys',
+    advice: /wardline vault init/,
+    cause: (site) => (site.vault = { state: 'uninitialised' }),
+  },
+  {
+    line: 'custodians',
+    code: 'VAULT_SEALED',
+    page: 'keys',
+    advice: /wardline vault unseal/,
+    cause: (site) => (site.vault = { state: 'sealed' }),
+  },
+  {
+    line: 'custodians',
+    code: 'DRILL_VAULT_NOT_READY',
+    page: 'keys',
+    advice: /tokenMissing.*wardline vault status/,
+    cause: (site) => (site.vault = { state: 'tokenMissing' }),
+  },
+  {
+    line: 'custodians',
+    code: 'TOO_FEW_KEY_HOLDERS',
+    page: 'keys',
+    advice: /vault v knows 1\./,
+    cause: (site) => (site.disabledAccount = 'wang'),
+  },
+  {
+    line: 'alerts',
+    code: 'NO_ALERT_CHANNEL',
+    page: 'alerts',
+    advice: /Add a channel/,
+    cause: (site) => (site.channels = [{ name: 'Duty phone', isEnabled: false }]),
+  },
+  {
+    line: 'alerts',
+    code: 'ALERT_UNDELIVERED',
+    page: 'alerts',
+    advice: /Node d .*“Duty phone”\. The login was refused/,
+    cause: (site) => site.deliveryProblems.set('d', { kind: 'login', detail: '535' }),
+  },
+  {
+    line: 'alerts',
+    code: 'NOT_TESTED',
+    page: 'nodes',
+    advice: /on machine b/,
+    isUntested: true,
+    cause: (site) => site.deliveryProblems.set('b', { kind: 'node', detail: 'timeout' }),
+  },
+  {
+    line: 'drill',
+    code: 'NO_DRILL',
+    page: 'drills',
+    advice: /“Shadow drill” has not been run/,
+    cause: (site) => site.drills.pop(),
+  },
+  {
+    line: 'drill',
+    code: 'NO_DRILL',
+    page: 'drills',
+    advice: /“Node failover” has not been run/,
+    cause: (site) => (site.drills[0]!.startedWallMs = NOW - 31 * DAY_MS),
+  },
+  {
+    line: 'drill',
+    code: 'DRILL_FAILED',
+    page: 'drills',
+    advice: /“Node failover” failed/,
+    cause: (site) => (site.drills[0]!.state = 'failed'),
+  },
+];
+
+const shortCodeOf = (code: string): string => code.replace(/^GO_LIVE_/, '');
+const notPassed = (lines: readonly GoLiveLine[]): readonly string[] =>
+  lines.flatMap(({ id, state }) => (state === 'passed' ? [] : id)).toSorted();
+
+spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
+  let vault: TestVault;
+
+  before(async (t) => {
+    vault = await startTestVault(t, { issue: createTestCa() });
+    for (const name of ['li', 'wang']) await pinKey(vault, createApprover(name).credential);
+  });
+
+  it('passes on a healthy site, and dials over each trunk from the primary nodes only', async () => {
+    const site = new Site(vault);
+    const operation = await site.run();
+    const lines = linesOf(operation, en);
+    assert.equal(
+      lines.flatMap(({ problems }) => problems),
+      [],
+    );
+    assert.is(operation.state, 'passed');
+    assert.ok(lines.every(({ state, findings }) => state === 'passed' && findings.length > 0));
+    assert.equal(site.dialled, ['a main', 'a backup', 'b main', 'b backup']);
+    assert.is(vault.journalEvents().at(-1)?.type, 'drillKeyUsed');
+  });
+
+  for (const { line, code, cause, advice, page, isUntested, also = [] } of FAULTS)
+    it(`reports ${code} on the line "${line}", with ${String(advice)}`, async () => {
+      const site = new Site(vault);
+      cause(site);
+      const operation = await site.run();
+      const lines = linesOf(operation, en);
+      assert.is(operation.state, 'failed');
+      assert.equal(notPassed(lines), [line, ...also].toSorted());
+      const { state, problems } = lines.find(({ id }) => id === line)!;
+      assert.is(state, isUntested ? 'untested' : 'failed');
+      assert.equal([...new Set(problems.map((one) => shortCodeOf(one.code)))], [code]);
+      assert.match(problems[0]!.text, advice);
+      assert.is(problems[0]!.page, page);
+      assert.match(linesOf(operation, zh).find(({ id }) => id === line)!.problems[0]!.text, /[一-龥]/);
+    });
+
+  it('has a fault above for each of its error codes and lines', () => {
+    const untried = Object.keys(goLiveErrors).filter(
+      (one) => !FAULTS.some(({ code }) => code === shortCodeOf(one)),
+    );
+    assert.equal(untried, []);
+    assert.equal(new Set(FAULTS.map(({ line }) => line)), new Set(LINES.map(({ id }) => id)));
+  });
+
+  it('dials only where a recent test call came back as one, and a channel stays free', async () => {
+    for (const lastTest of [
+      {},
+      { outcome: 'notAnswered', atWallMs: NOW },
+      { outcome: 'notReturned', atWallMs: NOW },
+      { outcome: 'ok', atWallMs: NOW - 2 * DAY_MS },
+    ]) {
+      const site = new Site(vault);
+      site.lastTest = lastTest;
+      await site.run();
+      assert.equal(site.dialled, [], JSON.stringify(lastTest));
+    }
+    const busy = new Site(vault);
+    busy.usedChannels = 198;
+    await busy.run();
+    assert.equal(busy.dialled, ['a backup', 'b backup']);
+  });
+
+  it('accepts a recent test call for a trunk that ignores OPTIONS, and rqlited 8.30.5', async () => {
+    const site = new Site(vault);
+    ignoreOptions(site);
+    const test = {
+      number: NUMBER,
+      trunkId: 'main',
+      status: null,
+      returnedMs: 9,
+      failuresInARow: 0,
+      isOverdue: false,
+    };
+    site.snapshot = { ...site.snapshot, tests: [{ ...test, outcome: 'ok', atWallMs: NOW }] };
+    site.machines.set('a', { store: { version: 'v8.30.5' } }).set('b', { store: { version: 'v10.0.1' } });
+    assert.equal(notPassed(linesOf(await site.run(), en)), []);
+  });
+
+  it('lists every problem of a line, also in the report, and counts a line with any real fault as failed', async () => {
+    const site = new Site(vault);
+    site.statuses.set('a main', 408).set('b backup', 408);
+    site.errors.set('d testDevice', unreachable);
+    const operation = await site.run();
+    const { state, problems } = linesOf(operation, en).find(({ id }) => id === 'trunks')!;
+    assert.is(state, 'failed');
+    assert.equal(
+      problems.map(({ code }) => shortCodeOf(code)),
+      ['NOT_TESTED', 'TRUNK_SILENT', 'TRUNK_SILENT'],
+    );
+    assert.is(describeStep(operation.steps[1]!, textsOf(en, 'UTC')).failure.split('\n').length, 3);
+  });
+
+  it('gives way to a DR promotion', () => {
+    assert.is(new Site(vault).plan().isPreemptible, true);
+  });
+
+  it('points each line to a section of the guide', () => {
+    for (const { guide } of describeLines(undefined, textsOf(en, 'UTC'))) {
+      const [path = '', section = ''] = guide.split('#');
+      assert.match(
+        readFileSync(`${projectRoot}/${path}`, 'utf8'),
+        new RegExp(`^#+ ${section.replaceAll('-', ' ')}$`, 'im'),
+      );
+    }
+  });
+});

@@ -1,0 +1,253 @@
+/** The lines for trunks, phones and the emergency path. None of their tests rings a phone. */
+import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import { batchesOf, sum } from '#cluster/base/lists.js';
+import type { DeviceAnswer, SiteConfig } from '#cluster/contracts/call-control-devices.js';
+import type { ControlTest } from '#cluster/contracts/call-control-status.js';
+import { listUndialableServices } from '#firmware-config/preflight/decide-number-problems.js';
+import { isGuessable } from '#firmware-config/preflight/decide-password-problems.js';
+import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
+import { PATIENCE_MS } from '../../../site/drills/health-check.js';
+import { goLiveErrors } from '../errors.js';
+import { listFullNodes, listText, type Check, type GoLiveSite, type Problems } from './check.js';
+
+/** Phones that a node probes at once. More would compete with its calls. */
+const PHONES_AT_ONCE = 20;
+/** How old a test call may be to stand in for an OPTIONS request that the carrier ignores. */
+const TRUNK_CALL_AGE_MS_MAX = 15 * MINUTE_MS;
+/** A test call takes one channel out and one back, and must leave one for a real caller. */
+const CHANNELS_NEEDED = 3;
+/** The call came back and was recognised as a test. */
+const RECOGNISED = ['ok', 'silentIn', 'silentOut'];
+
+/** Any other response, even a refusal, shows that the device is there (RFC 3261 section 11). */
+function isAlive({ status }: DeviceAnswer): boolean {
+  return status !== 408 && status !== 503;
+}
+
+/** Returns the primary nodes that can send SIP requests. The others cannot be tested. */
+function listSipNodes(site: GoLiveSite, problems: Problems): readonly string[] {
+  const { nodes, addresses } = site.snapshot();
+  return nodes
+    .filter(({ role, location }) => role === 'full' && location === 'site')
+    .flatMap(({ nodeId: node }) => {
+      if (addresses.some(({ holder }) => holder === node)) return node;
+      problems.add(goLiveErrors.GO_LIVE_NO_ADDRESS({ node }));
+      return [];
+    });
+}
+
+async function probeTrunk(
+  site: GoLiveSite,
+  node: string,
+  { id: trunk, optionsEverySeconds }: TelephonyTrunk,
+) {
+  const answers = await site.command(node, 'calls', 'testDevice', { kind: 'trunk', id: trunk });
+  const { trunks, tests } = site.snapshot();
+  const status = trunks.find((one) => one.trunkId === trunk && one.node === node);
+  if (!answers.some(isAlive)) {
+    if (status?.isUntrusted === true) throw goLiveErrors.GO_LIVE_TRUNK_UNTRUSTED({ trunk, node });
+    if (optionsEverySeconds > 0) throw goLiveErrors.GO_LIVE_TRUNK_SILENT({ trunk, node });
+    const sinceWallMs = site.clock.wallMs() - TRUNK_CALL_AGE_MS_MAX;
+    const isCalled = tests.some(
+      ({ trunkId, outcome, atWallMs }) =>
+        trunkId === trunk && outcome === 'ok' && (atWallMs ?? 0) > sinceWallMs,
+    );
+    if (!isCalled) throw goLiveErrors.GO_LIVE_TRUNK_NOT_PROBED({ trunk });
+  }
+  const refused = status?.registrations.find(({ isRegistered }) => !isRegistered);
+  if (refused !== undefined)
+    throw goLiveErrors.GO_LIVE_TRUNK_UNREGISTERED({ trunk, node, status: refused.lastStatus });
+}
+
+export const checkTrunks: Check = async (site, problems) => {
+  const { trunks } = await site.command(site.node, 'calls', 'exportConfig');
+  if (trunks.length === 0) throw goLiveErrors.GO_LIVE_NO_TRUNK();
+  const drNodes = site.snapshot().nodes.filter(({ role, location }) => role === 'full' && location === 'dr');
+  const nodes = listSipNodes(site, problems);
+  for (const trunk of trunks) {
+    const users = [...nodes, ...(trunk.drWay === 'manual' ? [] : drNodes.map(({ nodeId }) => nodeId))];
+    await Promise.all(users.map((node) => problems.attempt(node, () => probeTrunk(site, node, trunk))));
+  }
+  return { trunksAnswering: listText(trunks.map(({ id }) => id)) };
+};
+
+/**
+ * Sends OPTIONS to every contact of these seats.
+ * @returns A function that gives a seat's answers, or undefined unless every node has reported.
+ */
+async function probePhones(
+  site: GoLiveSite,
+  problems: Problems,
+  nodes: readonly string[],
+  seatIds: readonly string[],
+): Promise<((seatId: string) => readonly DeviceAnswer[]) | undefined> {
+  const results: Readonly<Record<string, readonly DeviceAnswer[]>>[] = [];
+  if (nodes.length === 0) return undefined;
+  for (const ids of batchesOf(seatIds, PHONES_AT_ONCE)) {
+    const asked = nodes.map((node) =>
+      problems.attempt(node, () => site.command(node, 'calls', 'testPhones', { ids })),
+    );
+    for (const result of await Promise.all(asked)) {
+      if (result === undefined) return undefined;
+      results.push(result);
+    }
+  }
+  return (seatId) =>
+    results.flatMap((result) => (Object.hasOwn(result, seatId) ? (result[seatId] ?? []) : []));
+}
+
+export const checkPhones: Check = async (site, problems) => {
+  const { phones, realm } = await site.command(site.node, 'calls', 'exportConfig');
+  if (phones.length === 0) throw goLiveErrors.GO_LIVE_NO_PHONE();
+  const report = (code: keyof typeof goLiveErrors, found: SiteConfig['phones']): void => {
+    if (found.length > 0)
+      problems.add(goLiveErrors[code]({ extensions: listText(found.map(({ extension }) => extension)) }));
+  };
+  report(
+    'GO_LIVE_PHONES_GUESSABLE',
+    phones.filter((phone) => isGuessable(phone, realm)),
+  );
+  const answersOf = await probePhones(
+    site,
+    problems,
+    listSipNodes(site, problems),
+    phones.map(({ id }) => id),
+  );
+  if (answersOf === undefined) return {};
+  const registered = phones.filter(({ id }) => answersOf(id).length > 0);
+  report(
+    'GO_LIVE_PHONES_UNREGISTERED',
+    phones.filter((phone) => !registered.includes(phone)),
+  );
+  report(
+    'GO_LIVE_PHONES_SILENT',
+    registered.filter(({ id }) => !answersOf(id).some(isAlive)),
+  );
+  return { phonesAnswering: phones.length };
+};
+
+/** Checks that each emergency number has a seat that would ring, and one on each node if the pair is partitioned. */
+async function checkEmergencySeats(
+  site: GoLiveSite,
+  problems: Problems,
+  nodes: readonly string[],
+  rules: SiteConfig['routing']['numbers'],
+): Promise<number> {
+  const { oneSided } = await site.command(site.node, 'calls', 'directory');
+  const staffed = site
+    .snapshot()
+    .seats.filter(
+      ({ agentId, takesEmergencies, isLeaving }) => agentId !== null && takesEmergencies && !isLeaving,
+    );
+  const answersOf = await probePhones(
+    site,
+    problems,
+    nodes,
+    staffed.map(({ seatId }) => seatId),
+  );
+  const answering = staffed.filter(({ seatId }) => answersOf?.(seatId).some(isAlive) === true);
+  for (const id of new Set(rules.map(({ departmentId }) => departmentId))) {
+    const numbers = listText(
+      rules.filter(({ departmentId }) => departmentId === id).map(({ number }) => number),
+    );
+    const isServed = answering.some(
+      ({ departmentIds, barredDepartmentIds = [] }) =>
+        departmentIds.includes(id) && !barredDepartmentIds.includes(id),
+    );
+    if (!isServed && answersOf !== undefined)
+      problems.add(goLiveErrors.GO_LIVE_EMERGENCY_UNSTAFFED({ numbers }));
+    const side = oneSided.find(({ departmentId }) => departmentId === id);
+    if (side !== undefined)
+      problems.add(goLiveErrors.GO_LIVE_EMERGENCY_ONE_SIDED({ numbers, node: side.node }));
+  }
+  return answering.length;
+}
+
+/**
+ * A carrier that removes both the mark and the caller ID of a test call makes it ring the emergency seats. So the check
+ * dials only where the latest test call came back and was recognised, and otherwise reports that call's result.
+ */
+function assertSafeToDial(
+  { number, trunkId: trunk, outcome, atWallMs = 0 }: ControlTest,
+  nowWallMs: number,
+): void {
+  if (outcome === undefined || nowWallMs - atWallMs > DAY_MS)
+    throw goLiveErrors.GO_LIVE_TEST_CALL_UNPROVEN({ number, trunk });
+  if (!RECOGNISED.includes(outcome))
+    throw goLiveErrors.GO_LIVE_LAST_TEST_CALL_FAILED({
+      number,
+      trunk,
+      outcome,
+      reasonKey: `testOutcome.${outcome}`,
+    });
+}
+
+async function assertHasChannels(
+  site: GoLiveSite,
+  nodes: readonly string[],
+  trunk: TelephonyTrunk,
+): Promise<void> {
+  const statuses = await Promise.all(nodes.map((node) => site.command(node, 'calls', 'deviceStatus')));
+  const used = sum(statuses.map(({ channels }) => channels[trunk.id] ?? 0));
+  if (used > 0 && used + CHANNELS_NEEDED > trunk.callsMax)
+    throw goLiveErrors.GO_LIVE_TRUNK_BUSY({ trunk: trunk.id });
+}
+
+/**
+ * Calls each public emergency number over each trunk from each primary node. The carrier would deliver a call of the DR
+ * site to the primary site, as a real emergency.
+ * @returns The number of calls.
+ */
+async function placeTestCalls(
+  site: GoLiveSite,
+  problems: Problems,
+  nodes: readonly string[],
+  { trunks, signal }: Pick<SiteConfig, 'trunks'> & { readonly signal: AbortSignal },
+): Promise<number> {
+  const { command, clock } = site;
+  let placed = 0;
+  for (const node of nodes) {
+    const listed = await problems.attempt(node, () => command(node, 'calls', 'testCalls'));
+    if (listed?.tests.length === 0)
+      problems.add(
+        trunks.length === 0 ? goLiveErrors.GO_LIVE_NO_TRUNK() : goLiveErrors.GO_LIVE_NO_EMERGENCY_NUMBER(),
+      );
+    for (const test of listed?.tests ?? [])
+      await problems.attempt(node, async () => {
+        const { number, trunkId: trunk } = test;
+        assertSafeToDial(test, clock.wallMs());
+        for (const used of trunks.filter(({ id }) => id === trunk))
+          await assertHasChannels(site, nodes, used);
+        // A scheduled test call may be in progress.
+        const { outcome = 'notSent' } = await retryFor(clock, PATIENCE_MS, signal, () =>
+          command(node, 'calls', 'runTestCall', { number, trunk }),
+        );
+        placed += 1;
+        const reasonKey = `testOutcome.${outcome}`;
+        if (outcome !== 'ok')
+          throw goLiveErrors.GO_LIVE_TEST_CALL_FAILED({ number, trunk, node, outcome, reasonKey });
+      });
+  }
+  return placed;
+}
+
+export const checkEmergencyPath: Check = async (site, problems, { signal }) => {
+  const { routing, trunks } = await site.command(site.node, 'calls', 'exportConfig');
+  const undialable = listUndialableServices(routing);
+  if (undialable.length > 0) problems.add(goLiveErrors.GO_LIVE_UNDIALABLE({ numbers: listText(undialable) }));
+  const nodes = listSipNodes(site, problems);
+  const rules = routing.numbers.filter(({ isEmergency }) => isEmergency);
+  const emergencySeats = await checkEmergencySeats(site, problems, nodes, rules);
+  await Promise.all(
+    listFullNodes(site).map((node) =>
+      problems.attempt(node, () =>
+        retryFor(site.clock, PATIENCE_MS, signal, () => placeSelfTest(site, node)),
+      ),
+    ),
+  );
+  return {
+    emergencySeats,
+    emergencyTestCalls: await placeTestCalls(site, problems, nodes, { trunks, signal }),
+  };
+};

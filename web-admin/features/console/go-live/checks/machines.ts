@@ -1,0 +1,154 @@
+/** The lines that test every machine: its services, clock, certificates, firewall and store. */
+import { DAY_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { sum } from '#cluster/base/lists.js';
+import { FAULTY_RQLITED } from '#cluster/base/snapshot-fault.js';
+import type { HostInspection } from '#cluster/contracts/host.js';
+import { CLOCK_OFFSET_MS_MAX } from '#firmware-config/schema/defaults.js';
+import { CERTIFICATE_MS_LEFT } from '#web-admin/site-state/decide-alarms.js';
+import { REPAIR_SHOWN_MS } from '#web-admin/site-state/host-monitor.js';
+import { drillErrors } from '../../../site/drills/errors.js';
+import * as health from '../../../site/drills/health-check.js';
+import { goLiveErrors } from '../errors.js';
+import { listFullNodes, listText, type Check, type GoLiveSite, type Problems } from './check.js';
+
+const CLOCK_SAMPLES_MAX = 4;
+
+function listHosts(site: GoLiveSite): readonly string[] {
+  const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
+  return [...new Set([...nodes, ...site.vaults.all.map(({ id }) => id)])];
+}
+
+/** A witness or vault host has no panel, so this node's host service asks it. */
+async function inspect(site: GoLiveSite, hostId: string): Promise<HostInspection> {
+  const node = listFullNodes(site).includes(hostId) ? hostId : site.node;
+  return site.command(node, 'host', 'inspectHost', { hostId }).catch((error: unknown) => {
+    throw isOperatingError(error, 'SITE_NOT_MANAGED')
+      ? goLiveErrors.GO_LIVE_HOST_UNMANAGED({ host: hostId })
+      : error;
+  });
+}
+
+/** Returns the results of the machines on which `test` has not thrown. */
+async function testHosts<T>(
+  hosts: readonly string[],
+  problems: Problems,
+  test: (host: string) => Promise<T>,
+): Promise<readonly T[]> {
+  const results = await Promise.all(hosts.map((host) => problems.attempt(host, () => test(host))));
+  return results.filter((result) => result !== undefined);
+}
+
+export const checkNodes: Check = async (site, problems, context) => {
+  const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
+  const found = await testHosts(nodes, problems, (node) => health.checkServices(site, node, context));
+  const primary = site.snapshot().nodes.filter(({ location }) => location === 'site');
+  for (const { address, homeNodeId: node, holder } of site.snapshot().addresses)
+    if (holder !== node && primary.some(({ nodeId }) => nodeId === node))
+      problems.add(drillErrors.DRILL_ADDRESS_MISPLACED({ address, node }));
+  for (const { nodeId: node, isDraining } of primary)
+    if (isDraining) problems.add(goLiveErrors.GO_LIVE_NODE_DRAINING({ node }));
+  return { servicesUp: sum(found.map(({ servicesUp }) => Number(servicesUp))) };
+};
+
+/**
+ * Bounds a machine's clock offset as NTP does (RFC 5905 section 8), and samples again while slow answers leave it open.
+ * @returns The most by which the clocks can differ.
+ */
+async function compareClock(site: GoLiveSite, problems: Problems, host: string): Promise<number> {
+  const { clock, node } = site;
+  let [leastMs, mostMs] = [-Infinity, Infinity];
+  for (let sample = 0; sample < CLOCK_SAMPLES_MAX; sample += 1) {
+    const askedWallMs = clock.wallMs();
+    const { startedWallMs, endedWallMs, isClockSynchronised } = await inspect(site, host);
+    leastMs = Math.max(leastMs, endedWallMs - clock.wallMs());
+    mostMs = Math.min(mostMs, startedWallMs - askedWallMs);
+    if (isClockSynchronised === null) problems.add(goLiveErrors.GO_LIVE_CLOCK_UNKNOWN({ host }));
+    if (isClockSynchronised === false) problems.add(goLiveErrors.GO_LIVE_CLOCK_ADRIFT({ host }));
+    if (host === node) return 0;
+    const provenMs = Math.max(leastMs, -mostMs);
+    if (provenMs > CLOCK_OFFSET_MS_MAX)
+      throw goLiveErrors.GO_LIVE_CLOCK_OFFSET({ host, node, seconds: Math.round(provenMs / 100) / 10 });
+    const possibleMs = Math.max(mostMs, -leastMs);
+    if (possibleMs <= CLOCK_OFFSET_MS_MAX) return possibleMs;
+  }
+  throw goLiveErrors.GO_LIVE_CLOCK_NOT_COMPARED({ host });
+}
+
+export const checkClocks: Check = async (site, problems) => {
+  const offsets = await testHosts(listHosts(site), problems, (host) => compareClock(site, problems, host));
+  return { machinesTested: offsets.length, clockOffsetMs: Math.ceil(Math.max(0, ...offsets)) };
+};
+
+export const checkCertificates: Check = async (site, problems) => {
+  const nowWallMs = site.clock.wallMs();
+  const isExpiring = (expiresWallMs: number): boolean => expiresWallMs - nowWallMs < CERTIFICATE_MS_LEFT;
+  const daysTo = (wallMs: number): number => Math.max(0, Math.floor((wallMs - nowWallMs) / DAY_MS));
+  const files = await testHosts(listHosts(site), problems, async (host) => {
+    const { certificates } = await inspect(site, host);
+    const names = certificates.flatMap(({ name, expiresWallMs }) =>
+      isExpiring(expiresWallMs ?? 0) ? name : [],
+    );
+    if (names.length > 0) throw goLiveErrors.GO_LIVE_CLUSTER_CERTIFICATE({ host, files: listText(names) });
+    return certificates.map(({ expiresWallMs }) => expiresWallMs ?? 0);
+  });
+  // Each panel makes a TLS handshake with its own ports once a minute.
+  const { nodes } = await site.poll();
+  for (const { nodeId: node, location, certificates } of nodes.filter(({ role }) => role === 'full'))
+    for (const port of ['panel', 'phones'] as const) {
+      const reasonKey = `goLive.port.${port}`;
+      const served = certificates.find(({ of }) => of === port);
+      if (served !== undefined && isExpiring(served.expiresWallMs))
+        problems.add(
+          goLiveErrors.GO_LIVE_SERVED_CERTIFICATE({
+            node,
+            port,
+            reasonKey,
+            days: daysTo(served.expiresWallMs),
+          }),
+        );
+      // A DR node's port for phones may be closed until a promotion.
+      if (served === undefined && (location === 'site' || port === 'panel'))
+        problems.add(goLiveErrors.GO_LIVE_NO_HANDSHAKE({ node, port, reasonKey }));
+    }
+  // A service may still run with a certificate that has been replaced on the disk.
+  if (problems.all.length === 0) await health.checkCertificates(site);
+  const all = [
+    ...files.flat(),
+    ...nodes.flatMap(({ certificates }) => certificates.map((one) => one.expiresWallMs)),
+  ];
+  return { certificates: all.length, firstExpiryWallMs: Math.min(...all) };
+};
+
+export const checkFirewalls: Check = async (site, problems) => {
+  const tested = await testHosts(listHosts(site), problems, async (host) => {
+    const { firewall, endedWallMs } = await inspect(site, host);
+    const { isUnused, problem, repairedWallMs } = firewall;
+    if (isUnused === true) throw goLiveErrors.GO_LIVE_FIREWALL_UNUSED({ host });
+    if (problem !== null) throw goLiveErrors.GO_LIVE_FIREWALL_FAILED({ host, problem });
+    if (repairedWallMs !== null && Math.abs(endedWallMs - repairedWallMs) < REPAIR_SHOWN_MS)
+      throw goLiveErrors.GO_LIVE_FIREWALL_CHANGED({ host });
+    return host;
+  });
+  return { machinesTested: tested.length };
+};
+
+export const checkStore: Check = async (site, problems, context) => {
+  const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
+  const versions = await testHosts(nodes, problems, async (host) => {
+    const { store } = await inspect(site, host);
+    if (store === null || 'problem' in store || !/\d/.test(store.version))
+      throw new Error(store !== null && 'problem' in store ? store.problem : 'rqlited reports no version');
+    const { version } = store;
+    if (FAULTY_RQLITED.test(`rqlited ${version} `))
+      throw goLiveErrors.GO_LIVE_STORE_FAULTY({ host, version });
+    return version;
+  });
+  const lagsMs: number[] = [];
+  // One at a time, because the tests share one marker row.
+  for (const node of listFullNodes(site)) {
+    const findings = await problems.attempt(node, () => health.checkStore(site, node, context));
+    lagsMs.push(Number(findings?.['storeLagMs'] ?? 0));
+  }
+  return { storeVersion: listText([...new Set(versions)]), slowestReplicaMs: Math.max(0, ...lagsMs) };
+};

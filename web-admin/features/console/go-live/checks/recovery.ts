@@ -1,0 +1,119 @@
+/** The lines for what the hospital needs after a failure: backups, keys, alerts and a rehearsed failover. */
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { findProgress } from '#ops/backup/target/target-status.js';
+import { canDecrypt } from '#ops/drill/test-token.js';
+import type { Findings } from '#ops/runner/plan.js';
+import { DRILL_AGE_MS_MAX, failoverKindsOf } from '../../../site/drills/drills.js';
+import { drillErrors } from '../../../site/drills/errors.js';
+import { assertVaultReady } from '../../../site/drills/health-check.js';
+import { findDrNodeId } from '../../../site/drills/shadow.js';
+import { goLiveErrors } from '../errors.js';
+import { listText, type Check, type GoLiveSite, type Problems } from './check.js';
+
+/** One nightly backup may be missed. */
+const BACKUP_AGE_MS_MAX = 2 * DAY_MS;
+/** The status of the backup target is written at least once an hour. */
+const TARGET_STATUS_AGE_MS_MAX = 2 * HOUR_MS;
+const UNUSABLE = /^BACKUP_(DAMAGED|NOT_FOUND|UNKNOWN_KEY)$/;
+/** Playback needs the signatures of a requester and of another person. */
+const KEY_HOLDERS_MIN = 2;
+
+/** Judges what the job that copies to the target has last found. */
+async function checkTarget({ store, clock }: GoLiveSite, problems: Problems): Promise<void> {
+  const [status, trial] = await Promise.all([findProgress(store, 'status'), findProgress(store, 'trial')]);
+  if (status === undefined) throw goLiveErrors.GO_LIVE_NO_BACKUP_TARGET();
+  const nowWallMs = clock.wallMs();
+  if (nowWallMs - status.checkedWallMs > TARGET_STATUS_AGE_MS_MAX)
+    throw goLiveErrors.GO_LIVE_BACKUP_TARGET_IDLE();
+  const problem = status.failure?.message ?? trial?.problem ?? null;
+  if (problem !== null) throw goLiveErrors.GO_LIVE_BACKUP_TARGET_FAILED({ problem });
+  const isOld = (wallMs: number): boolean => nowWallMs - wallMs > BACKUP_AGE_MS_MAX;
+  const behind = status.kinds
+    .filter((one) => one.problem !== null || isOld(one.oldestWallMs ?? nowWallMs))
+    .map(({ kind }) => kind);
+  for (const kind of isOld(status.storeWallMs ?? 0) ? ['store', ...behind] : behind)
+    problems.add(goLiveErrors.GO_LIVE_BACKUP_TARGET_BEHIND({ kind, reasonKey: `backupKind.${kind}` }));
+}
+
+export const checkBackup: Check = async (site, problems, { signal }) => {
+  const { backups, schedule, kitWallMs } = await site.backups.describe();
+  if (schedule === null) throw new Error('the store is unavailable');
+  if (schedule.every === 'never') problems.add(goLiveErrors.GO_LIVE_BACKUP_UNSCHEDULED());
+  if (kitWallMs === null) problems.add(goLiveErrors.GO_LIVE_NO_RECOVERY_KIT());
+  await problems.attempt(site.node, () => checkTarget(site, problems));
+  const newest = backups.find(({ origin }) => origin !== 'uploaded');
+  if (newest === undefined || site.clock.wallMs() - newest.createdWallMs > BACKUP_AGE_MS_MAX)
+    throw goLiveErrors.GO_LIVE_NO_BACKUP();
+  const { backupId } = newest;
+  await site.backups.verify(backupId, signal).catch((error: unknown) => {
+    // A full disk, for example, says nothing about the backup.
+    if (!isOperatingError(error) || !UNUSABLE.test(error.code)) throw error;
+    throw goLiveErrors.GO_LIVE_BACKUP_UNUSABLE({ backupId, problem: error.message }, error);
+  });
+  return { restoredBackupWallMs: newest.createdWallMs };
+};
+
+export const checkCustodians: Check = async (site, problems) => {
+  const vaults = await site.vaults.refresh();
+  if (vaults.length === 0) throw goLiveErrors.GO_LIVE_NO_VAULT();
+  const holders: number[] = [];
+  for (const one of vaults)
+    await problems.attempt(one.id, async () => {
+      const { id: vault, status, ask } = one;
+      if (status?.state === 'uninitialised') throw goLiveErrors.GO_LIVE_NO_CEREMONY({ vault });
+      if (status?.state === 'sealed') throw goLiveErrors.GO_LIVE_VAULT_SEALED({ vault });
+      assertVaultReady(one);
+      const pinned = (status?.approvers ?? []).filter(({ state }) => state === 'pinned');
+      const count = new Set(pinned.map(({ credential }) => credential.accountId).filter(site.isActiveAccount))
+        .size;
+      holders.push(count);
+      if (count < KEY_HOLDERS_MIN) problems.add(goLiveErrors.GO_LIVE_TOO_FEW_KEY_HOLDERS({ vault, count }));
+      if (!(await canDecrypt(vault, ask, site.clock.wallMs())))
+        throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state: 'its token returned a wrong key' });
+    });
+  return { vaultsDecrypting: vaults.length, keyHolders: Math.min(...holders) };
+};
+
+export const checkAlerts: Check = async ({ alerts }, problems, { signal }) => {
+  await alerts.channels.refresh();
+  const channels = alerts.channels.all.filter(({ isEnabled }) => isEnabled);
+  if (channels.length === 0) throw goLiveErrors.GO_LIVE_NO_ALERT_CHANNEL();
+  for (const one of channels) {
+    signal.throwIfAborted();
+    for (const { nodeId: node, problem } of await alerts.testFromEveryPanel(one)) {
+      if (problem === null) continue;
+      const { kind, detail } = problem;
+      problems.add(
+        kind === 'node'
+          ? goLiveErrors.GO_LIVE_NOT_TESTED({ host: node, problem: detail })
+          : goLiveErrors.GO_LIVE_ALERT_UNDELIVERED({
+              channel: one.name,
+              node,
+              kind,
+              reasonKey: `alertProblem.${kind}`,
+            }),
+      );
+    }
+  }
+  return { channelsDelivering: listText(channels.map(({ name }) => name)) };
+};
+
+export const checkLastDrill: Check = async (site, problems) => {
+  const snapshot = site.snapshot();
+  // Any kind of a group counts, and the first is the one to recommend.
+  const groups = {
+    lastDrillWallMs: failoverKindsOf(snapshot),
+    ...(findDrNodeId(snapshot) === undefined ? {} : { lastDrDrillWallMs: ['shadow', 'fullSite'] as const }),
+  };
+  const findings: Record<string, Findings[string]> = {};
+  for (const [finding, kinds] of Object.entries(groups)) {
+    const last = await site.operations.findLastCompleted(...kinds);
+    const nameOf = (drill: string) => ({ drill, reasonKey: `drill.${drill}` });
+    if (last === undefined || site.clock.wallMs() - last.startedWallMs > DRILL_AGE_MS_MAX)
+      problems.add(goLiveErrors.GO_LIVE_NO_DRILL(nameOf(kinds[0])));
+    else if (last.state === 'passed') findings[finding] = last.startedWallMs;
+    else problems.add(goLiveErrors.GO_LIVE_DRILL_FAILED(nameOf(last.kind)));
+  }
+  return findings;
+};

@@ -1,0 +1,6 @@
+import type { Feature } from '#web-admin/feature.js';
+import { GO_LIVE_API } from './api.js';
+import { messages } from './messages.js';
+import { addGoLiveRoutes } from './routes.js';
+
+export const goLive: Feature = { api: GO_LIVE_API, setUp: addGoLiveRoutes, messages };

@@ -1,0 +1,18 @@
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
+import { messages } from '../messages.ts';
+
+export const goLive: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'go-live',
+      entry: 'system',
+      position: 25,
+      title: 'nav.goLive',
+      component: lazyPage(() => import('./go-live-page.tsx')),
+      roles: OPERATION_READERS,
+    },
+  ],
+};
