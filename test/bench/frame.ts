@@ -4,7 +4,7 @@
  *
  * A benchmark is a module `test/bench/<name>.bench.ts` (a soak test: `test/soak/<name>.soak.ts`) that exports `name`,
  * `metrics` and `run`, and optionally `trials` and `deadlineMs`. The harness only checks that every metric has samples;
- * the performance targets are in the documentation. A soak test throws when it misses a target.
+ * the performance targets are in performance/targets.ts. A soak test throws when it misses a target.
  */
 import { SampleCollector, type Figure, type Metrics } from './figures.js';
 

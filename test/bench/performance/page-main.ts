@@ -1,0 +1,21 @@
+/** Entry point of `npm run performance -- [FILE...]`: records the `--json` output of runs, and writes docs/performance.md. */
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { PAGE_PATH, renderPage } from './page.js';
+import { readResults, recordRun } from './results.js';
+import { SECTIONS } from './targets.js';
+
+const targets = SECTIONS.flatMap((section) => section.targets);
+for (const file of process.argv.slice(2)) {
+  try {
+    const date = statSync(file).mtime.toISOString().slice(0, 'YYYY-MM-DD'.length);
+    for (const { metric } of recordRun(readFileSync(file, 'utf8'), date, targets))
+      process.stdout.write(`${file} has no ${metric}; the earlier figure stays\n`);
+  } catch (error) {
+    process.stderr.write(`${file} was not recorded: ${describeErrorChain(error)}\n`);
+    process.exitCode = 1;
+  }
+}
+writeFileSync(PAGE_PATH, renderPage(SECTIONS, readResults()));
+process.stdout.write(`wrote ${PAGE_PATH}\n`);

@@ -1,0 +1,129 @@
+/** Renders docs/performance.md from the targets and the recorded results. Pure. */
+import { projectRoot } from '#test/support/project-files.js';
+import type { RecordedFigure, Results } from './results.js';
+import type { Section, Statistic, Target } from './targets.js';
+
+export const PAGE_PATH = `${projectRoot}/docs/performance.md`;
+
+type Verdict = 'Met' | 'Missed' | 'Not measured';
+
+const STATISTICS: readonly Statistic[] = ['min', 'median', 'p95', 'p99', 'max'];
+
+const INTRODUCTION = `All figures are from the [lab](developer/lab.md) on one virtual machine with 2 cores and 24 GiB, running Debian 12 and Node 20. All nodes, phones
+and the carrier share those two cores, so most missed times are spent waiting for a CPU. The CPU time available to the machine varies by a factor
+of about two from day to day. Nothing has been measured on dedicated servers yet.
+
+A quick run has fewer trials, and gives rough figures. [Testing](developer/testing.md#recording-a-result) explains how to repeat a measurement, and
+[CPU profile](developer/cpu-profile.md) where the time goes.`;
+
+function quantityText(value: number, unit = ''): string {
+  const digits = value.toLocaleString(
+    'en-US',
+    Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 },
+  );
+  return unit === '' || unit === '%' ? `${digits}${unit}` : `${digits} ${unit}`;
+}
+
+function limitsOf({ atMost, atLeast }: Target): readonly (readonly [Statistic, number])[] {
+  return STATISTICS.flatMap((name) => {
+    const limit = (atMost ?? atLeast)?.[name];
+    return limit === undefined ? [] : [[name, limit] as const];
+  });
+}
+
+function targetText(target: Target): string {
+  const limits = limitsOf(target);
+  const sign = target.atMost === undefined ? '≥' : '≤';
+  return limits
+    .map(([name, limit]) => {
+      const isWorstCase = limits.length === 1 && (name === 'min' || name === 'max');
+      if (isWorstCase && limit === 0) return '0';
+      return `${isWorstCase ? '' : `${name} `}${sign} ${quantityText(limit, target.unit)}`;
+    })
+    .join(', ');
+}
+
+/** @throws RangeError if a figure lacks a statistic that its target names. */
+function decideVerdict(target: Target, figure: RecordedFigure | undefined): Verdict {
+  if (figure === undefined) return 'Not measured';
+  const isWithin = ([name, limit]: readonly [Statistic, number]): boolean => {
+    const value = figure[name];
+    if (value === undefined)
+      throw new RangeError(`the result of ${target.source} lacks the ${name} of ${target.metric}`);
+    return target.atMost === undefined ? value >= limit : value <= limit;
+  };
+  return (figure.isMet ?? limitsOf(target).map(isWithin).every(Boolean)) ? 'Met' : 'Missed';
+}
+
+/** Shows the statistics that the target names, and the median if there is a spread. */
+function resultText(target: Target, figure: RecordedFigure): string {
+  const judged = limitsOf(target).map(([name]) => name);
+  const hasSpread = judged.some((name) => figure[name] !== figure.median);
+  const values = STATISTICS.flatMap((name) => {
+    const value = figure[name];
+    const isShown = judged.includes(name) || (name === 'median' && hasSpread);
+    return value === undefined || !isShown ? [] : [[name, quantityText(value, target.unit)] as const];
+  });
+  const text = values.map(([name, value]) => (values.length === 1 ? value : `${name} ${value}`)).join(', ');
+  const count = (figure.n ?? 1) > 1 ? ` (n = ${quantityText(figure.n ?? 1)})` : '';
+  const { note = '' } = figure;
+  // A note such as "of 3,000" continues the value.
+  return [`${text}${count}`, note].filter(Boolean).join(/^(of|in|on) /.test(note) ? ' ' : '; ');
+}
+
+function commandOf(source: string): string {
+  return source.startsWith('soak-')
+    ? `npm run soak -- ${source.slice('soak-'.length)}`
+    : `npm run bench -- ${source}`;
+}
+
+function renderRow(target: Target, results: Results): string {
+  const figure = results[target.source]?.[target.metric];
+  const verdict = decideVerdict(target, figure);
+  const cells = [
+    target.what,
+    targetText(target),
+    figure === undefined ? '' : resultText(target, figure),
+    verdict === 'Met' ? verdict : `**${verdict}**`,
+    figure === undefined ? '' : `${figure.date}${figure.quick ? ', quick' : ''}`,
+  ];
+  return `| ${cells.join(' | ')} |`;
+}
+
+function renderSection({ title, text, targets }: Section, results: Results): string {
+  const sources = [...new Set(targets.map(({ source }) => source))].filter((source) => source !== 'tests');
+  return [
+    `## ${title}`,
+    text,
+    [
+      '| Figure | Target | Result | Status | Date |',
+      '| --- | --- | --- | --- | --- |',
+      ...targets.map((target) => renderRow(target, results)),
+    ].join('\n'),
+    `Measured by ${sources.map((source) => `\`${commandOf(source)}\``).join(', ')}.`,
+  ].join('\n\n');
+}
+
+function renderSummary(sections: readonly Section[], results: Results): string {
+  const rows = sections.map(({ title, targets }) => {
+    const verdicts = targets.map((one) => decideVerdict(one, results[one.source]?.[one.metric]));
+    const met = verdicts.filter((verdict) => verdict === 'Met').length;
+    const anchor = title
+      .toLowerCase()
+      .replaceAll(/[^a-z\d ]/g, '')
+      .replaceAll(' ', '-');
+    return `| [${title}](#${anchor}) | ${String(met)} of ${String(verdicts.length)} |`;
+  });
+  return ['| Area | Targets met |', '| --- | --- |', ...rows].join('\n');
+}
+
+export function renderPage(sections: readonly Section[], results: Results): string {
+  const parts = [
+    '# Performance',
+    '<!-- Generated by "npm run performance" from test/bench/performance/targets.ts and test/bench/results. Do not edit. -->',
+    INTRODUCTION,
+    renderSummary(sections, results),
+    ...sections.map((section) => renderSection(section, results)),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}

@@ -1,0 +1,602 @@
+/** The performance targets, in the order of docs/performance.md. Run `npm run performance` after a change. */
+
+export type Statistic = 'min' | 'median' | 'p95' | 'p99' | 'max';
+
+type Limits = Readonly<Partial<Record<Statistic, number>>>;
+
+/** It has either `atMost` or `atLeast`, and is met if every statistic that is named there keeps its limit. */
+export interface Target {
+  /** A benchmark's name, `soak-<name>`, or `tests` for a figure that a test prints and that is entered by hand. */
+  readonly source: string;
+  readonly metric: string;
+  readonly what: string;
+  /** The unit of the metric as the page shows it. A count or a ratio has none. */
+  readonly unit?: string;
+  readonly atMost?: Limits;
+  readonly atLeast?: Limits;
+}
+
+export interface Section {
+  readonly title: string;
+  /** The conditions of the measurement, in Markdown. Results belong in test/bench/results. */
+  readonly text: string;
+  readonly targets: readonly Target[];
+}
+
+export const SECTIONS: readonly Section[] = [
+  {
+    title: 'Node failure',
+    text:
+      'Each trial cuts the power, unplugs the cable or freezes a node that owns 75 calls: 50 connected, 10 on hold, 5 ringing and 10 queued. Its partner ' +
+      'carries the same load. Phones use UDP, TCP and TLS; a third use SRTP and a third need transcoding. About half of the SRTP calls need new keys, as ' +
+      'long calls do. The last four figures are from the soak tests `faults` and `hospital`, ' +
+      'and the fault tests `calls-faults` and `pair-random`.',
+    targets: [
+      { source: 'takeover', metric: 'lostEstablished', what: 'Connected calls lost', atMost: { max: 0 } },
+      { source: 'takeover', metric: 'lostHeld', what: 'Held calls lost', atMost: { max: 0 } },
+      {
+        source: 'takeover',
+        metric: 'lostQueued',
+        what: 'Queued calls that lost their place',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'takeover',
+        metric: 'lostRinging',
+        what: 'Ringing calls that do not ring again within 1.5 s',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'takeover',
+        metric: 'mediaGapPackets',
+        what: 'Audio gap, in packets of 20 ms',
+        atMost: { median: 5, p95: 8, max: 25 },
+      },
+      {
+        source: 'takeover',
+        metric: 'srtpBackMs',
+        what: 'Until SRTP audio is back both ways',
+        unit: 'ms',
+        atMost: { p95: 1000 },
+      },
+      {
+        source: 'takeover',
+        metric: 'inviteDelayMs',
+        what: 'Extra delay of an INVITE sent during the gap',
+        unit: 'ms',
+        atMost: { p95: 600, max: 1700 },
+      },
+      {
+        source: 'takeover',
+        metric: 'inviteDelayLaterMs',
+        what: 'Extra delay of later INVITEs over UDP',
+        unit: 'ms',
+        atMost: { p95: 50 },
+      },
+      {
+        source: 'takeover',
+        metric: 'inviteDelayStreamMs',
+        what: 'Extra delay of INVITEs over TCP and TLS',
+        unit: 'ms',
+        atMost: { max: 2000 },
+      },
+      {
+        source: 'takeover',
+        metric: 'mediaGapPlannedPackets',
+        what: 'Packets lost or doubled by a planned move',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'phones',
+        metric: 'ringMs',
+        what: 'Until one of 500 phones rings after a failure',
+        unit: 'ms',
+        atMost: { max: 1000 },
+      },
+      {
+        source: 'phones',
+        metric: 'registerRatio',
+        what: 'Registrations after a failure, against normal',
+        atMost: { max: 1.2 },
+      },
+      {
+        source: 'soak-takeover',
+        metric: 'wrongRecords',
+        what: 'Missing or doubled CDRs after 200 failures',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'tests',
+        metric: 'faultLostCalls',
+        what: 'Calls lost in random and consecutive faults',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'tests',
+        metric: 'hospitalDayLosses',
+        what: 'Records lost or doubled in a day with a failure, an upgrade and a WAN outage',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'tests',
+        metric: 'relayCrashGapMs',
+        what: 'Until audio is back after an rtpengine crash',
+        unit: 'ms',
+        atMost: { max: 500 },
+      },
+      {
+        source: 'tests',
+        metric: 'simulationViolations',
+        what: 'Simulated days of random faults that violate a rule',
+        atMost: { max: 0 },
+      },
+    ],
+  },
+  {
+    title: 'Emergency calls',
+    text: 'These benchmarks overload the site, or stop one of its parts.',
+    targets: [
+      {
+        source: 'surge',
+        metric: 'emergencyWithin10s',
+        what: 'Ring within 10 s at threefold overload of 27 seats',
+        unit: '%',
+        atLeast: { min: 95 },
+      },
+      {
+        source: 'fallback',
+        metric: 'lostCalls',
+        what: 'Lost while call control is down',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'ladder',
+        metric: 'unheardCalls',
+        what: 'Not connected without a local seat, rtpengine or Redis, or at the DR site',
+        atMost: { max: 0 },
+      },
+    ],
+  },
+  {
+    title: 'Call load',
+    text:
+      'A call through trunk, queue and seat costs about 25 ms of CPU, so 50 calls a second saturate the lab. Under overload, a node rejects some ordinary ' +
+      'calls and still accepts emergency calls ([ADR 25](adr/0025-overload-control.md)).',
+    targets: [
+      {
+        source: 'calls',
+        metric: 'failedCalls',
+        what: 'Calls that fail at 50 a second for 60 s',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'calls',
+        metric: 'seatRingMs',
+        what: 'From INVITE to ringing at that rate',
+        unit: 'ms',
+        atMost: { p99: 200 },
+      },
+      {
+        source: 'calls',
+        metric: 'emergencyRingMs',
+        what: 'The same for emergency calls',
+        unit: 'ms',
+        atMost: { p99: 100 },
+      },
+      {
+        source: 'frozen',
+        metric: 'firstAddedMs',
+        what: "Added at that rate while the partner's Redis stalls",
+        unit: 'ms',
+        atMost: { max: 40 },
+      },
+      {
+        source: 'media',
+        metric: 'lostPackets',
+        what: 'Packets lost in 200 calls of 5 minutes',
+        atMost: { max: 0 },
+      },
+    ],
+  },
+  {
+    title: 'The busiest hour',
+    text:
+      '[The hospital benchmark](developer/testing.md#the-hospital-benchmark) has 65 agents, 1,000 calls an hour, 20 chats and HL7 traffic. [Calls have priority](adr/0046-cpu-priority-for-calls.md) over ' +
+      'the panel. A request that fails or times out counts as 10,000 ms.',
+    targets: [
+      { source: 'hospital', metric: 'failedCalls', what: 'Calls that fail', atMost: { max: 0 } },
+      {
+        source: 'hospital',
+        metric: 'apiMs',
+        what: "A workspace's request",
+        unit: 'ms',
+        atMost: { p99: 300 },
+      },
+      { source: 'hospital', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
+      { source: 'hospital', metric: 'screenPopMs', what: 'Screen pop', unit: 'ms', atMost: { p95: 500 } },
+      {
+        source: 'hospital',
+        metric: 'chatDeliveryMs',
+        what: 'Delivery of a chat message',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+    ],
+  },
+  {
+    title: 'Comparison with Asterisk',
+    text:
+      "Both site nodes, with replication, and one unreplicated Asterisk 22 get the same calls into a queue of 110 agents. A ratio is Wardline's figure divided by " +
+      "Asterisk's. Wardline's recordings are encrypted and replicated; Asterisk's are plain files. Three-minute calls are extrapolated from shorter ones. " +
+      'Short calls arrive at 10 a second. A trial gives no ratios if more than 5% of its calls or audio fail, or its recordings are late or short.',
+    targets: [
+      {
+        source: 'asterisk',
+        metric: 'setupCpuRatio',
+        what: 'CPU to set up a call, as a ratio',
+        atMost: { median: 1.5 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'ringP99Ratio',
+        what: 'Time to ring (p99), as a ratio',
+        atMost: { median: 3 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'threeMinuteCallCpuRatio',
+        what: 'CPU of a three-minute call, as a ratio',
+        atMost: { median: 0.7 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'recordedCallCpuRatio',
+        what: 'CPU of a recorded call, as a ratio',
+        atMost: { median: 1.2 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'warmUpFailedCalls',
+        what: 'First calls of a new site that fail',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'idleCorePercent',
+        what: 'CPU of two idle nodes, in percent of a core',
+        unit: '%',
+        atMost: { median: 12 },
+      },
+      {
+        source: 'asterisk',
+        metric: 'nodePssMiB',
+        what: 'Memory of a node with 100 calls',
+        unit: 'MiB',
+        atMost: { max: 800 },
+      },
+    ],
+  },
+  {
+    title: 'Cluster and disaster recovery',
+    text:
+      'The WAN to the DR site has 100 ms of delay and 2% loss each way, and the store is small. A store failover can take ' +
+      '[two elections](adr/0008-raft-timers-stay-at-300-ms.md).',
+    targets: [
+      {
+        source: 'lab',
+        metric: 'vipMoveMs',
+        what: 'Service address unreachable after a node failure',
+        unit: 'ms',
+        atMost: { p95: 150 },
+      },
+      {
+        source: 'lab',
+        metric: 'storeWritePauseMs',
+        what: 'Until the store accepts writes after losing its leader',
+        unit: 'ms',
+        atMost: { p95: 1000 },
+      },
+      {
+        source: 'lab',
+        metric: 'rejoinMs',
+        what: 'From power-on until a node has rejoined',
+        unit: 'ms',
+        atMost: { max: 15_000 },
+      },
+      {
+        source: 'lab',
+        metric: 'startMs',
+        what: 'Start of a lab site',
+        unit: 'ms',
+        atMost: { median: 10_000 },
+      },
+      {
+        source: 'soak-lab',
+        metric: 'addressMoves',
+        what: 'Address moves in 10 minutes at full CPU load',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'dr',
+        metric: 'firstCallMs',
+        what: 'From confirming a promotion to an answered call',
+        unit: 'ms',
+        atMost: { max: 30_000 },
+      },
+      {
+        source: 'dr',
+        metric: 'storeWritableMs',
+        what: 'From confirming it to a writable store',
+        unit: 'ms',
+        atMost: { max: 10_000 },
+      },
+      {
+        source: 'dr',
+        metric: 'lostCdrs',
+        what: 'CDRs lost, of calls that ended 2 s before the site',
+        atMost: { max: 0 },
+      },
+      { source: 'dr', metric: 'shadowDrillMs', what: 'Shadow drill', unit: 'ms', atMost: { max: 180_000 } },
+    ],
+  },
+  {
+    title: 'Installation and upgrade',
+    text: 'A pair of containers is installed from the package.',
+    targets: [
+      {
+        source: 'lifecycle',
+        metric: 'packageMiB',
+        what: 'Size of the package',
+        unit: 'MiB',
+        atMost: { max: 150 },
+      },
+      {
+        source: 'lifecycle',
+        metric: 'joinMs',
+        what: 'From Admit until the partner is in service',
+        unit: 'ms',
+        atMost: { max: 120_000 },
+      },
+      {
+        source: 'lifecycle',
+        metric: 'configApplyMs',
+        what: 'Until a new phone registers at every node',
+        unit: 'ms',
+        atMost: { max: 2000 },
+      },
+      {
+        source: 'lifecycle',
+        metric: 'upgradeDroppedCalls',
+        what: 'Calls dropped by an upgrade, of 20',
+        atMost: { max: 0 },
+      },
+    ],
+  },
+  {
+    title: 'SIP engine',
+    text: 'CPU times include the application: drachtio-srf alone uses 0.95 ms for an answered call and 1.7 ms for a bridged one.',
+    targets: [
+      {
+        source: 'sip',
+        metric: 'uasCpuMsPerCall',
+        what: 'CPU of an answered call, at 100 a second',
+        unit: 'ms',
+        atMost: { median: 1 },
+      },
+      {
+        source: 'sip',
+        metric: 'b2buaCpuMsPerCall',
+        what: 'CPU of a bridged call, at 100 a second',
+        unit: 'ms',
+        atMost: { median: 2.5 },
+      },
+      {
+        source: 'sip',
+        metric: 'b2buaSetupMsAt200',
+        what: 'Set-up of a bridged call, at 200 a second',
+        unit: 'ms',
+        atMost: { p99: 35 },
+      },
+      {
+        source: 'sip-takeover',
+        metric: 'takeoverImportMs',
+        what: 'Until the partner has imported 500 dialogs',
+        unit: 'ms',
+        atMost: { max: 100 },
+      },
+    ],
+  },
+  {
+    title: 'Recording',
+    text:
+      "The recorder's CPU includes encryption, mirroring and replication. A recording [starts](developer/recording.md) " +
+      'about 0.1 s after the answer on a quiet node, and up to about a second after it on a saturated one.',
+    targets: [
+      {
+        source: 'recording',
+        metric: 'stitchedLossMs',
+        what: 'Audio lost when the node fails',
+        unit: 'ms',
+        atMost: { p95: 400 },
+      },
+      {
+        source: 'recording',
+        metric: 'crashLossMs',
+        what: 'Audio lost when the recorder is killed',
+        unit: 'ms',
+        atMost: { max: 3000 },
+      },
+      {
+        source: 'recording',
+        metric: 'recorderCoresAt100',
+        what: 'CPU with 100 calls',
+        unit: 'cores',
+        atMost: { median: 0.3 },
+      },
+      {
+        source: 'recording',
+        metric: 'recorderRssMiB',
+        what: 'Memory with 100 calls',
+        unit: 'MiB',
+        atMost: { max: 200 },
+      },
+      {
+        source: 'recording',
+        metric: 'seekMs',
+        what: 'Seeking in a one-hour recording',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+    ],
+  },
+  {
+    title: 'Hospital systems',
+    text: 'The patient index has 200,000 patients. Each HL7 message is stored before it is acknowledged.',
+    targets: [
+      {
+        source: 'his',
+        metric: 'hl7PerSecond',
+        what: 'HL7 messages a second on one connection',
+        atLeast: { median: 100 },
+      },
+      {
+        source: 'his',
+        metric: 'bulkPatientsPerSecond',
+        what: 'Patients a second in a bulk load',
+        atLeast: { median: 1000 },
+      },
+      {
+        source: 'his',
+        metric: 'ringDelayWithHungHisMs',
+        what: 'Time to ring while the HIS hangs',
+        unit: 'ms',
+        atMost: { p95: 50 },
+      },
+      {
+        source: 'his',
+        metric: 'businessRssMiB',
+        what: 'Memory of the business process',
+        unit: 'MiB',
+        atMost: { max: 250 },
+      },
+    ],
+  },
+  {
+    title: 'Speech and triage',
+    text: 'Speech uses `whisper-small`. The accuracy is in the guides to [speech](administrator/speech.md#accuracy) and [triage](developer/triage.md#accuracy).',
+    targets: [
+      { source: 'speech', metric: 'streamsPerCore', what: 'Speech streams per core', atLeast: { median: 5 } },
+      {
+        source: 'speech',
+        metric: 'keywordToRingMs',
+        what: 'From the end of a keyword to a ringing seat',
+        unit: 'ms',
+        atMost: { p95: 2000 },
+      },
+      {
+        source: 'speech',
+        metric: 'speechRssMiB',
+        what: 'Memory of speech recognition',
+        unit: 'MiB',
+        atMost: { max: 1000 },
+      },
+      { source: 'triage', metric: 'triageMs', what: 'Triage of a sentence', unit: 'ms', atMost: { p95: 50 } },
+      {
+        source: 'triage',
+        metric: 'triageRssMiB',
+        what: 'Memory of the triage model',
+        unit: 'MiB',
+        atMost: { max: 350 },
+      },
+    ],
+  },
+  {
+    title: 'Workspace and reports',
+    text: 'The site has 100,000 tickets, 5,000 articles and a year with a million contacts. The size of the first page is from the browser test `console/panel`.',
+    targets: [
+      { source: 'workspace', metric: 'searchMs', what: 'Article search', unit: 'ms', atMost: { p95: 200 } },
+      { source: 'workspace', metric: 'ticketListMs', what: 'Ticket list', unit: 'ms', atMost: { p95: 300 } },
+      {
+        source: 'workspace',
+        metric: 'controlMs',
+        what: 'From a click to the SIP request',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+      {
+        source: 'workspace',
+        metric: 'mixerCoresAt10',
+        what: 'CPU of ten conferences',
+        unit: 'cores',
+        atMost: { median: 0.2 },
+      },
+      { source: 'reports', metric: 'reportMs', what: 'Report of a year', unit: 'ms', atMost: { p95: 1000 } },
+      {
+        source: 'reports',
+        metric: 'exportRssMiB',
+        what: 'Memory of the panel in an export of 100,000 rows',
+        unit: 'MiB',
+        atMost: { max: 300 },
+      },
+      {
+        source: 'reports',
+        metric: 'forecastErrorRatio',
+        what: 'Forecast error, against "same time last week"',
+        atMost: { median: 1 },
+      },
+      {
+        source: 'tests',
+        metric: 'firstPageKb',
+        what: 'Gzipped script of the first page',
+        unit: 'kB',
+        atMost: { max: 700 },
+      },
+    ],
+  },
+  {
+    title: 'Channels and governance',
+    text: "The risk check has 100,000 listed numbers. The decision on a partner's request excludes the store and the audit entry.",
+    targets: [
+      {
+        source: 'channels',
+        metric: 'smsPerSecond',
+        what: 'SMS a second, with receipts',
+        atLeast: { median: 100 },
+      },
+      {
+        source: 'channels',
+        metric: 'duplicateMessages',
+        what: 'SMS sent twice when a node is killed',
+        atMost: { max: 0 },
+      },
+      {
+        source: 'channels',
+        metric: 'emergencyRingDuringBroadcastMs',
+        what: 'Until an emergency call rings during a voice broadcast',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+      {
+        source: 'governance',
+        metric: 'riskCheckMs',
+        what: 'Risk check of a caller',
+        unit: 'ms',
+        atMost: { p99: 2 },
+      },
+      {
+        source: 'governance',
+        metric: 'policyDecisionMs',
+        what: "Decision on a partner's request",
+        unit: 'ms',
+        atMost: { p99: 10 },
+      },
+      {
+        source: 'governance',
+        metric: 'signPdfMs',
+        what: 'Signing a consent form',
+        unit: 'ms',
+        atMost: { p95: 2000 },
+      },
+    ],
+  },
+];
