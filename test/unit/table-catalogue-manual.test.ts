@@ -24,7 +24,7 @@ spec("the manual's retention schedule", (it) => {
     const unexplained = TABLES.filter(({ retention }) => {
       if (typeof retention !== 'object' || !('expire' in retention) || retention.note !== undefined)
         return false;
-      return retention.expire?.some(
+      return retention.expire.some(
         (rule) => !('days' in rule) || rule.where !== undefined || typeof rule.days !== 'number',
       );
     });

@@ -73,7 +73,7 @@ spec('the storage page in a browser', { deadlineMs: 200_000 }, (it) => {
     await addHistory(store, 'd', 550 * GB, clock.wallMs());
 
     await pages.goTo('storage');
-    for (const text of ['节点 D 的磁盘即将被录音写满', /约 47 天后写满/, /尚未统计/, /尚未配置备份目标/])
+    for (const text of [/节点 D 的磁盘即将被录音写满/, /约 47 天后写满/, /尚未统计/, /尚未配置备份目标/])
       await see(text);
     await shoot('storage.zh-CN');
 

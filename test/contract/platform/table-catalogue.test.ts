@@ -115,7 +115,7 @@ spec('the catalogue of data folders', { deadlineMs: DEADLINE_MS }, (it) => {
     const site = parseSite(exampleSite());
     const paths = site.nodes.flatMap(({ id }) => {
       const node = parseNode({ version: 1, nodeId: id, paths: { data: '/data' } });
-      const services = planServices(site, node).flatMap(({ directories = [] }) =>
+      const services = planServices(site, node).flatMap(({ directories }) =>
         directories.map(({ path }) => path),
       );
       return [...services, ...Object.values(panelFiles(node)).map(String)];

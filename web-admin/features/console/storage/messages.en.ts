@@ -1,5 +1,11 @@
 import type { zh } from './messages.zh.js';
 
+const FIXES = {
+  recordings: 'Set up S3 or move recordings to it sooner (System → Recording storage), or enlarge the disk.',
+  backups: 'Keep fewer backups on the nodes (Recovery → Backups), or enlarge the disk.',
+  disk: 'Enlarge the disk, or remove files that are not Wardline’s.',
+};
+
 export const en: Record<keyof typeof zh, string> = {
   'nav.storage': 'Storage',
   'diskUse.help':
@@ -13,6 +19,7 @@ export const en: Record<keyof typeof zh, string> = {
   'diskUse.full': 'Full within a day',
   'diskUse.steady': 'Not filling up',
   'diskUse.tooEarly': 'The forecast needs four days',
+  'diskUse.advice': '{problem}. {fix}',
   'diskUse.byKind': 'Use and growth',
   'diskUse.kind': 'Kind',
   'diskUse.size': 'Size',
@@ -27,7 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   'storageKind.other': 'Raft log and other files',
   'diskUse.backups': 'Backup off the nodes',
   'diskUse.target.none':
-    'There is no backup target. If all nodes are lost, so is this data. Set up a target under Recovery → Backups.',
+    'There is no backup target. If all nodes are lost, so is the data. Set up a target under Recovery → Backups.',
   'diskUse.target.failing':
     'The backup target is not being updated. Find the cause under Recovery → Backups.',
   'diskUse.backup.none': 'No backup',
@@ -36,12 +43,12 @@ export const en: Record<keyof typeof zh, string> = {
   'diskUse.backup.waiting': 'Not copied yet: {count}',
   'diskUse.waitingSince': 'since {time}',
   'alarm.storageLow.recordings': 'Recordings are filling the disk of node {node}',
-  'alarm.storageLow.recordings.next':
-    'Set up S3 or move recordings to it sooner (System → Recording storage), or enlarge the disk. System → Storage shows the days left.',
+  'alarm.storageLow.recordings.next': `${FIXES.recordings} System → Storage shows the days left.`,
+  'diskUse.fix.recordings': FIXES.recordings,
   'alarm.storageLow.backups': 'Backups are filling the data disk of node {node}',
-  'alarm.storageLow.backups.next':
-    'Keep fewer backups on the nodes (Recovery → Backups), or enlarge the disk. System → Storage shows the days left.',
+  'alarm.storageLow.backups.next': `${FIXES.backups} System → Storage shows the days left.`,
+  'diskUse.fix.backups': FIXES.backups,
   'alarm.storageLow.disk': 'The data disk of node {node} is filling up',
-  'alarm.storageLow.disk.next':
-    'Enlarge the disk, or remove files that are not Wardline’s. System → Storage shows what is growing and the days left.',
+  'alarm.storageLow.disk.next': `${FIXES.disk} System → Storage shows what is growing and the days left.`,
+  'diskUse.fix.disk': FIXES.disk,
 };

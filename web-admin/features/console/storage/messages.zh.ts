@@ -1,3 +1,9 @@
+const FIXES = {
+  recordings: '请在“系统 → 录音存储”页配置 S3 或缩短迁移天数，或扩容磁盘。',
+  backups: '请在“容灾恢复 → 备份与恢复”页减少节点上保留的备份，或扩容磁盘。',
+  disk: '请扩容磁盘，或清理不属于 Wardline 的文件。',
+};
+
 export const zh = {
   'nav.storage': '存储空间',
   'diskUse.help': '各节点每小时统计一次。备份或录音无法继续即视为写满，提前 60 天告警。',
@@ -9,6 +15,7 @@ export const zh = {
   'diskUse.full': '已写满或即将写满',
   'diskUse.steady': '暂无写满风险',
   'diskUse.tooEarly': '运行四天后给出预测',
+  'diskUse.advice': '{problem}。{fix}',
   'diskUse.byKind': '用量与增长',
   'diskUse.kind': '类别',
   'diskUse.size': '用量',
@@ -22,8 +29,7 @@ export const zh = {
   'storageKind.audit': '审计日志',
   'storageKind.other': 'Raft 日志及其他文件',
   'diskUse.backups': '节点之外的备份',
-  'diskUse.target.none':
-    '尚未配置备份目标，所有节点损毁时以下数据将丢失。请在“容灾恢复 → 备份与恢复”页配置。',
+  'diskUse.target.none': '尚未配置备份目标，所有节点损毁时数据将丢失。请在“容灾恢复 → 备份与恢复”页配置。',
   'diskUse.target.failing': '备份目标未在更新，请在“容灾恢复 → 备份与恢复”页查看原因。',
   'diskUse.backup.none': '无备份',
   'diskUse.backup.copied': '已备份',
@@ -31,12 +37,12 @@ export const zh = {
   'diskUse.backup.waiting': '待复制：{count}',
   'diskUse.waitingSince': '自 {time} 起',
   'alarm.storageLow.recordings': '节点 {node} 的磁盘即将被录音写满',
-  'alarm.storageLow.recordings.next':
-    '请在“系统 → 录音存储”页配置 S3 或缩短迁移天数，或扩容磁盘。剩余天数见“系统 → 存储空间”页。',
+  'alarm.storageLow.recordings.next': `${FIXES.recordings}剩余天数见“系统 → 存储空间”页。`,
+  'diskUse.fix.recordings': FIXES.recordings,
   'alarm.storageLow.backups': '节点 {node} 的数据盘即将被本机备份写满',
-  'alarm.storageLow.backups.next':
-    '请在“容灾恢复 → 备份与恢复”页减少节点上保留的备份，或扩容磁盘。剩余天数见“系统 → 存储空间”页。',
+  'alarm.storageLow.backups.next': `${FIXES.backups}剩余天数见“系统 → 存储空间”页。`,
+  'diskUse.fix.backups': FIXES.backups,
   'alarm.storageLow.disk': '节点 {node} 的数据盘即将写满',
-  'alarm.storageLow.disk.next':
-    '请扩容磁盘，或清理不属于 Wardline 的文件。增长来源和剩余天数见“系统 → 存储空间”页。',
+  'alarm.storageLow.disk.next': `${FIXES.disk}增长来源和剩余天数见“系统 → 存储空间”页。`,
+  'diskUse.fix.disk': FIXES.disk,
 };

@@ -4,7 +4,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import { ALARM_DAYS, alarmCodeOf, forecastStorage, type StorageForecast } from './model/forecast.js';
+import { ALARM_DAYS, fixOf, forecastStorage, type StorageForecast } from './model/forecast.js';
 import { listSamples, measureDisk, saveSample } from './samples.js';
 
 const CRITICAL_DAYS = 7;
@@ -50,6 +50,6 @@ export class StorageWatch {
   #decideAlarms({ daysLeft, cause }: StorageForecast): readonly FeatureAlarm[] {
     if (daysLeft === null || daysLeft > (this.#alarms.length > 0 ? CLEAR_DAYS : ALARM_DAYS)) return [];
     const severity = daysLeft <= CRITICAL_DAYS ? 'critical' : 'warning';
-    return [{ code: alarmCodeOf(cause), severity, params: { node: this.#parts.settings.node } }];
+    return [{ code: `storageLow.${fixOf(cause)}`, severity, params: { node: this.#parts.settings.node } }];
   }
 }

@@ -123,7 +123,7 @@ export function forecastStorage(earlier: readonly DiskSample[], latest: DiskSamp
   };
 }
 
-/** Returns the alarm whose text names the fix for this cause. */
-export function alarmCodeOf(cause: Kind): `storageLow.${'recordings' | 'backups' | 'disk'}` {
-  return `storageLow.${cause === 'recordings' || cause === 'backups' ? cause : 'disk'}`;
+/** Returns what the operator can reduce or enlarge. Each has its own alarm. */
+export function fixOf(cause: Kind): 'recordings' | 'backups' | 'disk' {
+  return cause === 'recordings' || cause === 'backups' ? cause : 'disk';
 }

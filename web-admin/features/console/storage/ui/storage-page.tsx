@@ -11,10 +11,10 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { BackupGap, DiskUse, StorageView } from '../api.ts';
-import { ALARM_DAYS, alarmCodeOf, KINDS, type Kind } from '../model/forecast.ts';
+import { ALARM_DAYS, fixOf, KINDS, type Kind } from '../model/forecast.ts';
 
 const REFRESH_MS = 30_000;
-const BACKUP_COLOURS = { none: 'error', waiting: 'warning', unknown: 'warning', copied: 'success' } as const;
+const BACKUP_COLOURS = { none: 'red', waiting: 'gold', unknown: 'gold', copied: 'cyan' } as const;
 
 const isLow = ({ daysLeft }: DiskUse): boolean => daysLeft !== null && daysLeft <= ALARM_DAYS;
 
@@ -131,10 +131,13 @@ function Storage({ nodes, backupTarget, backups }: StorageView): ReactNode {
         <Notice
           key={nodeId}
           type="warning"
-          title={t(`alarm.${alarmCodeOf(cause)}`, { node: nodeId.toUpperCase() })}
-          description={t(`alarm.${alarmCodeOf(cause)}.next`)}
+          title={t('diskUse.advice', {
+            problem: t(`alarm.storageLow.${fixOf(cause)}`, { node: nodeId.toUpperCase() }),
+            fix: t(`diskUse.fix.${fixOf(cause)}`),
+          })}
         />
       ))}
+      {backupTarget !== 'working' && <Notice type="warning" title={t(`diskUse.target.${backupTarget}`)} />}
       <Row gutter={[14, 14]}>
         {nodes.map((node) => (
           <Col key={node.nodeId} xs={24} lg={12} xl={8}>
@@ -142,19 +145,6 @@ function Storage({ nodes, backupTarget, backups }: StorageView): ReactNode {
           </Col>
         ))}
       </Row>
-      <Card size="small" className="gap-above" title={t('diskUse.backups')}>
-        {backupTarget !== 'working' && <Notice type="warning" title={t(`diskUse.target.${backupTarget}`)} />}
-        <FactList
-          layout="vertical"
-          colon={false}
-          column={{ xs: 1, sm: 2, md: 3, lg: 5, xl: 5, xxl: 5 }}
-          items={backups.map((gap) => ({
-            key: gap.kind,
-            label: word('backupKind', gap.kind),
-            children: <BackupState gap={gap} />,
-          }))}
-        />
-      </Card>
       {shown !== undefined && (
         <Card
           size="small"
@@ -169,6 +159,18 @@ function Storage({ nodes, backupTarget, backups }: StorageView): ReactNode {
           <UseByKind disk={shown.disk} />
         </Card>
       )}
+      <Card size="small" className="gap-above" title={t('diskUse.backups')}>
+        <FactList
+          layout="vertical"
+          colon={false}
+          column={{ xs: 1, sm: 2, md: 3, lg: 5, xl: 5, xxl: 5 }}
+          items={backups.map((gap) => ({
+            key: gap.kind,
+            label: word('backupKind', gap.kind),
+            children: <BackupState gap={gap} />,
+          }))}
+        />
+      </Card>
     </>
   );
 }
