@@ -36,7 +36,7 @@ export const en: Record<keyof typeof zh, string> = {
   'followUp.score': 'Score',
   'followUp.level': 'Level',
   'followUp.then': 'Then',
-  'followUp.nextQuestion': 'Next question',
+  'followUp.nextQuestion': 'Next',
   'followUp.end': 'End',
   'followUp.freeText': 'Free text: triage reads it, and the keypad skips it.',
   'followUp.review': 'Review',
