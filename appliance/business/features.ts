@@ -2,6 +2,7 @@
 import { retentionJob } from './base/expired-rows.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import type { SendCheck } from './base/send-check.js';
+import { AttendanceFeature } from './channels/attendance/feature.js';
 import { ChatFeature } from './channels/chat/feature.js';
 import type { DocumentKey } from './patients/consents/consent-documents.js';
 import { ConsentsFeature } from './patients/consents/feature.js';
@@ -48,7 +49,11 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
   const triage = new TriageFeature(context, triageModel);
-  const inbox = new InboxFeature(context, conversations, sms, triage);
+  const inbox = new InboxFeature(context, conversations, {
+    sms,
+    triage,
+    planReply: (reply) => campaigns.planReply(reply),
+  });
   const dialer = new DialerFeature(context, check);
   const chat = new ChatFeature(context, {
     conversations,
@@ -57,7 +62,12 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     queue: inbox,
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
-  const campaigns = new CampaignsFeature(context, { sms, dialer, his: his.outreach });
+  const campaigns: CampaignsFeature = new CampaignsFeature(context, {
+    sms,
+    dialer,
+    his: his.outreach,
+    slots: his.slots,
+  });
   const followUp = new FollowUpFeature(context, { his, sms, dialer, inbox, conversations });
   return [
     his,
@@ -69,6 +79,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     inbox,
     chat,
     campaigns,
+    new AttendanceFeature(context),
     surveys,
     followUp,
     new SurgeFeature({ ...context, sms, dialer }),

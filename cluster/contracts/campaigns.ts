@@ -33,7 +33,7 @@ const SETTINGS = {
   smsText: optional(text(500)),
   /** What an automated call says, and the script of an agent. */
   callText: optional(text(200)),
-  /** Whether the patient is asked to confirm or cancel the appointment. */
+  /** Whether the patient is asked to confirm or cancel the appointment, with a key or by a reply to the SMS. */
   asksAnswer: optional(boolean),
   /** Local times as `HH:MM`. The period may cross midnight. */
   quietFrom: optional(text(5)),
@@ -60,7 +60,17 @@ const SETTINGS = {
   isUrgent: optional(boolean),
 };
 
-export type CampaignSettings = ObjectOf<typeof SETTINGS>;
+/** The appointments of one doctor in a period. The department and the doctor are empty if the HIS names none. */
+export interface CancelledSession {
+  readonly departmentCode: string;
+  readonly doctor: string;
+  readonly fromWallMs: number;
+  /** Exclusive. */
+  readonly toWallMs: number;
+}
+
+/** Only the kind `clinic` has a session. It is created by `cancelClinic`, and cannot be edited. */
+export type CampaignSettings = ObjectOf<typeof SETTINGS> & { readonly session?: CancelledSession };
 
 /** Counts the patients whom the selection for a broadcast has examined. */
 export interface Selection {

@@ -76,14 +76,17 @@ export const SMS_CONTRACT = {
   }>(),
 
   /**
-   * Stores up to 500 messages for sending. A key that was used before has no further effect.
+   * Stores up to 500 messages for sending. A key that was used before has no further effect. `about` is stored with a
+   * message, so that its sender can tell what a reply refers to.
    * @returns The message IDs.
    * @throws SMS_DISABLED or SMS_INVALID, and then stores none of them.
    */
   queueSms: method({
     purpose: oneOf(...SMS_PURPOSES),
     validMs: integer(1000),
-    messages: array(object({ key: text(200), ...content, contact: optional(contact) })),
+    messages: array(
+      object({ key: text(200), ...content, contact: optional(contact), about: optional(text(200)) }),
+    ),
   }).returns<{ readonly ids: readonly string[] }>(),
   /**
    * Sends one message at once. It needs no store leader, and also works at a DR site on standby.

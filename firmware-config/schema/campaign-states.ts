@@ -4,9 +4,12 @@
  * - `appointment`, `followUp`: continuously contacts the patients of the HIS's appointments, before or after them.
  * - `list`: contacts the rows of a CSV file.
  * - `broadcast`: contacts the patients of administrative regions, after a second person's approval.
+ * - `clinic`: tells the patients of a doctor's session that it is cancelled, on one channel after the other.
  */
-export const CAMPAIGN_KINDS = ['appointment', 'followUp', 'list', 'broadcast'] as const;
+export const CAMPAIGN_KINDS = ['appointment', 'followUp', 'list', 'broadcast', 'clinic'] as const;
 export type CampaignKind = (typeof CAMPAIGN_KINDS)[number];
+
+export const SESSION_PARTS = ['morning', 'afternoon', 'wholeDay'] as const;
 
 /** `call` is an automated call. */
 export const CAMPAIGN_CHANNELS = ['sms', 'call', 'agent'] as const;
@@ -59,6 +62,10 @@ export const RECIPIENT_RESULTS = [
   ...AGENT_RESULTS,
   'confirmedUnwritten',
   'declinedUnwritten',
+  // The answers to the notice of a clinic cancellation.
+  'acknowledged',
+  'wantsRebooking',
+  'unacknowledged',
   'dialled',
   'hungUp',
   'undelivered',

@@ -50,6 +50,7 @@ export { sms } from './channels/sms/feature.js';
 export { chat } from './channels/chat/feature.js';
 export { inbox } from './channels/inbox/feature.js';
 export { campaigns } from './channels/campaigns/feature.js';
+export { clinicCancellations } from './channels/clinic-cancellations/feature.js';
 export { surveys } from './channels/surveys/feature.js';
 export { followUp } from './channels/follow-up/feature.js';
 export { surge } from './channels/surge/feature.js';

@@ -47,6 +47,7 @@ export { sms } from '../features/channels/sms/ui/feature.ts';
 export { chat } from '../features/channels/chat/ui/feature.ts';
 export { inbox } from '../features/channels/inbox/ui/feature.ts';
 export { campaigns } from '../features/channels/campaigns/ui/feature.ts';
+export { clinicCancellations } from '../features/channels/clinic-cancellations/ui/feature.ts';
 export { surveys } from '../features/channels/surveys/ui/feature.ts';
 export { followUp } from '../features/channels/follow-up/ui/feature.ts';
 export { surge } from '../features/channels/surge/ui/feature.ts';

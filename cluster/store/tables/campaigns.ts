@@ -1,4 +1,5 @@
 /** The tables of reminders and broadcasts (appliance/business/channels/campaigns). `sealed` holds the number and the variables. */
+import { trackChanges } from '../changes.js';
 import { valuesOf } from '../compare-rows.js';
 import type { Row, Statement } from '../store-port.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
@@ -101,6 +102,26 @@ export const CAMPAIGNS_TABLES = defineTables({
       `CREATE TRIGGER campaign_recipients_deleted AFTER DELETE ON campaign_recipients BEGIN ${count('OLD', '-1')} END`,
       "CREATE INDEX his_items_appointments ON his_items (day) WHERE kind = 'appointment'",
     ],
+    49: [
+      // What a reply by SMS has asked for (replies/answer-rows.ts). `write_id` is that of a cancellation in his_outbox.
+      `CREATE TABLE reminder_answers (
+  id TEXT NOT NULL PRIMARY KEY,
+  state TEXT NOT NULL,
+  write_id TEXT,
+  wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+      "CREATE INDEX reminder_answers_open ON reminder_answers (wall_ms) WHERE state <> 'done'",
+      ...trackChanges('reminder_answers'),
+      // Counts by the hospital's day (appliance/business/channels/attendance). No column describes a patient.
+      `CREATE TABLE attendance_days (
+  day TEXT NOT NULL,
+  is_reminded INTEGER NOT NULL,
+  appointments INTEGER NOT NULL,
+  no_shows INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (day, is_reminded))`,
+    ],
   },
   tables: {
     campaign_recipients: {
@@ -145,6 +166,19 @@ export const CAMPAIGNS_TABLES = defineTables({
       restore: 'records',
       beforeRestore: `UPDATE campaigns SET state = iif(kind IN ('list', 'broadcast'), 'stopped', iif(state = 'running', 'paused', state))
     WHERE state NOT IN ('stopped', 'finished')`,
+      encrypted: [],
+    },
+    reminder_answers: {
+      retention: { expire: [{ days: 7, after: 'wall_ms' }] },
+      merge: { order: 210, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+      // The recipient keeps the answer. An old request must not change an appointment now.
+      restore: 'never',
+      encrypted: ['reminder_answers.sealed'],
+    },
+    attendance_days: {
+      retention: { expire: [{ days: 800, after: 'wall_ms' }] },
+      merge: { order: 365, since: 'wall_ms >= ?', version: ['wall_ms'] },
+      restore: 'records',
       encrypted: [],
     },
     campaign_counts: {

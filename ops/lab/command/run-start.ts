@@ -22,6 +22,7 @@ import { seedDespitePowerCuts, startDemoAgents } from '../demo/lab-demo.js';
 import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { LabHis } from '../his/lab-his.js';
+import { cancelDemoClinic } from '../sms/demo-clinic-cancellation.js';
 import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
@@ -293,6 +294,7 @@ class BoxStart {
       .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))
       .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }))
       .then(() => createDemoCampaigns(this.#box, clock))
+      .then(() => cancelDemoClinic(this.#box, this.#his, clock))
       .catch((error: unknown) => {
         this.#printEvent(describe(error));
       });

@@ -1,5 +1,6 @@
 /** The parts of the demo hospital's data. */
 import { addDemoArticles } from './articles.js';
+import { addDemoAttendance } from './attendance.js';
 import { addDemoBookings } from './bookings.js';
 import { addDemoConsents, addDemoTemplates } from './consents.js';
 import { addDemoFollowUp } from './follow-up.js';
@@ -28,6 +29,7 @@ export const DEMO_PARTS = {
   risk: addDemoRisk,
   surveys: addDemoSurveys,
   bookings: addDemoBookings,
+  attendance: addDemoAttendance,
   history: addDemoHistory,
   rosters: addDemoRosters,
   storage: addDemoStorage,

@@ -12,7 +12,8 @@ const CAMPAIGNS: readonly CampaignSettings[] = [
     name: '门诊预约提醒 Appointment reminders',
     kind: 'appointment',
     channels: ['sms'],
-    templateId: 'appointment',
+    smsText: '您预约了{date} {time}的门诊，请提前15分钟到院。退订回TD',
+    asksAnswer: true,
     offsetHours: 48,
   },
   {

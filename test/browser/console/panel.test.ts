@@ -43,6 +43,7 @@ const ROUTES = [
   'surveys',
   'consents',
   'reminders',
+  'clinic-cancellations',
   'broadcasts',
   'call-lists',
   'dr-status',

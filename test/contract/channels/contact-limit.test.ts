@@ -8,10 +8,13 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
+import { resetStore } from '#test/support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
+import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const NUMBER = '+8613911110001';
@@ -101,6 +104,30 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
     scene.skip(DAY_MS);
     await scene.until(late, { delivered: 1, queued: 1 });
     assert.is((await scene.claimCalls()).length, 1);
+  });
+
+  it('counts a follow-up plan, a survey and a campaign together', async (t) => {
+    await resetStore(store);
+    const plans = await FollowUpScene.open(t, store, await openTicketPanel(t, store));
+    const scene = plans.nodes;
+    const patient = { id: 'P1', name: '王珅', birth: '19500517', number: NUMBER.slice(3) };
+    const manager = await plans.user('dutyManager');
+    const remind = () => scene.start({ kind: 'list', smsText: '请复诊', validHours: 2 }, [NUMBER]);
+    await manager('contact-limit', { perDay: 3, perWeek: 3 });
+    await plans.approve({ channels: ['link'], days: [0, 1] });
+    await plans.sendAdt('A03', patient);
+    await plans.untilToken(patient);
+    await queueSurvey(scene.site.b, 'survey');
+    await readOutcomes(scene);
+    await scene.until(await remind(), { delivered: 1 });
+
+    await scene.until(await remind(), { 'cancelled contactLimit': 1 });
+    await queueSurvey(scene.site.a, 'second survey');
+    assert.equal(await readOutcomes(scene), ['contactLimit', 'delivered', 'delivered', 'delivered']);
+    scene.skip(DAY_MS + HOUR_MS);
+    const held = "SELECT 1 FROM follow_up_contacts WHERE problem = 'contactLimit'";
+    await plans.until('the plan waits', async () => (await store.query([held], 'weak', 5000))[0]);
+    assert.is(scene.centre.smsReceived().length, 3);
   });
 
   it('holds back an ordinary broadcast, but not an urgent one', async (t) => {

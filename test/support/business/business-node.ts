@@ -83,6 +83,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_messages',
     'his_identity_checks',
     'his_outbox',
+    'reminder_answers',
     'sms_messages',
     'sms_opt_outs',
     'sms_parts',

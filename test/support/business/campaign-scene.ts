@@ -30,9 +30,10 @@ export class CampaignScene {
   readonly centre = new DemoSmsCentre();
   readonly site: HisScene;
   readonly dialer: Client<DialerContract>;
+  readonly #store: StorePort;
 
   static async open(t: TestContext, store: StorePort): Promise<CampaignScene> {
-    const scene = new CampaignScene(await HisScene.open(t, store, true));
+    const scene = new CampaignScene(await HisScene.open(t, store, true), store);
     await store.execute([['DELETE FROM outbound_calls']], 10_000);
     t.defer(() => scene.centre.close());
     const { a } = scene.site;
@@ -44,7 +45,8 @@ export class CampaignScene {
     return scene;
   }
 
-  private constructor(site: HisScene) {
+  private constructor(site: HisScene, store: StorePort) {
+    this.#store = store;
     this.site = site;
     this.dialer = createClient(async (name, params) => await site.b.business.callMethods[name]?.(params));
   }
@@ -128,6 +130,34 @@ export class CampaignScene {
       return isMet || notYet([campaign.state, counts]);
     };
     await waitFor(`the recipients are ${textOf(wanted)}`, probe, WAIT);
+  }
+
+  /** Ticks until the condition holds. */
+  async untilTrue(what: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
+    await waitFor(what, () => this.tick().then(isMet), WAIT);
+  }
+
+  /** Returns the texts that the SMS centre has received for a number in national format. */
+  readSms(number: string): readonly string[] {
+    return this.centre.smsReceived().flatMap(({ to, text }) => (to === number ? text : []));
+  }
+
+  async untilSms(number: string, pattern: RegExp): Promise<void> {
+    const probe = async () => {
+      await this.tick();
+      return this.readSms(number).some((text) => pattern.test(text)) || notYet(this.readSms(number));
+    };
+    await waitFor(`${number} receives ${String(pattern)}`, probe, WAIT);
+  }
+
+  /** Sends a patient's SMS, and waits until all replies have been read. */
+  async reply(from: string, text: string): Promise<void> {
+    await this.centre.smsReply({ from, text });
+    const unread = "SELECT 1 FROM sms_messages WHERE state = 'received' AND claim IS NULL";
+    await this.untilTrue(
+      'the replies are read',
+      async () => (await this.#store.query([unread], 'weak', 5000)).length === 0,
+    );
   }
 
   /** Claims the waiting calls, ordered by number. */

@@ -66,12 +66,15 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
   };
   const conversations = new Conversations(context);
   const model: { askModel: ModelAccess['askModel'] } = { askModel: () => Promise.resolve(null) };
-  const inbox = new InboxFeature(
-    context,
-    conversations,
-    new SmsFeature(context, () => Promise.resolve(new Map())),
-    new TriageFeature(context, { askModel: (text) => model.askModel(text), clock: nodes.a.clock, readings }),
-  );
+  const inbox = new InboxFeature(context, conversations, {
+    sms: new SmsFeature(context, () => Promise.resolve(new Map())),
+    triage: new TriageFeature(context, {
+      askModel: (text) => model.askModel(text),
+      clock: nodes.a.clock,
+      readings,
+    }),
+    planReply: () => Promise.resolve(undefined),
+  });
 
   const { show } = await prepareScreenPop(panel);
   const { departments, numberPlan } = routing;

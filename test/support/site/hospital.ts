@@ -19,7 +19,7 @@ const FED_PATIENTS = 5;
 /** The HIS and the SMS centre are not reset, so each story has its own patient. */
 export const PATIENTS = {
   ivr: patientOf(1),
-  /** The only patient with an appointment in orthopaedics this week. */
+  /** The only patient with an appointment in orthopaedics this week, and with one in cardiology in 17 days. */
   reminder: patientOf(2),
   consent: patientOf(3),
   partner: patientOf(4),

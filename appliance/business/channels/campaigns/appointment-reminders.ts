@@ -1,14 +1,18 @@
 /** Keeps reminders in step with the appointments of the HIS, and passes the patients' answers back. */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { batchesOf } from '#cluster/base/lists.js';
-import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { LISTED } from '#cluster/store/store.js';
+import type { Timestamps } from '../../base/hl7/timestamp.js';
 import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
-import { isOpen, present } from '../../patients/his/records.js';
+import { isOpen } from '../../patients/his/records.js';
+import { valuesOf, type Values } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { findPatientNumber, followsHis, offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
+import { isInSession, needsNotice } from './clinic/clinic-rules.js';
+import { openPatientTicket } from './patient-tickets.js';
 import { planWithdrawal, type Contact, type Recipient } from './recipient-store.js';
 
 const ENROL_INTERVAL_MS = MINUTE_MS;
@@ -114,16 +118,9 @@ export class AppointmentReminders {
       .filter(
         (appointment) => isInPeriod(appointment) && isWanted(appointment, settings) && isChosen(appointment),
       )
-      .map(({ id, startWallMs, department, doctor, location }) => {
-        const local = timestamps.format(startWallMs);
-        const values = present({
-          name: patient.name,
-          date: `${local.slice(0, 4)}-${local.slice(4, 6)}-${local.slice(6, 8)}`,
-          time: `${local.slice(8, 10)}:${local.slice(10, 12)}`,
-          department: department?.name,
-          doctor,
-          location,
-        });
+      .map((appointment) => {
+        const { id, startWallMs } = appointment;
+        const values = valuesOf(patient, appointment, timestamps);
         const dueWallMs = startWallMs + (kind === 'appointment' ? -1 : 1) * offsetMsOf(settings);
         return {
           // The patient's ID is left out, because a merge changes it.
@@ -137,25 +134,45 @@ export class AppointmentReminders {
   }
 }
 
-/** Returns whether the index still agrees with a reminder. A list is trusted where the index knows nothing. */
+/** For a row of a list that the index does not know. A list names a department in its own words. */
+function isListedIn(
+  session: CancelledSession,
+  { date, time, doctor }: Values,
+  timestamps: Timestamps,
+): boolean {
+  const wallMs = date && time && timestamps.find(`${date}${time}`.replaceAll(/\D/g, ''));
+  return (
+    doctor === session.doctor && Number(wallMs) >= session.fromWallMs && Number(wallMs) < session.toWallMs
+  );
+}
+
+/**
+ * Returns whether the index still agrees with a reminder or a notice. A list is trusted where the index knows nothing.
+ * @param sessions The cancelled sessions, whose appointments get no reminder even while the HIS has them as booked.
+ */
 export async function isCurrent(
   parts: CampaignParts,
   { content, patientRef }: Recipient,
   settings: CampaignSettings,
+  sessions: readonly CancelledSession[] = [],
 ): Promise<boolean> {
-  const { his, getNumberPlan } = parts;
-  const { link, number } = content;
-  if (link === undefined || patientRef === null) return true;
-  const schedule = await his.findSchedule(patientRef);
-  const appointment = schedule?.appointments.find(({ id }) => id === link.id);
-  if (schedule === undefined || appointment === undefined) return !followsHis(settings);
-  if (!isWanted(appointment, settings) || appointment.startWallMs !== link.startWallMs) return false;
+  const { his, timestamps, getNumberPlan } = parts;
+  const { link, number, values } = content;
+  const schedule = link === undefined || patientRef === null ? undefined : await his.findSchedule(patientRef);
+  if (settings.session !== undefined)
+    return needsNotice(settings.session, content, schedule?.appointments ?? []);
+  const appointment = schedule?.appointments.find(({ id }) => id === link?.id);
+  if (schedule === undefined || appointment === undefined)
+    return !followsHis(settings) && !sessions.some((session) => isListedIn(session, values, timestamps));
+  if (!isWanted(appointment, settings) || appointment.startWallMs !== link?.startWallMs) return false;
+  if (sessions.some((session) => isInSession(session, appointment))) return false;
   return !followsHis(settings) || findPatientNumber(schedule.patient, await getNumberPlan()) === number;
 }
 
-/** Passes a confirmation or a cancellation to the HIS outbox, and returns the recipient with the outcome. */
+/** Passes an answer to the HIS outbox or to the staff, and returns the recipient with the outcome. */
 export async function writeAnswer(parts: CampaignParts, recipient: Recipient): Promise<Recipient> {
   const { id, result, callId, content } = recipient;
+  if (result === 'wantsRebooking') await openPatientTicket(parts, 'rebooking', recipient);
   if (result !== 'confirmed' && result !== 'declined') return recipient;
   const { link, number } = content;
   const kind = result === 'confirmed' ? 'confirm' : 'cancel';

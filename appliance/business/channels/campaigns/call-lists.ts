@@ -9,6 +9,7 @@ import { writeText } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideRetry } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
+import { NOTICE_SCRIPT } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
 
@@ -126,13 +127,13 @@ async function findTask(parts: CampaignParts, agent: Agent): Promise<CallTask | 
   const [recipient] = await listReserved(parts, agent);
   if (recipient === undefined) return null;
   const { id, campaignId, attempts, content } = recipient;
-  const { name, callText, asksAnswer = false } = (await parts.campaigns.get(campaignId)).settings;
+  const { name, kind, callText, asksAnswer = false } = (await parts.campaigns.get(campaignId)).settings;
   return {
     id,
     campaignName: name,
     number: content.number,
     name: content.values.name ?? '',
-    script: writeText(callText, content.values),
+    script: writeText(kind === 'clinic' ? NOTICE_SCRIPT : callText, content.values),
     asksAnswer,
     attempts,
     bar: (await checkRecipients(parts, [recipient])).get(id) ?? null,

@@ -1,4 +1,5 @@
 /** Hands due recipients to the SMS outbox and the dialer, and records what became of them. */
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
@@ -7,6 +8,7 @@ import { findSpeech, planSms } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideOutcome, findCountedContact, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
+import { escalate } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
 
@@ -35,7 +37,8 @@ export async function dispatch(parts: CampaignParts, campaign: StoredCampaign): 
   let wasDue = false;
   for (const channel of campaign.settings.channels) {
     if (channel === 'agent') continue;
-    for (let count = 0; count < WINDOWS[channel] && !isQuiet(parts, campaign.settings); count += BATCH) {
+    const settings = settingsFor(channel, campaign.settings);
+    for (let count = 0; count < WINDOWS[channel] && !isQuiet(parts, settings); count += BATCH) {
       const due = await recipients.listDue(campaign.id, channel, BATCH, WINDOWS[channel]);
       if (due.length === 0 || !(await handOver(parts, campaign, channel, await screen(parts, campaign, due))))
         break;
@@ -44,6 +47,12 @@ export async function dispatch(parts: CampaignParts, campaign: StoredCampaign): 
     }
   }
   return wasDue;
+}
+
+/** The SMS of a clinic cancellation goes out at any hour, because the patient may set off early. */
+function settingsFor(channel: 'sms' | 'call', settings: CampaignSettings): CampaignSettings {
+  const { quietFrom, quietUntil, ...atAnyHour } = settings;
+  return settings.kind === 'clinic' && channel === 'sms' ? atAnyHour : settings;
 }
 
 export function isQuiet(parts: CampaignParts, settings: CampaignSettings): boolean {
@@ -57,12 +66,14 @@ export async function screen(
   due: readonly Recipient[],
 ): Promise<readonly Recipient[]> {
   const { recipients, nowWallMs } = parts;
-  const { endsWallMs } = campaign;
+  const { settings, endsWallMs } = campaign;
   const bars = await checkRecipients(parts, due);
   const [passed, closed]: [Recipient[], Recipient[]] = [[], []];
   for (const recipient of due) {
     const result = bars.get(recipient.id);
-    if (result !== undefined) closed.push({ ...recipient, state: 'cancelled', result });
+    if (result === 'doNotContact' && settings.kind === 'clinic')
+      closed.push(escalate(recipient, result, nowWallMs()));
+    else if (result !== undefined) closed.push({ ...recipient, state: 'cancelled', result });
     else if ((recipient.expiresWallMs ?? endsWallMs ?? Infinity) > nowWallMs()) passed.push(recipient);
     else closed.push({ ...recipient, state: 'failed', result: 'expired' });
   }
@@ -91,7 +102,7 @@ async function applyLimit(
   return due.filter(({ id }) => !held.some((one) => one.id === id));
 }
 
-/** @returns False if SMS is disabled. The recipients then keep waiting. */
+/** @returns False if SMS is disabled. The recipients then keep waiting, except those of a clinic cancellation. */
 async function handOver(
   parts: CampaignParts,
   campaign: StoredCampaign,
@@ -99,38 +110,45 @@ async function handOver(
   due: readonly Recipient[],
 ): Promise<boolean> {
   const { sms, dialer, recipients, timestamps, nowWallMs } = parts;
-  const { settings, endsWallMs } = campaign;
-  if (channel === 'sms' && sms.status.health === 'disabled') return false;
+  const { endsWallMs } = campaign;
+  const settings = settingsFor(channel, campaign.settings);
+  const isNotice = settings.kind === 'clinic';
+  const isDisabled = channel === 'sms' && sms.status.health === 'disabled';
+  if (isDisabled && !isNotice) return false;
   const [valid, invalid]: [Recipient[], Recipient[]] = [[], []];
   for (const recipient of due)
-    if (await hasMessage(parts, settings, recipient)) valid.push(recipient);
+    if (!isDisabled && (await hasMessage(parts, settings, recipient))) valid.push(recipient);
+    else if (isNotice) invalid.push(escalate(recipient, 'undelivered', nowWallMs()));
     else invalid.push({ ...recipient, state: 'failed', result: 'invalidMessage' });
   await recipients.save(invalid);
   if (valid.length === 0) return true;
 
   const now = nowWallMs();
   const purpose = settings.kind === 'broadcast' ? 'broadcast' : 'reminder';
-  // An entry that expires in its outbox was never sent, and its recipient waits again.
+  // An entry that expires in its outbox was never sent, and its recipient waits again. A notice moves on to its next channel.
   const validMs = Math.min(
     untilQuietMs(settings, now, timestamps),
+    isNotice ? settings.retryMinutes * MINUTE_MS : Infinity,
     ...valid.map(({ expiresWallMs }) => (expiresWallMs ?? endsWallMs ?? Infinity) - now),
   );
   const keyOf = ({ id, revision }: Recipient): string => `campaign ${id} ${String(revision)}`;
   const keyed = valid.map((one) => ({
     ...one.content,
+    id: one.id,
     key: keyOf(one),
     contact: findCountedContact(settings, one),
   }));
   const planRest = (ids: readonly string[]) => recipients.planHandOver(channel, valid, ids);
   if (channel === 'sms') {
-    const messages = keyed.map(({ key, number, values, contact }) => ({
+    const messages = keyed.map(({ id, key, number, values, contact }) => ({
       key,
       ...planSms(settings, number, values),
+      ...(!['broadcast', 'followUp'].includes(settings.kind) && { about: id }),
       ...(contact && { contact }),
     }));
     await sms.queue({ purpose, validMs, messages }, planRest);
   } else {
-    const keys = settings.asksAnswer === true ? '12' : '';
+    const keys = settings.asksAnswer === true || isNotice ? '12' : '';
     const calls = keyed.map(({ key, number, values, contact }) => ({
       key,
       number,

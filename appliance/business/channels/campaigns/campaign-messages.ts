@@ -1,9 +1,12 @@
 /** Fills a campaign's texts with the values of a recipient. Pure. */
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import type { CampaignVariable } from '#firmware-config/schema/campaign-states.js';
 import { fillVariables, listVariables } from '#firmware-config/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import type { Timestamps } from '../../base/hl7/timestamp.js';
+import { present } from '../../patients/his/records.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { variablesOf } from './campaign-rules.js';
@@ -12,6 +15,9 @@ import { variablesOf } from './campaign-rules.js';
 export type Values = Readonly<Partial<Record<CampaignVariable, string>>>;
 
 const KEYS_PROMPT = '确认请按1，取消请按2。';
+const REPLY_PROMPT = '确认请回复1，取消请回复2。';
+/** Carriers require this to be the end of a message. */
+const OPT_OUT_HINT = /(?:退订请?回复?TD?|拒收请回复R)?$/;
 const SAMPLE = {
   name: '张三',
   date: '2027-03-15',
@@ -26,10 +32,31 @@ export function sampleValues(settings: CampaignSettings): Values {
   return Object.fromEntries(variablesOf(settings).map((name) => [name, SAMPLE[name]]));
 }
 
+export function valuesOf(
+  { name }: Patient,
+  { startWallMs, department, doctor, location }: Appointment,
+  timestamps: Timestamps,
+): Values {
+  const local = timestamps.format(startWallMs);
+  return present({
+    name,
+    date: `${local.slice(0, 4)}-${local.slice(4, 6)}-${local.slice(6, 8)}`,
+    time: `${local.slice(8, 10)}:${local.slice(10, 12)}`,
+    department: department?.name,
+    doctor,
+    location,
+  });
+}
+
+/** Turns `2027-03-15` into `3月15日`. */
+export function writeDate(date: string): string {
+  return `${String(Number(date.slice(5, 7)))}月${String(Number(date.slice(8)))}日`;
+}
+
 function written(values: Values): Readonly<Record<string, string>> {
   const { date } = values;
   if (date === undefined) return values;
-  return { ...values, date: `${String(Number(date.slice(5, 7)))}月${String(Number(date.slice(8)))}日` };
+  return { ...values, date: writeDate(date) };
 }
 
 /** A variable without a value is left out. */
@@ -38,8 +65,17 @@ export function writeText(template: string | undefined = '', values: Values = {}
   return fillVariables(template, { ...blanks, ...written(values) });
 }
 
-export function planSms({ templateId, smsText }: CampaignSettings, number: string, values: Values): SmsDraft {
-  return draftSms(number, { ...written(values), text: writeText(smsText, values) }, templateId);
+/** A text that already explains how to reply stays as it is. */
+function smsTemplateOf({ smsText = '', asksAnswer = false }: CampaignSettings): string {
+  if (!asksAnswer || smsText === '' || /回复?\s*[1１]|reply 1/i.test(smsText)) return smsText;
+  const hintAt = smsText.search(OPT_OUT_HINT);
+  const text = smsText.slice(0, hintAt);
+  return `${text}${/[。！？；，.!?;,]$/.test(text) ? '' : '。'}${REPLY_PROMPT}${smsText.slice(hintAt)}`;
+}
+
+export function planSms(settings: CampaignSettings, number: string, values: Values): SmsDraft {
+  const text = writeText(smsTemplateOf(settings), values);
+  return draftSms(number, { ...written(values), text }, settings.templateId);
 }
 
 export function callTemplateOf({ callText = '', asksAnswer = false }: CampaignSettings): string {

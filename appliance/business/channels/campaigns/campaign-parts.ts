@@ -1,7 +1,9 @@
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import type { Routing } from '#firmware-config/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';
+import type { SlotSearch } from '../../patients/his/desk/slot-search.js';
 import type { OutreachIndex } from '../../patients/his/patients/outreach-index.js';
 import type { SmsFeature } from '../sms/feature.js';
 import type { CampaignStore } from './campaign-store.js';
@@ -12,6 +14,7 @@ export interface CampaignServices {
   readonly sms: SmsFeature;
   readonly dialer: DialerFeature;
   readonly his: OutreachIndex;
+  readonly slots: Pick<SlotSearch, 'find'>;
 }
 
 /** What the modules of this feature share. */
@@ -19,6 +22,7 @@ export interface CampaignParts extends FeatureContext, CampaignServices {
   readonly campaigns: CampaignStore;
   readonly recipients: RecipientStore;
   readonly timestamps: Timestamps;
+  readonly getRouting: () => Promise<Routing>;
   readonly getNumberPlan: () => Promise<NumberPlan>;
   readonly nowWallMs: () => number;
 }

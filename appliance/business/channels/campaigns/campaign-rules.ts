@@ -15,6 +15,7 @@ import {
 } from '#firmware-config/schema/campaign-states.js';
 import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
+import { decideNoticeOutcome } from './clinic/clinic-rules.js';
 import type { Recipient } from './recipient-store.js';
 
 /** The `problem` of a queued message or call that its campaign has taken back. */
@@ -22,6 +23,7 @@ export const WITHDRAWN = 'withdrawn by its campaign';
 /** After this time a message without a receipt counts as unknown. A later receipt still corrects that. */
 const RECEIPT_WAIT_MS = 30 * MINUTE_MS;
 const DEFAULT_HOURS = 24;
+export const CLINIC_FIX = 'Use the page Clinic cancellations, whose notices cannot be edited.';
 
 export const offsetMsOf = ({ offsetHours = DEFAULT_HOURS }: CampaignSettings): number =>
   offsetHours * HOUR_MS;
@@ -36,7 +38,7 @@ export function findCountedContact(
   { kind, quietFrom, isUrgent = quietFrom === undefined }: CampaignSettings,
   { id, patientRef }: Recipient,
 ): CountedContact | undefined {
-  if (kind === 'broadcast' && isUrgent) return undefined;
+  if (kind === 'clinic' || (kind === 'broadcast' && isUrgent)) return undefined;
   return { key: `campaign ${id.replace(/\.\w+$/, '')}`, ...(patientRef !== null && { patientRef }) };
 }
 
@@ -55,6 +57,7 @@ export function checkSettings(settings: CampaignSettings): void {
   const { kind, channels, callText, asksAnswer = false, quietFrom, quietUntil, regions = [] } = settings;
   const { ageMin = 0, ageMax = Infinity } = settings;
   const hasCalls = channels.some((channel) => channel !== 'sms');
+  if (kind === 'clinic') throw invalid('kind', CLINIC_FIX);
   if (channels.length === 0 || (kind === 'broadcast' && channels.includes('agent')))
     throw invalid('channels', 'Choose at least one channel. A broadcast uses SMS and automated calls.');
   if (hasCalls && callText === undefined) throw invalid('callText', 'Enter what the patient is told.');
@@ -151,6 +154,8 @@ export function decideOutcome(
       : outcome;
   }
   const { news, channel, problem, pressedKey } = recipient;
+  if (settings.kind === 'clinic' && problem !== WITHDRAWN)
+    return decideNoticeOutcome(recipient, settings, nowWallMs);
   // A message reports several states for one attempt.
   const attempts = recipient.attempts - Number(recipient.state !== 'queued');
   const counted = (state: RecipientState, result: RecipientResult | null): Recipient => ({

@@ -4,12 +4,13 @@ import type {
   Campaign,
   CampaignProgress,
   CampaignSettings,
+  CancelledSession,
   Selection,
 } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { CampaignState } from '#firmware-config/schema/campaign-states.js';
-import type { FeatureContext } from '../../base/feature.js';
+import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
 import { followsHis, validMsOf } from './campaign-rules.js';
 
@@ -36,10 +37,14 @@ const SELECT = `SELECT id, state, settings, selection, created_by AS createdBy, 
 const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED}`;
 const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft'`;
 
-export class CampaignStore {
-  readonly #context: FeatureContext;
+/** Stopping a clinic cancellation withdraws it. `?1` is a time before the end of the session. */
+const CANCELLED_SESSIONS = `SELECT settings ->> 'session' AS session FROM campaigns
+  WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
 
-  constructor(context: FeatureContext) {
+export class CampaignStore {
+  readonly #context: DataContext;
+
+  constructor(context: DataContext) {
     this.#context = context;
   }
 
@@ -75,6 +80,23 @@ export class CampaignStore {
       VALUES (?, ?, 'preparing', ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
     const now = nowOf(this.#context.clock);
     return this.#context.store.write([[sql, id, settings.kind, JSON.stringify(settings), by, now, now]]);
+  }
+
+  /** Returns the cancelled sessions that end after a time. It asks the leader, because a reminder may be about to go out. */
+  async listCancelledSessions(afterWallMs: number): Promise<readonly CancelledSession[]> {
+    const rows = await this.#context.store.read<{ session: string }>([CANCELLED_SESSIONS, afterWallMs]);
+    return rows.map(({ session }) => JSON.parse(session) as CancelledSession);
+  }
+
+  /** Adds a running clinic cancellation, unless the doctor has one that overlaps it. */
+  planAddClinic(id: string, settings: CampaignSettings, session: CancelledSession, by: string): Statement {
+    const { fromWallMs, toWallMs, departmentCode, doctor } = session;
+    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, started_wall_ms)
+      SELECT ?5, 'clinic', 'running', ?6, ?7, ?8, ?8, ?8 WHERE NOT EXISTS (SELECT 1 FROM (${CANCELLED_SESSIONS})
+        WHERE session ->> 'fromWallMs' < ?2 AND session ->> 'departmentCode' = ?3 AND session ->> 'doctor' = ?4)
+      ON CONFLICT DO NOTHING`;
+    const now = nowOf(this.#context.clock);
+    return [sql, fromWallMs, toWallMs, departmentCode, doctor, id, JSON.stringify(settings), by, now];
   }
 
   /** Records the progress of a preparation, unless another node has got further. */

@@ -1,4 +1,5 @@
 /** Decides whether a patient may be contacted now. The SMS outbox, the dialer and the call lists all ask here. */
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
@@ -51,11 +52,17 @@ async function check(parts: CampaignParts, subjects: readonly Subject[]): Promis
   await his.catchUp();
   const bars = new Map<string, ContactBar>();
   const known = new Map<string, CampaignSettings>();
+  const dates = subjects.flatMap(({ recipient }) => recipient?.content.values.date ?? []);
+  // A day earlier covers every time zone.
+  const sessions =
+    dates.length === 0
+      ? []
+      : await campaigns.listCancelledSessions(Math.min(...dates.map(Date.parse)) - DAY_MS);
   for (const { id, recipient } of subjects) {
-    if (recipient?.content.link === undefined) continue;
+    if (recipient?.content.values.date === undefined) continue;
     const settings = known.get(recipient.campaignId) ?? (await campaigns.get(recipient.campaignId)).settings;
     known.set(recipient.campaignId, settings);
-    if (!(await isCurrent(parts, recipient, settings))) bars.set(id, 'appointmentChanged');
+    if (!(await isCurrent(parts, recipient, settings, sessions))) bars.set(id, 'appointmentChanged');
   }
   const [optedOut, areDeceased] = await Promise.all([
     recipients.filterDoNotContact(subjects.map(({ number }) => number)),
@@ -67,8 +74,11 @@ async function check(parts: CampaignParts, subjects: readonly Subject[]): Promis
       })),
     ),
   ]);
-  for (const [index, { id, number }] of subjects.entries())
+  for (const [index, { id, number, recipient }] of subjects.entries()) {
+    // An opt-out stops the automated notices of a clinic cancellation, but an agent must still tell the patient.
+    const isOwed = recipient?.channel === 'agent' && known.get(recipient.campaignId)?.kind === 'clinic';
     if (areDeceased[index] === true) bars.set(id, 'deceased');
-    else if (optedOut.has(number)) bars.set(id, 'doNotContact');
+    else if (optedOut.has(number) && !isOwed) bars.set(id, 'doNotContact');
+  }
   return bars;
 }

@@ -1,4 +1,4 @@
-/** Reminders and broadcasts (docs/developer/campaigns.md). */
+/** Reminders, broadcasts and clinic cancellations (docs/developer/campaigns.md). */
 import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -10,6 +10,7 @@ import {
   type CampaignsContract,
   type CampaignSettings,
 } from '#cluster/contracts/campaigns.js';
+import { CLINIC_CONTRACT } from '#cluster/contracts/clinic-cancellations.js';
 import { DONE, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
 import { Timestamps } from '../../base/hl7/timestamp.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
@@ -17,17 +18,21 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
+import type { PlanReply } from '../inbox/replies-port.js';
 import { AppointmentReminders } from './appointment-reminders.js';
 import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
 import { dispatch, isQuiet, settleNews } from './campaign-dispatcher.js';
 import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
-import { checkSettings, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
+import { checkSettings, CLINIC_FIX, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
 import { CampaignStore, type StoredCampaign } from './campaign-store.js';
+import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
 import { readList } from './read-list.js';
 import { planWithdrawal, RecipientStore } from './recipient-store.js';
+import { carryOutAnswers } from './replies/carry-out-answers.js';
+import { planReply } from './replies/plan-reply.js';
 import { selectAudience } from './select-audience.js';
 
 type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
@@ -57,7 +62,9 @@ const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
 
 export class CampaignsFeature implements Feature {
   readonly check: SendCheck = (entries) => checkOutbox(this.#parts, entries);
+  readonly planReply: PlanReply = (sms) => planReply(this.#parts, sms);
   readonly #parts: CampaignParts;
+  readonly #clinics: ClinicCancellations;
   readonly #reminders: AppointmentReminders;
   readonly #sender: JobRunner;
   /** Separate from the sender, because reading the patient index can take minutes. */
@@ -68,20 +75,25 @@ export class CampaignsFeature implements Feature {
 
   constructor(context: FeatureContext, services: CampaignServices) {
     const numberPlan = new NumberPlanSource(context.store);
+    const getRouting = async () => {
+      if (numberPlan.routing === undefined) await numberPlan.load();
+      if (numberPlan.routing === undefined) throw businessErrors.BUSINESS_NO_ROUTING();
+      return numberPlan.routing;
+    };
     const parts: CampaignParts = {
       ...context,
       ...services,
       campaigns: new CampaignStore(context),
       recipients: new RecipientStore(context),
       timestamps: new Timestamps(context.timeZone),
-      getNumberPlan: async () => {
-        if (numberPlan.current === undefined) await numberPlan.load();
-        if (numberPlan.current === undefined) throw businessErrors.BUSINESS_NO_ROUTING();
-        return numberPlan.current;
-      },
+      getRouting,
+      getNumberPlan: async () => (await getRouting()).numberPlan,
       nowWallMs: () => nowOf(context.clock),
     };
     this.#parts = parts;
+    this.#clinics = new ClinicCancellations(parts, () => {
+      this.#wake();
+    });
     this.#reminders = new AppointmentReminders(parts);
     this.#sender = new JobRunner(context, { name: 'run-campaigns', run: () => this.#send() });
     this.#selector = new JobRunner(context, {
@@ -94,7 +106,9 @@ export class CampaignsFeature implements Feature {
   }
 
   get rpc(): FeatureRpc {
-    return { panel: serve(CAMPAIGNS_CONTRACT, this.panel) };
+    return {
+      panel: { ...serve(CAMPAIGNS_CONTRACT, this.panel), ...serve(CLINIC_CONTRACT, this.#clinics.handlers) },
+    };
   }
 
   get jobs(): readonly Job[] {
@@ -104,6 +118,13 @@ export class CampaignsFeature implements Feature {
         scope: 'site',
         topics: ['campaigns', 'campaign_recipients'],
         run: () => this.#findWork(),
+      },
+      {
+        name: 'reminder-answers',
+        scope: 'site',
+        topics: ['reminder_answers', 'his_outbox'],
+        pauseMs: ROUND_PAUSE_MS,
+        run: () => carryOutAnswers(this.#parts),
       },
     ];
   }
@@ -176,6 +197,7 @@ export class CampaignsFeature implements Feature {
     const isFree = (): boolean => this.#isWorking() && this.#created.size === 0;
     for (const campaign of await campaigns.listInState('running'))
       if (followsHis(campaign.settings)) await this.#reminders.enrol(campaign, isFree);
+      else if (campaign.settings.kind === 'clinic') await this.#clinics.enrol(campaign);
   }
 
   #progressOf(
@@ -250,6 +272,7 @@ export class CampaignsFeature implements Feature {
   async #edit({ id, settings: edited }: Params<'editCampaign'>): Promise<void> {
     const { campaigns } = this.#parts;
     const { settings: before, state } = await campaigns.get(id);
+    if (before.kind === 'clinic') throw invalid('kind', CLINIC_FIX);
     if (before.kind === 'broadcast')
       throw invalid('kind', 'Copy the broadcast instead, and have the copy approved.');
     if (state === 'stopped' || state === 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });

@@ -38,6 +38,11 @@ function listRules(nowWallMs: number): readonly Rule[] {
     // This also catches a message that was being sent during a pause, and that the gateway has refused for now.
     ...Object.values(OUTBOX_TABLES).map((outbox): Rule => [outbox, isWaitingFor(isUnwanted), WITHDRAW]),
     recipients(`state = 'sent' AND due_wall_ms <= ${now} AND news IS NULL`, 'unknown', "'noReceipt'"),
+    recipients(
+      `${isAbandoned} AND result = 'dialled' AND ${ofCampaigns("kind = 'clinic'")}`,
+      'waiting',
+      "'noOutcome'",
+    ),
     recipients(`${isAbandoned} AND result = 'dialled'`, 'unknown', "'noOutcome'"),
     recipients(`${isAbandoned} AND result IS NULL`, 'waiting', 'NULL'),
     recipients(
@@ -54,7 +59,7 @@ function listRules(nowWallMs: number): readonly Rule[] {
       "'noOutcome'",
     ),
     campaigns(
-      `state IN ('running', 'paused') AND ends_wall_ms IS NOT NULL
+      `state IN ('running', 'paused') AND (ends_wall_ms IS NOT NULL OR settings ->> '$.session.toWallMs' <= ${now})
         AND NOT ${hasCount} AND (n.state IN ('waiting', 'queued', 'sent') OR n.result = 'held'))`,
       'finished',
     ),

@@ -7,3 +7,4 @@ export {
   listCampaigns,
   listRecipients,
 } from './staff-campaigns.js';
+export { acknowledgeNotice, cancelClinic, previewCancellation } from './clinic/staff-clinics.js';

@@ -26,6 +26,8 @@ interface Content {
   readonly number: string;
   readonly values: Values;
   readonly link?: AppointmentLink | undefined;
+  /** In a clinic cancellation, the appointments that the patient already had. None of them replaces the cancelled one. */
+  readonly knownIds?: readonly string[];
 }
 
 /** One patient, who becomes a recipient for each channel. */
@@ -36,6 +38,9 @@ export interface Contact {
   readonly patientRef?: string | undefined;
   readonly dueWallMs: number;
   readonly expiresWallMs?: number | undefined;
+  /** For a recipient that changes its channel. Its ID keeps the channel that it was added for. */
+  readonly firstChannel?: CampaignChannel;
+  readonly isDeceased?: boolean;
 }
 
 export interface Recipient {
@@ -81,11 +86,11 @@ const ADD = `INSERT INTO campaign_recipients
   SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
   FROM json_each(?) given
   WHERE (SELECT state = 'preparing' OR (state = 'running' AND ends_wall_ms IS NULL) FROM campaigns WHERE campaigns.id = ?)
-  ON CONFLICT (id) DO UPDATE SET state = 'waiting', result = NULL, revision = revision + 1,
+  ON CONFLICT (id) DO UPDATE SET state = excluded.state, result = excluded.result, revision = revision + 1,
     changed_wall_ms = excluded.changed_wall_ms WHERE ${IS_REVIVABLE}`;
 const SAVE = `UPDATE campaign_recipients SET revision = revision + 1, changed_wall_ms = ?, news = NULL,
-    (state, result, attempts, due_wall_ms, agent, write_id)
-      = (${given('state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId')}),
+    (channel, state, result, attempts, due_wall_ms, agent, write_id)
+      = (${given('channel', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId')}),
     delivery_id = iif(${given('state')} = 'waiting', NULL, delivery_id),
     problem = NULLIF(problem, '${WITHDRAWN}')
   FROM json_each(?) given WHERE ${IS_UNCHANGED}`;
@@ -112,6 +117,20 @@ export function planWithdrawal(...[recipients, ...values]: Statement): readonly 
     `UPDATE ${outbox} SET ${WITHDRAW} WHERE ${isWaitingFor(recipients)}`,
     ...values,
   ]);
+}
+
+/** Records an answer that came from outside the recipient's own contact, and stops that contact. */
+export function planResult(
+  result: RecipientResult,
+  agent: string | null,
+  nowWallMs: number,
+  [condition, ...values]: Statement,
+): readonly Statement[] {
+  // Without its delivery, a late receipt cannot replace the answer.
+  const sql = `UPDATE campaign_recipients SET state = 'delivered', result = ?, agent = ?, changed_wall_ms = ?,
+    attempts = MAX(attempts, 1), revision = revision + 1, delivery_id = NULL, news = NULL, problem = NULL, write_id = NULL
+    WHERE ${condition}`;
+  return [...planWithdrawal(condition, ...values), [sql, result, agent, nowWallMs, ...values]];
 }
 
 function findObstacle(number: string, channel: CampaignChannel): RecipientResult | undefined {
@@ -166,10 +185,11 @@ export class RecipientStore {
       const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
       const [hash] = dataKey.hashes(content.number);
       const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
-      return channels.map((channel) => {
-        const result = findObstacle(content.number, channel);
-        const state = result === undefined ? 'waiting' : 'failed';
-        return { id: idOf(contact, channel), channel, state, result, hash, patientRef, due, expires, sealed };
+      return channels.map((listed) => {
+        const { firstChannel: channel = listed, isDeceased = false } = contact;
+        const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
+        const state = isDeceased ? 'cancelled' : result === undefined ? 'waiting' : 'failed';
+        return { id: idOf(contact, listed), channel, state, result, hash, patientRef, due, expires, sealed };
       });
     });
     return [ADD, campaignId, nowOf(this.#context.clock), JSON.stringify(rows), campaignId];
@@ -189,7 +209,17 @@ export class RecipientStore {
   /** Stores changed recipients, and marks their news as processed. */
   async save(recipients: readonly Recipient[]): Promise<void> {
     if (recipients.length === 0) return;
-    const fields = ['id', 'revision', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId'];
+    const fields = [
+      'id',
+      'revision',
+      'channel',
+      'state',
+      'result',
+      'attempts',
+      'dueWallMs',
+      'agent',
+      'writeId',
+    ];
     await this.#context.store.write([[SAVE, nowOf(this.#context.clock), JSON.stringify(recipients, fields)]]);
   }
 

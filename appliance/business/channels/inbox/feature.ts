@@ -21,6 +21,7 @@ import type { SmsFeature } from '../sms/feature.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency } from './plan-urgency.js';
+import type { PlanReply } from './replies-port.js';
 import { SmsConversations } from './sms-conversations.js';
 
 const ROUTING_MAX_AGE_MS = 5000;
@@ -39,7 +40,12 @@ export class InboxFeature implements Feature {
   readonly #textReader: JobRunner;
   #routingReadMs = -Infinity;
 
-  constructor(context: FeatureContext, conversations: Conversations, sms: SmsFeature, triage: TriageFeature) {
+  constructor(
+    context: FeatureContext,
+    conversations: Conversations,
+    services: { readonly sms: SmsFeature; readonly triage: TriageFeature; readonly planReply: PlanReply },
+  ) {
+    const { sms, triage, planReply } = services;
     this.#triage = triage;
     this.#context = context;
     this.#conversations = conversations;
@@ -48,6 +54,7 @@ export class InboxFeature implements Feature {
       conversations,
       sms,
       triage,
+      planReply,
       getQueueContext: () => this.#getQueueContext(),
     });
     this.#textReader = new JobRunner(context, {

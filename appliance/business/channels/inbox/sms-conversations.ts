@@ -22,11 +22,13 @@ import { hideConsentLinks } from '../sms/sms-history.js';
 import { SEALED } from '../sms/sms-outbox.js';
 import { planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency, URGENCY_QUESTION, type Urgency } from './plan-urgency.js';
+import type { PlannedReply, PlanReply, ReceivedReply } from './replies-port.js';
 
 export interface SmsConversationParts {
   readonly conversations: Pick<Conversations, 'write'>;
   readonly sms: SmsPort;
   readonly triage: TriageFeature;
+  readonly planReply: PlanReply;
   readonly getQueueContext: () => Promise<QueueContext>;
 }
 
@@ -71,7 +73,7 @@ const REQUEST_CALLBACK =
   "UPDATE conversations SET callback = 'requested' WHERE id = ? AND callback = 'offered'";
 
 function languageOf(text: string): ConversationLanguage {
-  return /[a-z]{3}/i.test(text) && !/\p{Script=Han}/u.test(text) ? 'en' : 'zh';
+  return /[a-z]{3}/i.test(text.normalize('NFKC')) && !/\p{Script=Han}/u.test(text) ? 'en' : 'zh';
 }
 
 export class SmsConversations {
@@ -104,7 +106,12 @@ export class SmsConversations {
     );
     const opened = new Map<string, string>();
     const statements: Statement[] = [];
-    for (const sms of judged) statements.push(...(await this.#plan(queue, sms, opened)));
+    for (const sms of judged) {
+      const otherTexts = judged.flatMap(({ id, number, text }) =>
+        number === sms.number && id !== sms.id ? text : [],
+      );
+      statements.push(...(await this.#plan(queue, { ...sms, otherTexts }, opened)));
+    }
     await this.#parts.conversations.write(statements);
     return rows.length === BATCH;
   }
@@ -118,7 +125,7 @@ export class SmsConversations {
   /** @param opened The conversations that this batch opens, by number. */
   async #plan(
     queue: QueueContext,
-    sms: ReceivedSms & { readonly verdict: Verdict },
+    sms: ReceivedSms & { readonly verdict: Verdict; readonly otherTexts: readonly string[] },
     opened: Map<string, string>,
   ): Promise<readonly Statement[]> {
     const { store, dataKey } = this.#context;
@@ -131,7 +138,10 @@ export class SmsConversations {
       isSameNumber(queue.routing, number, showNumber(dataKey, 'conversations.phone', phone)),
     );
     const openId = opened.get(number) ?? row?.id;
-    if (openId === undefined && ACKNOWLEDGEMENT.test(text)) return [[MARK, sms.id]];
+    const isFree = openId === undefined && verdict === 'routine';
+    const reply = isFree ? await this.#planReply({ ...sms, language: languageOf(text) }) : undefined;
+    const needsAgent = reply?.needsAgent ?? (openId !== undefined || !ACKNOWLEDGEMENT.test(text));
+    if (!needsAgent) return [...(reply?.statements ?? []), [MARK, sms.id]];
     const id = openId ?? `sms-${sms.id}`;
     opened.set(number, id);
     const step = decideUrgency(row ?? UNOPENED, verdict, text);
@@ -140,6 +150,7 @@ export class SmsConversations {
     if (step === 'escalate') await this.send('emergency', id, number, language);
     if (step === 'ask') await this.send('question', id, number, language);
     return [
+      ...(reply?.statements ?? []),
       ...(openId === undefined ? await this.#planOpen(id, sms) : []),
       planAddMessage(dataKey, id, { id: sms.id, sender: 'patient', text, wallMs }),
       [MARK_IF_ADDED, sms.id, id],
@@ -147,6 +158,14 @@ export class SmsConversations {
       ...(CALLBACK_REQUEST.test(text) ? [[REQUEST_CALLBACK, id] as const] : []),
       ...planQueue(queue, id, [text]),
     ];
+  }
+
+  /** A failure passes the reply to an agent, because it would otherwise hold up the emergencies in its batch. */
+  #planReply(sms: ReceivedReply): Promise<PlannedReply | undefined> {
+    return this.#parts.planReply(sms).catch((error: unknown) => {
+      this.#context.log.warn({ err: error }, 'cannot match a reply with a reminder; passing it to an agent');
+      return { needsAgent: true, statements: [] };
+    });
   }
 
   /** The conversation starts with the hospital's message that the patient is probably replying to. */

@@ -182,7 +182,7 @@ export class SmsFeature implements Feature {
       throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
     const outgoing = messages.map((draft) => ({
       id: smsIdOf(draft.key),
-      content: { ...this.#compose(draft, settings), contact: draft.contact },
+      content: { ...this.#compose(draft, settings), contact: draft.contact, about: draft.about },
     }));
     const ids = outgoing.map(({ id }) => id);
     await this.#context.store.write([

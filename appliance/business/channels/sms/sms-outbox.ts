@@ -17,7 +17,10 @@ import { normaliseId } from './match-receipt.js';
 
 export interface OutgoingSms {
   readonly id: string;
-  readonly content: SmsContent & { readonly contact?: CountedContact | undefined };
+  readonly content: SmsContent & {
+    readonly contact?: CountedContact | undefined;
+    readonly about?: string | undefined;
+  };
 }
 
 export interface Claim {

@@ -1,6 +1,7 @@
 /** API contract for reminders, broadcasts and the agents' call lists. The business process does the work. */
 import Type from 'typebox';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { Attendance } from '#appliance/business/channels/attendance/schemas.js';
 import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import {
@@ -12,8 +13,9 @@ import {
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
 } from '#firmware-config/schema/campaign-states.js';
-import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
+import { RECIPIENTS_MAX } from './model/limits.js';
 import { CAMPAIGN_VIEWERS, CONTACT_LIMIT_EDITORS, REMINDER_MANAGERS } from './model/roles.js';
 
 /** A file of 2 MiB. */
@@ -26,6 +28,7 @@ const count = (minimum: number, maximum: number) =>
     description: `Enter a whole number between ${String(minimum)} and ${String(maximum)}.`,
   });
 const time = Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: 'Write it as 09:30.' });
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Write it as 2027-03-15.' });
 const CHANNELS_FIX = 'Choose at least one channel. A broadcast uses SMS and automated calls.';
 const REGIONS_FIX = 'Choose up to 200 regions, or enter codes of 2 to 12 digits.';
 const DEPARTMENTS_FIX = "Enter up to 100 codes or names of the HIS's departments.";
@@ -171,7 +174,7 @@ export const CAMPAIGNS_API = {
     response: Done,
   },
   'POST /api/campaigns/:id/recipients': {
-    summary: 'List up to 200 recipients, latest first; audited',
+    summary: 'List recipients, latest first and by default up to 200; audited',
     access: CAMPAIGN_VIEWERS,
     params: IdParams,
     body: Type.Object(
@@ -179,6 +182,7 @@ export const CAMPAIGNS_API = {
         state: Type.Optional(State),
         result: Type.Optional(Result),
         number: Type.Optional(text(40, 'Enter a whole mobile or landline number.')),
+        limit: Type.Optional(count(1, RECIPIENTS_MAX)),
         beforePosition: Type.Optional(
           Type.Integer({ minimum: 0, description: 'Give the position of the last recipient that you have.' }),
         ),
@@ -194,6 +198,13 @@ export const CAMPAIGNS_API = {
     params: IdParams,
     response: Type.String(),
     produces: 'text/csv',
+  },
+
+  'GET /api/outcomes/no-shows': {
+    summary: 'Count the appointments and no-shows of past days, with and without a reminder',
+    access: OUTCOME_READERS,
+    query: Type.Object({ from: day, to: day }, strict),
+    response: frozen(Type.Array(Attendance)),
   },
 
   'GET /api/contact-limit': {

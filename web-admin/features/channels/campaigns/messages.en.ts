@@ -87,6 +87,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignKind.followUp': 'Follow-up of HIS visits',
   'campaignKind.list': 'CSV file',
   'campaignKind.broadcast': 'Broadcast',
+  'campaignKind.clinic': 'Clinic cancellation',
   'campaignKindHelp.appointment':
     "Reminds patients before each appointment in the HIS's feed. A cancelled appointment cancels its reminder.",
   'campaignKindHelp.followUp':
@@ -118,6 +119,9 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignResult.busy': 'Busy',
   'campaignResult.wrongNumber': 'Wrong number',
   'campaignResult.doNotContact': 'Do not contact',
+  'campaignResult.acknowledged': 'Acknowledged',
+  'campaignResult.wantsRebooking': 'Wants to rebook (ticket opened)',
+  'campaignResult.unacknowledged': 'Not acknowledged yet',
   'campaignResult.dialled': 'Dialled',
   'campaignResult.hungUp': 'Hung up early',
   'campaignResult.undelivered': 'Not deliverable',
@@ -141,6 +145,16 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignWrite.dead': '(not written: see the HIS dead letters)',
   'campaignWrite.unknown': '(not confirmed: see the HIS dead letters)',
   'campaignWrite.discarded': '(write to the HIS discarded)',
+  'campaign.templateKeysHelp':
+    'A template must itself say 确认请回复1，取消请回复2. Otherwise only replies in words count.',
+  'noShows.title': 'No-shows with and without a reminder',
+  'noShows.reminded': 'With a reminder',
+  'noShows.notReminded': 'Without a reminder',
+  'noShows.of': '{name} ({count} appointments)',
+  'noShows.help':
+    'Counted each night from the no-shows that the HIS reports. Cancelled appointments are left out. The groups may differ in other ways too.',
+  'noShows.none':
+    'Nothing has been counted for these days. Counting runs each night, and needs a feed of appointments from the HIS.',
   'contactLimit.title': 'Contact limit',
   'contactLimit.help':
     'Limits how often reminders, broadcasts, surveys and follow-up plans together contact one patient. The messages and calls about one matter count once. A contact over the limit waits, or is shown as skipped. Clinic cancellations, urgent broadcasts and answers to the patient are exempt.',

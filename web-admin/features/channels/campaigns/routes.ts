@@ -9,6 +9,7 @@ import {
   listRecipients,
 } from '#appliance/business/channels/campaigns/index.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
+import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallTask } from '#cluster/contracts/campaigns.js';
 import type { Session } from '#web-admin/auth/identity.js';
@@ -63,7 +64,7 @@ function addManagementRoutes(routes: RouteRegistry, { context, workers }: RouteP
   });
 
   routes.add('POST /api/campaigns/:id/recipients', async ({ params: { id }, body, session: { account } }) => {
-    const entries = await listRecipients(context, account, { ...body, id, limit: PAGE_ROWS });
+    const entries = await listRecipients(context, account, { limit: PAGE_ROWS, ...body, id });
     audit(account.accountId, 'campaignRecipientsRead', id, 'done', detailOf(account));
     return entries;
   });
@@ -150,4 +151,7 @@ export function addCampaignRoutes(routes: RouteRegistry, parts: RouteParts): voi
   addManagementRoutes(routes, parts);
   addContactLimitRoutes(routes, parts);
   addCallListRoutes(routes, parts);
+  routes.add('GET /api/outcomes/no-shows', ({ query }) =>
+    readAttendance(parts.context, [query.from, query.to]),
+  );
 }

@@ -34,6 +34,7 @@ interface Parts {
 }
 
 const QUERY_MS = 5000;
+const DISCARD_WAITING = "UPDATE his_outbox SET state = 'discarded' WHERE target = ? AND +state = 'waiting'";
 const WITH_APPOINTMENTS = `SELECT DISTINCT patient_ref FROM his_items i INDEXED BY his_items_appointments
   WHERE kind = 'appointment' AND day BETWEEN ? AND ? AND (day > ? OR changed_wall_ms >= ?
     OR (SELECT changed_wall_ms FROM his_patients WHERE ref = i.patient_ref) >= ?)`;
@@ -64,6 +65,11 @@ export class OutreachIndex {
   async isReady(): Promise<boolean> {
     if (!this.keys.isReady) await this.#parts.load();
     return this.keys.isReady;
+  }
+
+  /** Without a feed, the index holds only the patients who have been looked up. */
+  get hasFeed(): boolean {
+    return this.#parts.directory.hasFeed;
   }
 
   /** Resolves once the index shows the deaths and cancellations that a DR merge has brought. */
@@ -151,9 +157,11 @@ export class OutreachIndex {
     readonly kind: 'confirm' | 'cancel';
     readonly number: string;
     readonly link: AppointmentLink;
+    /** Set it if the caller tells the patient the outcome. */
+    readonly isSilent?: boolean;
   }): Promise<string | undefined> {
     const { keys, outbox, findBookingInterface } = this.#parts;
-    const { key, callId, kind, number, link } = answer;
+    const { key, callId, kind, number, link, isSilent = kind === 'confirm' } = answer;
     const interfaceId = (await this.isReady()) ? findBookingInterface() : undefined;
     if (interfaceId === undefined) return undefined;
     const schedule = await this.#fetchSchedule(link, number);
@@ -164,7 +172,12 @@ export class OutreachIndex {
     if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
     if (!isOpen(appointment)) return undefined;
     const target = changeTarget(keys, kind, schedule.ref, appointment);
-    const write = { kind, patient: schedule.patient, appointment, isSilent: kind === 'confirm' };
+    const write = { kind, patient: schedule.patient, appointment, isSilent };
+    // After an outage of the HIS, the retry of an earlier confirmation could otherwise undo the cancellation.
+    if (kind === 'cancel')
+      await this.#context.store.write([
+        [DISCARD_WAITING, changeTarget(keys, 'confirm', schedule.ref, appointment)],
+      ]);
     return (await outbox.enqueue({ id: outbox.idOf(key), interfaceId, callId, target, write })).id;
   }
 

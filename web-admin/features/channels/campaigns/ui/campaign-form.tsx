@@ -31,19 +31,21 @@ import { REGION_OPTIONS } from './regions.ts';
 
 const WEEK_MS = 7 * 86_400_000;
 const REMINDER_KINDS = ['appointment', 'followUp', 'list'] as const;
+// Families share phones, and a department can reveal a diagnosis, so the suggested texts name none.
 const APPOINTMENT_TEXTS = {
-  smsText: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
-  callText: '您好，这里是医院预约中心。您预约了{date}{time}的{department}门诊。',
+  smsText: '您预约了{date} {time}的门诊，请提前15分钟到院。退订回TD',
+  callText: '您好，这里是医院预约中心。您预约了{date}{time}的门诊。',
 };
 const TEXTS = {
   appointment: { ...APPOINTMENT_TEXTS, asksAnswer: true, offsetHours: 24 },
   list: { ...APPOINTMENT_TEXTS, asksAnswer: false, offsetHours: 24 },
   followUp: {
-    smsText: '您于{date}在{department}就诊，请遵医嘱用药并按时复诊。退订回TD',
-    callText: '您好，这里是医院随访中心。您于{date}在{department}就诊，请遵医嘱用药并按时复诊。',
+    smsText: '您于{date}在本院就诊，请遵医嘱用药并按时复诊。退订回TD',
+    callText: '您好，这里是医院随访中心。您于{date}在本院就诊，请遵医嘱用药并按时复诊。',
     offsetHours: 72,
   },
   broadcast: { isUrgent: false },
+  clinic: {},
 };
 
 export function newSettings(kind: CampaignKind): CampaignSettings {
@@ -167,8 +169,12 @@ function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'chan
           rows={2}
         />
       )}
-      {hasCalls && (kind === 'appointment' || kind === 'list') && (
-        <CheckboxField name="asksAnswer" label={t('campaignField.asksAnswer')} />
+      {(kind === 'appointment' || kind === 'list') && (
+        <CheckboxField
+          name="asksAnswer"
+          label={t('campaignField.asksAnswer')}
+          extra={template && t('campaign.templateKeysHelp')}
+        />
       )}
       {channels.includes('agent') && (
         <SelectField
@@ -239,7 +245,7 @@ export function CampaignForm(props: {
         <RadioField
           name="kind"
           label={t('campaignField.kind')}
-          extra={t(`campaignKindHelp.${kind}`)}
+          extra={kind !== 'clinic' && t(`campaignKindHelp.${kind}`)}
           disabled={isFixed}
           options={codeOptions(t, 'campaignKind', REMINDER_KINDS)}
           onChange={({ target }) => changeKind(target.value as CampaignKind)}

@@ -23,7 +23,10 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
   const { t, dateTime } = useTranslator();
   const isBroadcasts = page === 'broadcasts';
   const query = useApi('GET /api/campaigns', {
-    select: (all) => all.filter(({ settings }) => (settings.kind === 'broadcast') === isBroadcasts),
+    select: (all) =>
+      all.filter(
+        ({ settings }) => settings.kind !== 'clinic' && (settings.kind === 'broadcast') === isBroadcasts,
+      ),
     refetchInterval: REFRESH_MS,
   });
   return (

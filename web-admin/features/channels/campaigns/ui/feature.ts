@@ -8,6 +8,7 @@ import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../mode
 export const campaigns: UiFeature = {
   messages,
   approvals: CAMPAIGN_APPROVALS,
+  outcomeCharts: [{ position: 20, component: lazyPage(() => import('./no-show-outcomes.tsx')) }],
   pages: [
     {
       route: 'call-lists',

@@ -1,0 +1,1 @@
+export { planSaveAttendance, readAttendance } from './attendance.js';

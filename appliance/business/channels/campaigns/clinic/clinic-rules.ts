@@ -1,0 +1,101 @@
+/**
+ * The decisions of a clinic cancellation. It has one recipient for each appointment, whose channel moves from SMS to an
+ * automated call to an agent, so an appointment cannot have two outcomes. Pure.
+ */
+import { MINUTE_MS } from '#cluster/base/durations.js';
+import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
+import type { Appointment, Slot } from '#cluster/contracts/patient.js';
+import type { RecipientResult } from '#firmware-config/schema/campaign-states.js';
+import { isOpen } from '../../../patients/his/records.js';
+import type { Recipient } from '../recipient-store.js';
+
+/** A template with this ID replaces the free text. Its variables are `date` and `time`. */
+export const NOTICE_TEMPLATE = 'clinic-cancellation';
+/** The SMS, the automated call, and three calls by agents. */
+export const NOTICE_ATTEMPTS = 5;
+
+// Anyone may hold the phone, so only the agent's script names the patient, the department and the doctor.
+export const NOTICE_CALL =
+  '您好，这里是医院预约中心。您或家人预约的{date}{time}的门诊停诊，请勿按原时间到院，非常抱歉。已知悉请按1，需要改约请按2。';
+export const NOTICE_SCRIPT =
+  '请先确认对方是{name}本人；如不是，只说明日期和时间，不要提及科室和医生。您预约的{date}{time}{department}{doctor}的门诊停诊，非常抱歉。现在可以为您改约其他时间。';
+
+/** @param offers The times of other slots. */
+export function writeNoticeSms(offers: readonly string[]): string {
+  const offer = offers.length === 0 ? '' : `目前可改约：${offers.join('、')}。`;
+  return `您或家人预约的{date} {time}门诊停诊，请勿按原时间到院，非常抱歉。${offer}已知悉请回复1，需要改约请回复2。`;
+}
+
+export function isInSession(
+  session: CancelledSession,
+  { startWallMs, department, doctor = '' }: Omit<Slot, 'id'>,
+): boolean {
+  return (
+    startWallMs >= session.fromWallMs &&
+    startWallMs < session.toWallMs &&
+    doctor === session.doctor &&
+    (department?.code ?? '') === session.departmentCode
+  );
+}
+
+/**
+ * A hospital often cancels the appointments in the HIS before the patients know, so a cancellation alone does not end
+ * the notice. A move does, which some systems report as a cancellation and a new appointment.
+ */
+export function needsNotice(
+  session: CancelledSession,
+  { link, knownIds = [] }: Recipient['content'],
+  appointments: readonly Appointment[],
+): boolean {
+  const own = appointments.find(({ id }) => id === link?.id);
+  if (own === undefined) return true;
+  if (!isInSession(session, own) || own.status === 'fulfilled') return false;
+  const isReplacement = (other: Appointment): boolean =>
+    isOpen(other) &&
+    !knownIds.includes(other.id) &&
+    (other.department?.code ?? '') === session.departmentCode &&
+    !isInSession(session, other);
+  return isOpen(own) || !appointments.some(isReplacement);
+}
+
+/** Passes a recipient on to the next channel. */
+export function escalate(recipient: Recipient, result: RecipientResult, dueWallMs: number): Recipient {
+  const channel = recipient.channel === 'sms' ? 'call' : 'agent';
+  return { ...recipient, channel, state: 'waiting', result, dueWallMs };
+}
+
+/** Applies the state of a notice's SMS or automated call. Only a key acknowledges a call, because a machine may answer. */
+export function decideNoticeOutcome(
+  recipient: Recipient,
+  { retryMinutes }: CampaignSettings,
+  nowWallMs: number,
+): Recipient {
+  const { news, channel, problem, pressedKey } = recipient;
+  const tried = { ...recipient, attempts: recipient.attempts + 1 };
+  const afterWait = channel === 'sms' ? nowWallMs + retryMinutes * MINUTE_MS : nowWallMs;
+  switch (news) {
+    case 'answered':
+      if (pressedKey === null) return escalate(tried, 'unacknowledged', nowWallMs);
+      return { ...tried, state: 'delivered', result: pressedKey === '1' ? 'acknowledged' : 'wantsRebooking' };
+    // Unlike a reminder, a notice that may not have arrived is followed by another.
+    case 'sent':
+    case 'delivered':
+    case 'unknown':
+    case null:
+      return escalate(tried, 'unacknowledged', afterWait);
+    case 'hungUp':
+    case 'busy':
+    case 'noAnswer':
+      return escalate(tried, news, nowWallMs);
+    case 'failed':
+      return escalate(tried, 'undelivered', nowWallMs);
+    case 'optedOut':
+      return escalate(recipient, 'doNotContact', nowWallMs);
+    case 'limited':
+    case 'expired':
+    case 'cancelled':
+      if (problem === 'deceased' || problem === 'appointmentChanged')
+        return { ...recipient, state: 'cancelled', result: problem };
+      return escalate(recipient, problem === 'doNotContact' ? problem : 'undelivered', nowWallMs);
+  }
+}

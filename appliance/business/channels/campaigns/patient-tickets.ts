@@ -1,0 +1,40 @@
+/** The tickets for patients whose answer needs a call from the staff. */
+import { sha256Of } from '#cluster/base/sha256.js';
+import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
+import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
+import { loadSla } from '../../patients/tickets/sla.js';
+import type { CampaignParts } from './campaign-parts.js';
+import type { Recipient } from './recipient-store.js';
+
+const SUBJECTS = {
+  rebooking: '停诊改约 Rebook after a clinic cancellation',
+  notCancelled: '患者要求取消，HIS 未确认 Cancellation not confirmed by the HIS',
+  notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
+};
+
+/** Opens at most one ticket for a recipient and a reason. */
+export async function openPatientTicket(
+  parts: CampaignParts,
+  reason: keyof typeof SUBJECTS,
+  { id, campaignId, channel, patientRef, content }: Recipient,
+): Promise<void> {
+  const { store, dataKey, campaigns, getRouting, nowWallMs } = parts;
+  const { settings } = await campaigns.get(campaignId);
+  const { name, date, time, department, doctor } = content.values;
+  // The number may belong to several patients.
+  const isKnown = reason !== 'notChosen';
+  const ticket = planOpenTicket(dataKey, await loadSla(parts), {
+    ticketId: `reply-${sha256Of(`${reason} ${id}`).slice(0, 24)}`,
+    type: 'request',
+    priority: 'high',
+    department: settings.departmentId ?? mainDepartmentOf(await getRouting()),
+    channel: channel === 'call' ? 'call' : 'sms',
+    patientRef: isKnown ? (patientRef ?? undefined) : undefined,
+    phone: content.number,
+    subject: SUBJECTS[reason],
+    description: isKnown ? [name, date, time, department, doctor].filter(Boolean).join(' ') : '',
+    createdBy: '',
+    createdWallMs: nowWallMs(),
+  });
+  await store.write([ticket]);
+}

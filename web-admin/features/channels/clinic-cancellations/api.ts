@@ -1,0 +1,87 @@
+/** API contract for clinic cancellations. Once started, one is read and controlled as a campaign. */
+import Type from 'typebox';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { CAMPAIGN_CHANNELS, SESSION_PARTS } from '#firmware-config/schema/campaign-states.js';
+import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
+import { REMINDER_MANAGERS } from '../campaigns/model/roles.js';
+
+const LISTED_FIX = 'Choose one of the listed values.';
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Write it as 2027-03-15.' });
+const SESSION = {
+  day,
+  part: Type.Enum(SESSION_PARTS, { description: LISTED_FIX }),
+  departmentCode: text(250, LISTED_FIX, 0),
+  doctor: text(250, LISTED_FIX, 0),
+};
+
+export const CLINIC_API = {
+  'GET /api/clinic-sessions': {
+    summary:
+      'List the doctors who have appointments on a day; without a feed of the HIS, the list is not complete',
+    access: REMINDER_MANAGERS,
+    query: Type.Object({ day }, strict),
+    response: frozen(
+      Type.Object({
+        sessions: Type.Array(
+          Type.Object({
+            departmentCode: Type.String(),
+            departmentName: Type.String(),
+            doctor: Type.String(),
+            morning: Type.Integer(),
+            afternoon: Type.Integer(),
+          }),
+        ),
+        isComplete: Type.Boolean(),
+      }),
+    ),
+  },
+  'POST /api/clinic-sessions/preview': {
+    summary: 'List the patients of a session, and the SMS that its cancellation would send; audited',
+    access: REMINDER_MANAGERS,
+    body: Type.Object(SESSION, strict),
+    response: frozen(
+      Type.Object({
+        patients: Type.Array(
+          Type.Object({
+            name: Type.String(),
+            number: Type.String({ description: 'Masked, like the name, for a supervisor.' }),
+            startWallMs: Type.Number(),
+            isCancelled: Type.Boolean(),
+            firstStep: Type.Enum([...CAMPAIGN_CHANNELS, 'noNumber', 'deceased']),
+          }),
+        ),
+        smsText: nullable(Type.String()),
+      }),
+    ),
+  },
+  'POST /api/clinic-cancellations': {
+    summary: 'Start to tell the patients of a session that it is cancelled; audited',
+    access: REMINDER_MANAGERS,
+    body: Type.Object(
+      {
+        ...SESSION,
+        includesCancelled: flag,
+        waitMinutes: Type.Integer({
+          minimum: 1,
+          maximum: 720,
+          description: 'Enter a whole number between 1 and 720.',
+        }),
+        callsAtNight: flag,
+        departmentId: Type.Optional(text(64, 'Choose the department whose agents call.')),
+      },
+      strict,
+    ),
+    response: IdParams,
+  },
+  'POST /api/clinic-cancellations/:id/informed': {
+    summary: 'Record that a patient has been told in another way; audited',
+    access: REMINDER_MANAGERS,
+    params: IdParams,
+    body: Type.Object({ position: Type.Integer({ minimum: 0, description: LISTED_FIX }) }, strict),
+    response: Done,
+  },
+} as const satisfies Record<string, Endpoint>;
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof CLINIC_API> {}
+}

@@ -1,0 +1,40 @@
+import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
+import {
+  acknowledgeNotice,
+  cancelClinic,
+  previewCancellation,
+} from '#appliance/business/channels/campaigns/index.js';
+import type { SessionChoice } from '#cluster/contracts/clinic-cancellations.js';
+import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+
+const nameOf = ({ day, departmentCode, doctor }: SessionChoice): string =>
+  [day, departmentCode, doctor].join(' ').trim();
+
+export function addClinicRoutes(routes: RouteRegistry, { context }: RouteParts): void {
+  const { audit } = context;
+  routes.add('GET /api/clinic-sessions', ({ query }) => context.business('clinicSessions', query));
+
+  routes.add('POST /api/clinic-sessions/preview', async ({ body, session: { account } }) => {
+    const preview = await previewCancellation(context, account, body);
+    const detail = { name: nameOf(body), ...(seesFullNumbers(account.roles) && { fullNumbers: 'true' }) };
+    audit(account.accountId, 'clinicPreviewed', '', 'done', detail);
+    return preview;
+  });
+
+  routes.add('POST /api/clinic-cancellations', async ({ body, session: { account } }) => {
+    const { day, part, departmentCode, doctor, ...options } = body;
+    const session = { day, part, departmentCode, doctor };
+    const id = await cancelClinic(context, account, { session, ...options });
+    audit(account.accountId, 'clinicCancelled', id, 'done', { name: nameOf(session) });
+    return { id };
+  });
+
+  routes.add(
+    'POST /api/clinic-cancellations/:id/informed',
+    async ({ params: { id }, body, session: { account } }) => {
+      await acknowledgeNotice(context, account, id, body.position);
+      audit(account.accountId, 'clinicPatientInformed', id, 'done', {});
+      return { done: true };
+    },
+  );
+}

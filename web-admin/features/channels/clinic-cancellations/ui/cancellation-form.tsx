@@ -1,0 +1,188 @@
+/** The dialog that chooses a session, previews its patients and starts to notify them. */
+import { Flex, Form, Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { addDays, dayOf } from '#cluster/base/calendar.ts';
+import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
+import { SESSION_PARTS } from '#firmware-config/schema/campaign-states.ts';
+import { callApi } from '#web-admin/ui/api.ts';
+import { CheckboxField, IntegerField, RadioField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { FormFrame } from '#web-admin/ui/form-frame.tsx';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { namedOptions } from '#web-admin/ui/options.ts';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
+
+interface Values extends Pick<SessionChoice, 'day' | 'part'> {
+  /** The department's code and the doctor, as a JSON array. */
+  readonly doctor: string | undefined;
+  readonly includesCancelled?: boolean;
+  readonly waitMinutes: number;
+  readonly callsAtNight: boolean;
+  readonly departmentId?: string;
+}
+
+function sessionOf({ day = '', part = 'morning', doctor: chosen = '[]' }: Partial<Values>): SessionChoice {
+  const [departmentCode = '', doctor = ''] = JSON.parse(chosen) as readonly string[];
+  return { day, part, departmentCode, doctor };
+}
+
+function SessionFields({
+  day,
+  chosen,
+}: {
+  readonly day: string;
+  readonly chosen: string | undefined;
+}): ReactNode {
+  const { t } = useTranslator();
+  const form = Form.useFormInstance<Values>();
+  const query = useApi('GET /api/clinic-sessions', { query: { day }, enabled: day !== '' });
+  const sessions = (query.data?.sessions ?? []).map((one) => ({
+    ...one,
+    value: JSON.stringify([one.departmentCode, one.doctor]),
+  }));
+  const { morning = 0, afternoon = 0 } = sessions.find(({ value }) => value === chosen) ?? {};
+  const counts = { morning, afternoon, wholeDay: morning + afternoon };
+  return (
+    <>
+      <Flex wrap gap="0 24px">
+        <TextField
+          name="day"
+          label={t('clinic.day')}
+          type="date"
+          required
+          onChange={() => form.setFieldValue('doctor', undefined)}
+        />
+        <SelectField
+          name="doctor"
+          label={t('clinic.doctor')}
+          required
+          style={{ width: 240 }}
+          loading={query.isFetching}
+          showSearch={{ optionFilterProp: 'label' }}
+          notFoundContent={query.isSuccess ? t('clinic.noSessions') : null}
+          options={sessions.map(({ value, departmentName, doctor }) => ({
+            value,
+            label: `${departmentName} ${doctor === '' ? t('clinic.noDoctor') : doctor}`,
+          }))}
+        />
+        <RadioField
+          name="part"
+          label={t('clinic.part')}
+          optionType="button"
+          options={SESSION_PARTS.map((part) => ({
+            value: part,
+            label: t(`clinicPart.${part}`) + (chosen === undefined ? '' : ` (${String(counts[part])})`),
+          }))}
+        />
+      </Flex>
+      {query.isError && <QueryResult query={query}>{() => null}</QueryResult>}
+      {query.data?.isComplete === false && <Notice type="warning" title={t('clinic.incomplete')} />}
+    </>
+  );
+}
+
+function Patients({ patients }: { readonly patients: readonly AffectedPatient[] }): ReactNode {
+  const { t, minute, phone } = useTranslator();
+  const cancelled = patients.filter(({ isCancelled }) => isCancelled).length;
+  return (
+    <>
+      <DataTable<AffectedPatient & { readonly key: number }>
+        className="gap-below"
+        rows={patients.map((one, key) => ({ ...one, key }))}
+        pageSize={5}
+        columns={[
+          column(t('common.patient'), 'name'),
+          column(t('common.number'), (one) => phone(one.number)),
+          column(t('campaign.appointment'), (one) => minute(one.startWallMs)),
+          column(t('clinic.firstStep'), ({ firstStep: step, isCancelled }) => (
+            <>
+              {t(
+                step === 'noNumber' || step === 'deceased'
+                  ? `campaignResult.${step}`
+                  : `campaignChannel.${step}`,
+              )}{' '}
+              {isCancelled && <Tag>{t('clinic.cancelledInHis')}</Tag>}
+            </>
+          )),
+        ]}
+      />
+      {cancelled > 0 && (
+        <CheckboxField name="includesCancelled" label={t('clinic.includesCancelled', { count: cancelled })} />
+      )}
+    </>
+  );
+}
+
+export function CancellationForm(props: {
+  readonly started: (id: string) => void;
+  readonly close: () => void;
+}): ReactNode {
+  const { started, close } = props;
+  const { t, language } = useTranslator();
+  const { settings, directory } = useSite();
+  const [form] = Form.useForm<Values>();
+  const current = Form.useWatch((values: Values) => values, form) as Partial<Values> | undefined;
+  const session = sessionOf(current ?? {});
+  const isChosen = current?.doctor !== undefined;
+  const preview = useApi('POST /api/clinic-sessions/preview', { body: session, enabled: isChosen });
+  const notified = (preview.data?.patients ?? []).filter(
+    ({ isCancelled, firstStep }) =>
+      firstStep !== 'deceased' && (current?.includesCancelled !== false || !isCancelled),
+  );
+  const send = async (values: Values): Promise<void> => {
+    const { includesCancelled = true, waitMinutes, callsAtNight, departmentId } = values;
+    const options = { includesCancelled, waitMinutes, callsAtNight, ...(departmentId && { departmentId }) };
+    started(
+      (await callApi('POST /api/clinic-cancellations', { body: { ...sessionOf(values), ...options } })).id,
+    );
+  };
+  return (
+    <FormFrame<Values>
+      title={t('clinic.new')}
+      width={880}
+      form={form}
+      initial={{
+        day: addDays(dayOf(nodeNowMs(), settings.zone), 1),
+        part: 'morning',
+        // The hospital may have cancelled them, and a patient who is not told comes in vain.
+        includesCancelled: true,
+        waitMinutes: 30,
+        callsAtNight: false,
+      }}
+      saveText={t('clinic.start', { count: notified.length })}
+      send={send}
+      close={close}
+    >
+      <SessionFields day={session.day} chosen={current?.doctor} />
+      {isChosen && (
+        <QueryResult
+          query={preview}
+          isEmpty={({ patients }) => patients.length === 0}
+          emptyText={t('clinic.noPatients')}
+        >
+          {({ patients, smsText }) => (
+            <>
+              <Patients patients={patients} />
+              <Notice type="info" showIcon={false} title={smsText ?? t('clinic.noSms')} />
+            </>
+          )}
+        </QueryResult>
+      )}
+      <Flex wrap gap="0 24px" align="end">
+        <IntegerField name="waitMinutes" label={t('clinic.waitMinutes')} min={1} />
+        <SelectField
+          name="departmentId"
+          label={t('campaignField.departmentId')}
+          allowClear
+          style={{ width: 200 }}
+          placeholder={t('campaign.allAgents')}
+          options={namedOptions(directory.departments, language)}
+        />
+        <CheckboxField name="callsAtNight" label={t('clinic.callsAtNight')} />
+      </Flex>
+    </FormFrame>
+  );
+}

@@ -1,0 +1,72 @@
+/** Lists the clinic cancellations, and shows one of them. */
+import { useState, type ReactNode } from 'react';
+import { useLocation } from 'wouter';
+import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import { PageHead } from '#web-admin/ui/layout.tsx';
+import { ActionButton } from '#web-admin/ui/page-action.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { useHasRole } from '#web-admin/ui/site-context.ts';
+import { column, QueryTable } from '#web-admin/ui/table.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
+import { ProgressBar, REFRESH_MS, StateTag } from '../../campaigns/ui/progress.tsx';
+import { CancellationDetail, countOutcome } from './cancellation-detail.tsx';
+import { CancellationForm } from './cancellation-form.tsx';
+
+const PATH = '/clinic-cancellations';
+
+function CancellationList(): ReactNode {
+  const { t, minute } = useTranslator();
+  const query = useApi('GET /api/campaigns', {
+    select: (all) => all.filter(({ settings }) => settings.kind === 'clinic'),
+    refetchInterval: REFRESH_MS,
+  });
+  return (
+    <QueryTable<CampaignProgress>
+      query={query}
+      emptyText={t('clinic.none')}
+      rowKey="id"
+      pageSize={20}
+      columns={[
+        column(t('clinic.session'), (one) => <a href={`#${PATH}/${one.id}`}>{one.settings.name}</a>),
+        column(t('common.state'), (one) => <StateTag campaign={one} />),
+        column(t('campaign.progress'), (one) => <ProgressBar campaign={one} />, { width: 200 }),
+        ...(['acknowledged', 'unreachable'] as const).map((outcome) =>
+          column(t(`noticeOutcome.${outcome}`), (one: CampaignProgress) => countOutcome(one, outcome)),
+        ),
+        column(t('campaign.createdBy'), 'createdBy'),
+        column(t('campaign.created'), (one) => minute(one.createdWallMs)),
+      ]}
+    />
+  );
+}
+
+export default function CancellationsPage(): ReactNode {
+  const { t } = useTranslator();
+  const isManager = useHasRole(...REMINDER_MANAGERS);
+  const [location, navigate] = useLocation();
+  const [isCreating, setCreating] = useState(false);
+  const id = location.split('/')[2] ?? '';
+  if (id !== '')
+    return (
+      <>
+        <a href={`#${PATH}`}>← {t('nav.clinicCancellations')}</a>
+        <CancellationDetail key={id} id={id} />
+      </>
+    );
+  return (
+    <>
+      <PageHead title={t('nav.clinicCancellations')}>
+        {isManager && <ActionButton action="clinic.new" type="primary" onClick={() => setCreating(true)} />}
+      </PageHead>
+      <p className="hint">{t('clinic.help')}</p>
+      <CancellationList />
+      {isCreating && (
+        <CancellationForm
+          started={(started) => navigate(`${PATH}/${started}`)}
+          close={() => setCreating(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,21 @@
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
+import { messages } from '../messages.ts';
+import { UnreachableTodo } from './unreachable-todo.tsx';
+
+export const clinicCancellations: UiFeature = {
+  messages,
+  pages: [
+    {
+      route: 'clinic-cancellations',
+      entry: 'outreach',
+      position: 12,
+      title: 'nav.clinicCancellations',
+      component: lazyPage(() => import('./cancellations-page.tsx')),
+      roles: CAMPAIGN_VIEWERS,
+      todo: UnreachableTodo,
+      actions: [{ title: 'clinic.new', roles: REMINDER_MANAGERS }],
+    },
+  ],
+};
