@@ -64,6 +64,9 @@ export class UaFarm {
    * @throws The error that the process reports, or a timeout error.
    */
   command(command: UaCommand): Promise<unknown> {
+    const { exitCode, signalCode } = this.#child;
+    if (exitCode !== null || signalCode !== null)
+      return Promise.reject(new Error('the user agents have ended'));
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve, reject) => {

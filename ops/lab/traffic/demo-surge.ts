@@ -1,4 +1,5 @@
 /** Gives the demo a surge plan, and callees who answer automated calls. */
+import { setMaxListeners } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
 import type { UaFarm } from '../ua-farm.js';
 import type { Box } from '../box.js';
@@ -23,8 +24,9 @@ export async function saveDemoSurgePlan(box: Box): Promise<void> {
   });
 }
 
-/** Each mobile phone answers and presses 1, or 2 if its number ends in 2. */
-export function answerMobiles(trunk: UaFarm, clock: Clock): void {
+/** Each mobile phone answers and presses 1, or 2 if its number ends in 2, until `signal` aborts. */
+export function answerMobiles(trunk: UaFarm, clock: Clock, signal: AbortSignal): void {
+  setMaxListeners(0, signal);
   trunk.onEvent((event) => {
     if (event.event !== 'incoming' || !MOBILE_NUMBER.test(event.dialled)) return;
     const { call, dialled } = event;
@@ -35,6 +37,9 @@ export function answerMobiles(trunk: UaFarm, clock: Clock): void {
     ] as const;
     // The call may have ended by then.
     for (const [afterMs, command] of steps)
-      clock.schedule(afterMs, () => void trunk.command(command).catch(() => undefined));
+      clock
+        .sleep(afterMs, signal)
+        .then(() => trunk.command(command))
+        .catch(() => undefined);
   });
 }

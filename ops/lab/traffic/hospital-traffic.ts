@@ -108,7 +108,7 @@ export class HospitalTraffic {
   readonly #waitsMs: number[] = [];
   readonly #emergencyWaitsMs: number[] = [];
   #made = 0;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
   #isDialling = true;
   #isFailing = false;
 
@@ -138,7 +138,7 @@ export class HospitalTraffic {
         fallbacks: this.#fallbacksOf(address),
       });
     }
-    if (this.#hasCallers) answerMobiles(this.#trunk, clock);
+    if (this.#hasCallers) answerMobiles(this.#trunk, clock, this.#stopping.signal);
     void this.#run();
     const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
     return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
@@ -194,7 +194,7 @@ export class HospitalTraffic {
   }
 
   async stop(): Promise<void> {
-    this.#isStopped = true;
+    this.#stopping.abort();
     await Promise.all([this.#phones?.stop(), this.#trunk?.stop()]);
   }
 
@@ -247,7 +247,7 @@ export class HospitalTraffic {
     let [ordinaryMs, emergencyMs] = [plans.ordinary.afterMs, plans.emergency.afterMs].map(
       (afterMs) => clock.monotonicMs() + afterMs,
     ) as [number, number];
-    while (!this.#isStopped) {
+    while (!this.#stopping.signal.aborted) {
       const nowMs = clock.monotonicMs();
       const isDialling = this.#hasCallers && this.#isDialling;
       if (isDialling && nowMs >= ordinaryMs) {
@@ -443,7 +443,7 @@ export class HospitalTraffic {
       await act();
       this.#isFailing = false;
     } catch (error) {
-      if (!this.#isFailing && !this.#isStopped)
+      if (!this.#isFailing && !this.#stopping.signal.aborted)
         this.#options.report(
           `hospital: a node does not answer (${error instanceof Error ? error.message : ''})`,
         );

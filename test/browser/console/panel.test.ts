@@ -12,6 +12,7 @@ import {
 } from '#test/support/box/test-box.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { PanelBrowser, PASSWORD, readFirstCode } from '#test/support/browser/panel-browser.js';
+import { parseExampleCalls } from '#test/support/example-calls.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { writePcmWav } from '#test/support/pcm-wav.js';
@@ -517,12 +518,14 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('button', { name: 'English' }).click();
     await page.getByRole('button', { name: 'Light' }).click();
     assert.is(await page.locator('h1').first().innerText(), 'Overview');
+    const { agents } = parseExampleCalls(box.site).telephony;
+    const names = new RegExp(agents.map(({ name }) => name).join('|'), 'g');
     const wrong: unknown[] = [];
     for (const route of ROUTES) {
       await browser.goTo(route);
       // Personal names and rule keywords are data and are not translated.
       const shown = await page.locator(OWN_TEXTS).allInnerTexts();
-      const texts = shown.map((text) => text.replaceAll('李娜', ''));
+      const texts = shown.map((text) => text.replaceAll(names, ''));
       wrong.push(...texts.filter((text) => /\p{Script=Han}/u.test(text)).map((text) => ({ route, text })));
       wrong.push(...(await browser.findViolations()).map((violation) => ({ route, ...violation })));
       await browser.screenshot(`${route}-en`);

@@ -83,7 +83,13 @@ spec('a primary site that boots without its DR site', { deadlineMs: 90_000 }, (i
     const there = inNamespace(getSpace(box.plan, 'd').namespace, [process.execPath, SERVING_DR]);
     const [command, ...args] = diesWithParent(there);
     new RunningProgram(command, args).endWith(t, 'SIGKILL');
-    await waitFor('both are fenced', async () => !(await areIsolated()).includes(false), DR_POLL_WAIT);
+    // A node is isolated first, and accepts every call until the carrier can have learnt of the promotion.
+    await waitFor(
+      'both are fenced',
+      async () =>
+        (await Promise.all(SITE_NODES.map((id) => box.nodeStatus(id)))).every((one) => one.isFenced),
+      DR_POLL_WAIT,
+    );
 
     const refused = await lab.trunk.call('carrier', MAIN, '13800139001');
     await lab.until(

@@ -125,7 +125,7 @@ spec('promotion and failback from the command line', { deadlineMs: 150_000 }, (i
     );
     await box.killService('d', 'admin');
     const output = await running;
-    assert.match(output, /clock seems to be wrong by 71\d\d/);
+    assert.match(output, /clock seems to be wrong by 1:5\d:\d\d/);
     assert.match(output, /DR promotion: passed/);
     assert.not.match(output, /RTO/);
     await site.talk();

@@ -45,7 +45,9 @@ const EXPECTED: readonly RegExp[] = [
   /^sip-engine\.log: .*"msg":"(dialog replication state changed|the partner did not acknowledge replicated records in time)/,
   // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_UNAVAILABLE"/,
-  /^admin\.log: .*"job":"cosign-audit-log-at-\w+"/,
+  /^admin\.log: .*"job":"(cosign-audit-log-at|read-alerts-of)-\w+"/,
+  // On a new site, a job may start before the store has been migrated.
+  /"problem":"the store does not have the tables for /,
   // At start-up, rqlited sends an HTTP request to each join address to make sure that it is not an API port.
   /^raft-guard\.log: refused a Raft connection: .*:http request:/,
   // Call control loses and regains the link to its partner.

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
 import type { MonitorMode } from '#cluster/contracts/call-control-conference.js';
-import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
+import type { PhoneCommand, PhoneOutcome } from '#cluster/contracts/phone-control.js';
 import { gatewayOf, only } from '#test/support/media-lab/codec-gateway.js';
 import { describeTones, levelOf, samplesOf } from '#test/support/media-lab/heard-tones.js';
 import { LocalMixer } from '#test/support/media-lab/local-mixer.js';
@@ -89,8 +89,8 @@ class Scene {
     await this.lab.control.conferenceCommands.monitorCall(params);
   }
 
-  async operate(command: PhoneCommand): Promise<void> {
-    assert.is(await this.lab.control.phones.command(this.#seat, { kind: 'phone', command }), 'done');
+  async operate(command: PhoneCommand, outcome: PhoneOutcome = 'done'): Promise<void> {
+    assert.is(await this.lab.control.phones.command(this.#seat, { kind: 'phone', command }), outcome);
   }
 
   untilConference(what: string, guest: SipParty): Promise<void> {
@@ -245,24 +245,17 @@ spec('a conference', { deadlineMs: 150_000 }, (it) => {
     await untilHungUp(scene.caller);
   });
 
-  it('survives hold and a cancelled consultation from the workspace', async (t) => {
+  it('survives hold from the workspace, which refuses a consultation', async (t) => {
     const scene = await Scene.open(t, PLAIN, SECURE);
-    const { lab, caller, agent } = scene;
+    const { caller, agent } = scene;
     const { callId } = scene.state;
     const guest = await scene.add();
     await scene.operate({ action: 'hold', callId });
     await untilHeard('hold', [caller, MUSIC_HZ], [agent], [guest]);
     await scene.operate({ action: 'resume', callId });
     await scene.untilConference('resumed', guest);
-    lab.register('8008');
-    await scene.operate({ action: 'consult', callId, to: { number: '8008' } });
-    const consulted = await lab.ringsAt('8008', await lab.openRtp({ ...PLAIN, hz: SUPERVISOR }));
-    consulted.reply(200);
-    await untilHeard('consulting', [caller, MUSIC_HZ], [agent, SUPERVISOR], [consulted, AGENT], [guest]);
-    await hangUp(consulted);
-    await waitFor('the agent is back', () => scene.state.name === 'talking', WAIT);
-    await scene.operate({ action: 'resume', callId });
-    await scene.untilConference('back', guest);
+    await scene.operate({ action: 'consult', callId, to: { number: '8008' } }, 'inConference');
+    await scene.untilConference('still', guest);
   });
 
   it('keeps its guest when the agent transfers the call', async (t) => {

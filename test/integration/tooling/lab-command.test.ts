@@ -101,9 +101,12 @@ const inOffice = (...args: string[]): Promise<string> =>
 
 const REFUSED: readonly (readonly [words: readonly string[], output: RegExp])[] = [
   [['explode'], /^command: there is no command "explode"\. Use one of: status, kill/],
-  [['kill', 'z'], /^there is no node "z" in this box; it has a, b, d\. Specify one of the listed nodes\.\n$/],
+  [
+    ['kill', 'z'],
+    /^there is no node "z" in this box; it has a, b, d, v\. Specify one of the listed nodes\.\n$/,
+  ],
   [['kill'], /^NODE: it is missing\. Usage: /],
-  [['partition', 'a', 'nobody'], /^there is no node "nobody" in this box; it has a, b, d, phones/],
+  [['partition', 'a', 'nobody'], /^there is no node "nobody" in this box; it has a, b, d, v, phones/],
   [['partition', 'a', 'a'], /^B: "a" is specified for both sides\. Name another node\./],
   [['freeze', 'a', '--service', 'x'], /^--service: node a has no service "x"\. Name one of: redis-own/],
   [['kill-service', 'a', 'x'], /^SERVICE: node a has no service "x"\. Name one of: /],
