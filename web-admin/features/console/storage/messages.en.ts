@@ -31,7 +31,7 @@ export const en: Record<keyof typeof zh, string> = {
   'storageKind.attachments': 'Attachments',
   'storageKind.backups': 'Backups',
   'storageKind.audit': 'Audit log',
-  'storageKind.other': 'Raft log and other files',
+  'storageKind.other': 'Other',
   'diskUse.backups': 'Backup off the nodes',
   'diskUse.target.none':
     'There is no backup target. If all nodes are lost, so is the data. Set up a target under Recovery → Backups.',
