@@ -1,4 +1,4 @@
-/** Measures the appointment desk from an agent's browser during a call, on a lab site with 200,000 patients. */
+/** Measures the appointment desk from an agent's browser during a call, on a lab site with many patients. */
 import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
@@ -38,7 +38,7 @@ export const metrics: Metrics = {
 /** Bookings, each with three searches. The demo HIS has 126 free slots. */
 export const trials = { full: 100, quick: 20 };
 
-const PATIENTS = 200_000;
+const PATIENTS = { full: 200_000, quick: 20_000 };
 const PATIENTS_PER_WRITE = 5000;
 const CALLER = demoPatient(1);
 const SEARCHES = [{ departmentCode: 'CARD' }, { departmentCode: 'ORTH', doctor: '周平' }, {}];
@@ -57,7 +57,9 @@ const COPY_APPOINTMENTS = `INSERT INTO his_items (ref, patient_ref, kind, day, f
 /** A bulk load would take nine minutes, so a patient is copied under other keys. Every tenth copy has an appointment. */
 async function fillIndex(context: BenchContext, box: Box): Promise<void> {
   const store = openSeedWriter(box);
-  for (let from = 0; from < PATIENTS; from += PATIENTS_PER_WRITE) {
+  const patients = context.quick ? PATIENTS.quick : PATIENTS.full;
+  context.log(`adding ${String(patients)} patients`);
+  for (let from = 0; from < patients; from += PATIENTS_PER_WRITE) {
     context.signal.throwIfAborted();
     const range = [from, from + PATIENTS_PER_WRITE];
     await store.execute(
@@ -68,7 +70,6 @@ async function fillIndex(context: BenchContext, box: Box): Promise<void> {
       60_000,
     );
   }
-  context.log(`${String(PATIENTS)} patients`);
 }
 
 /** @returns The API path of the call. */
@@ -87,8 +88,10 @@ async function answerCall({ box, lab, phone, browser: { page } }: WorkspaceSite)
 async function measureDesk(context: BenchContext, site: WorkspaceSite): Promise<void> {
   const { box, browser } = site;
   const desk = `${await answerCall(site)}/desk`;
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows the route
   const post = <T>(path: string, body: object) =>
     requestInPage<T>(browser.page, 'POST', `${desk}/${path}`, body);
+  context.log('the agent has answered');
   await post('identity', { answer: CALLER.birthDate, isRelative: false });
   const { patient } = (await requestInPage<DeskView>(browser.page, 'GET', desk)).answer;
   if (patient === null) throw new Error('the caller was not confirmed');

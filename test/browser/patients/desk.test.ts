@@ -8,6 +8,7 @@ import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import {
+  addDeskInterface,
   connectDeskPanel,
   openDeskNodes,
   serveDeskCall,
@@ -106,7 +107,7 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await type('gk');
     await see(CHOSEN, '骨科');
     bookedTime = await chosenTime();
-    await screenshot('desk-slots');
+    await screenshot('desk-slots.zh-CN');
     await takeChosenSlot();
     await see('.desk .ant-alert-success', bookedTime);
 
@@ -156,8 +157,38 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await screenshot('desk-alternatives');
   });
 
+  it('keeps the confirmed identity after a reload, in English', async () => {
+    const { pages, show } = scene;
+    for (const language of ['en', 'zh']) {
+      await pages.setLanguage(language);
+      await show('talking');
+      await see('button[aria-keyshortcuts="Alt+A"]:enabled');
+      await press('Alt+A');
+      await see('.desk-finder input:focus');
+      await type('xnk');
+      await see(CHOSEN, '心内科');
+      assert.match(await pages.page.locator('.desk-patient').innerText(), /date of birth|出生日期/);
+      if (language === 'en') await screenshot('desk-slots');
+    }
+  });
+
+  it('reports a booking that the HIS has answered too late once it is reconciled', async () => {
+    const { his, changes, nodes, config } = scene;
+    await addDeskInterface(nodes, { ...config, deadlineMs: 1500 });
+    const [time, sent] = [await chosenTime(), changes().length];
+    await his.setMode({ mode: 'slow' });
+    await takeChosenSlot();
+    await see('.desk .ant-alert-warning', '结果未知');
+    await his.setMode({ mode: 'up' });
+    await see('.desk .ant-alert-success', `预约成功：${time}`);
+    assert.is(changes().length, sent + 1);
+    await addDeskInterface(nodes, config);
+  });
+
   it('says that the outcome is unknown while the HIS does not answer', async () => {
     const { his, changes } = scene;
+    await scene.pages.page.locator('.desk-finder input').fill('nfm');
+    await see(CHOSEN, '内分泌科');
     await his.setMode({ mode: 'hung' });
     const sent = changes().length;
     await takeChosenSlot();
@@ -176,7 +207,11 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await pages.goTo('outcomes');
     await see('.ant-statistic', /人工电话\s*[1-9]/);
     await see('[role=img][aria-label="各渠道预约量"]');
-    await screenshot('outcomes');
+    await screenshot('outcomes.zh-CN');
     assert.equal(await findViolations(pages.page), []);
+    await pages.setLanguage('en');
+    await pages.show({});
+    await see('[role=img][aria-label="Bookings by channel"]');
+    await screenshot('outcomes');
   });
 });

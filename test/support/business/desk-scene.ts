@@ -76,13 +76,15 @@ export async function connectDeskPanel(panel: OpenedPanel, node: BusinessNode) {
     dispositions: parseExampleCalls(parseSite(labSite()), true).telephony.dispositions,
   });
   answers.set('commandSeat', { outcome: 'dispositionOk' });
+  await panel.live.refreshDirectory();
+  const openedWallMs = panel.clock.wallMs();
   return async (callId: string, number: string, phase: 'ringing' | 'talking' | 'ended' = 'talking') => {
     const caller = { kind: 'trunk', trunkId: 't', number: `+86${number}` };
     if (phase === 'ringing')
-      await show([callOf(callId, { caller, name: 'ringing', ringingSeatIds: ['seat-8001'] })]);
+      await show([callOf(callId, { caller, openedWallMs, name: 'ringing', ringingSeatIds: ['seat-8001'] })]);
     else if (phase === 'talking')
       await show(
-        [callOf(callId, { caller, ...talkingAt('8001') })],
+        [callOf(callId, { caller, openedWallMs, ...talkingAt('8001') })],
         [seatOf('8001', { state: 'talking', callId })],
       );
     else await show([]);

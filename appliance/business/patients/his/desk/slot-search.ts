@@ -103,7 +103,7 @@ export class SlotSearch {
   async #surveyClinics(): Promise<void> {
     const { store, dataKey, clock, timeZone } = this.#context;
     for (const row of await store.readReplica([RECENT_APPOINTMENTS]))
-      this.#note(decryptFields(dataKey, 'his_items.fields', row) as Partial<Slot>);
+      this.#note(decryptFields(dataKey, 'his_items.fields', row));
     const today = dayOf(clock.wallMs(), timeZone);
     for (let days = 1; days <= SURVEY_DAYS; days += 1)
       for (const time of ['00:00:00', '12:00:00']) {

@@ -29,6 +29,21 @@ interface Change {
 
 interface Result extends Change {
   readonly outcome: ChangeOutcome;
+  /** The appointments that the patient had before the change. */
+  readonly earlierRefs: readonly string[];
+}
+
+/** Replaces an unknown outcome once the HIS's appointments show the change. */
+function settle(result: Result, { appointments, isStale }: DeskPatient): Result {
+  const { kind, visit, earlierRefs, outcome } = result;
+  if (outcome !== 'unknown' || isStale) return result;
+  const isShown =
+    kind === 'cancel'
+      ? appointments.every(({ ref }) => ref !== visit.ref)
+      : appointments.some(
+          ({ ref, startWallMs }) => startWallMs === visit.startWallMs && !earlierRefs.includes(ref),
+        );
+  return isShown ? { ...result, outcome: 'done' } : result;
 }
 
 function ResultNotice({ result: { kind, visit, outcome } }: { readonly result: Result }): ReactNode {
@@ -153,14 +168,14 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
   const close = (outcome?: ChangeOutcome): void => {
     setChange(undefined);
     if (change === undefined || outcome === undefined) return;
-    setResult({ ...change, outcome });
+    setResult({ ...change, outcome, earlierRefs: patient.appointments.map(({ ref }) => ref) });
     if (outcome === 'done' || outcome === 'unknown') setMoved(undefined);
     reload();
   };
   const isExplained = result?.outcome === 'unknown' && patient.openChanges.length > 0;
   return (
     <>
-      {result === undefined || isExplained ? null : <ResultNotice result={result} />}
+      {result === undefined || isExplained ? null : <ResultNotice result={settle(result, patient)} />}
       <OpenChanges {...step} />
       {patient.isStale && <p className="bad-text">{t('patient.hisDown')}</p>}
       {!patient.showsDetails && <p className="hint">{t('desk.withheld')}</p>}

@@ -173,7 +173,7 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
           <span className="hint">{t('desk.from', { time: timeOf(fromWallMs) })}</span>
         )}
       </Flex>
-      <div className="desk-results">
+      <div className="desk-results" tabIndex={0}>
         {hasNoClinic ? (
           <>
             <p role="status">{t('desk.noClinic')}</p>
