@@ -599,4 +599,34 @@ export const SECTIONS: readonly Section[] = [
       },
     ],
   },
+  {
+    title: 'Appointment desk',
+    text:
+      'An agent searches and books from a real browser during a call. The index holds 200,000 patients, or 20,000 in a quick run. ' +
+      "The times include the demo HIS's own.",
+    targets: [
+      {
+        source: 'desk',
+        metric: 'slotSearchMs',
+        what: 'Search for free slots',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+      { source: 'desk', metric: 'bookingMs', what: 'Booking', unit: 'ms', atMost: { p95: 500 } },
+      {
+        source: 'desk',
+        metric: 'dueContactsMs',
+        what: 'Finding the due contacts of 50,000 active plans',
+        unit: 'ms',
+        atMost: { median: 1000 },
+      },
+      {
+        source: 'desk',
+        metric: 'businessRssMiB',
+        what: 'Memory of the business process',
+        unit: 'MiB',
+        atMost: { max: 300 },
+      },
+    ],
+  },
 ];
