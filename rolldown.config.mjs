@@ -29,6 +29,7 @@ const PROGRAMS = {
   shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
   'panel-worker-main': 'web-admin/jobs/panel-worker-main',
+  'archive-worker-main': 'cluster/archive/archive-worker-main',
   'convert-article-main': 'appliance/business/patients/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
 };
@@ -77,6 +78,7 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
     '@cedar-policy/cedar-wasm/nodejs',
     '@node-rs/argon2',
     '@fastify/swagger-ui',
+    'node-sqlite3-wasm',
     'onnxruntime-node',
     'pdfkit',
     'pkcs11js',

@@ -7,6 +7,8 @@
  * other node.
  */
 import { readFile } from 'node:fs/promises';
+import { Archive, type ArchiveOptions } from '#cluster/archive/archive.js';
+import { FileWorker } from '#cluster/archive/file-worker.js';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
@@ -80,6 +82,7 @@ import { SessionTokens } from './auth/session-tokens.js';
 import { panelErrors } from './errors.js';
 import { AlertService } from './features/platform/alerts/alert-service.js';
 import { sendMessage } from './features/platform/alerts/send-message.js';
+import { archivePeersOf, archiveTierOf } from './features/platform/archive/remote-copies.js';
 import { Operations } from './features/platform/operations/operations.js';
 import { PromptFolder } from './features/telephony/prompts/prompt-folder.js';
 import { PromptStore } from './features/telephony/prompts/prompt-store.js';
@@ -308,7 +311,7 @@ function openAudit(
   { site, node, own, dataKey, clock, log }: Parts,
   needs: {
     readonly local: LocalLog;
-    readonly store: FailoverStore;
+    readonly store: StorePort;
     readonly peers: HttpsPeers;
     readonly vaults: Vaults;
     readonly certificate: ClusterCertificate<Credentials>;
@@ -335,6 +338,31 @@ function openAudit(
     isSm: () => dataKey.profile === 'sm',
     clock,
     log: log.child({ part: 'audit' }),
+  });
+}
+
+function openArchive(
+  { site, node, own, dataKey, clock, log }: Parts,
+  needs: Pick<ArchiveOptions, 'store' | 'mayMove' | 'isResponsible' | 'getCredentials'> & {
+    readonly seals: Seals;
+    readonly peers: HttpsPeers;
+    readonly recorders: Archives;
+  },
+): Archive {
+  const { seals, peers, recorders } = needs;
+  const others = recorders.all.map(({ id }) => id).filter((id) => id !== own.id);
+  return new Archive({
+    ...needs,
+    nodeId: own.id,
+    folder: panelFiles(node).archive,
+    peers: archivePeersOf(peers, others),
+    workers: { reader: new FileWorker(clock), writer: new FileWorker(clock) },
+    tier: archiveTierOf(recorders),
+    dataKey,
+    keepYears: site.records.keepYears,
+    readHolds: () => seals.read('legal_holds', 'strong'),
+    clock,
+    log: log.child({ part: 'archive' }),
   });
 }
 
@@ -471,13 +499,23 @@ async function main(): Promise<void> {
   });
   live.addAlarms(() => certificate.alarms());
   live.addAlarms(() => host.alarms());
-  const audit = openAudit(parts, { local, store, peers, vaults, certificate });
-  live.addAlarms(() => audit.alarms());
-  const alerts = openAlerts(parts, { store, seals, peers, live });
-  const records = new RqliteCdrs({ store, dataKey, deadlineMs: RECORDS_TIMEOUT_MS });
   // Only the serving site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
   const isOurs = (): boolean => findTaskRunner(taskAddressesOf(live.siteSnapshot())) === own.id;
+  const recordArchive = openArchive(parts, {
+    store,
+    seals,
+    peers,
+    recorders: archives,
+    mayMove: async (series) => series !== 'audit' || (await audit.isSound()),
+    isResponsible: isOurs,
+    getCredentials: () => certificate.get(),
+  });
+  const history = recordArchive.store;
+  const audit: AuditLog = openAudit(parts, { local, store: history, peers, vaults, certificate });
+  live.addAlarms(() => audit.alarms());
+  const alerts = openAlerts(parts, { store, seals, peers, live });
+  const records = new RqliteCdrs({ store: history, dataKey, deadlineMs: RECORDS_TIMEOUT_MS });
   const areTestsOurs = (): boolean => isOurs() && mayTestEmergencyNumbers(live.siteSnapshot().nodes);
   const ask: TestCallsTaskOptions['ask'] = (method, ...args) => commands.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
@@ -486,13 +524,12 @@ async function main(): Promise<void> {
   const scheduled: Job[] = [
     fields,
     audit.inboxJob,
+    dataKey.archiveKeysJob(store),
+    ...recordArchive.jobs,
     testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({
       records: upkeep,
-      keepYears: site.records.keepYears,
-      isOurs,
       findExpiryWallMs: () => findExpiryWallMs(new Store(store, clock), clock),
-      clock,
     }),
   ];
   const files = panelFiles(node);
@@ -519,12 +556,13 @@ async function main(): Promise<void> {
       alerts,
       replicaOf: openReplicas(parts),
       records,
+      recordArchive,
       prompts,
       promptFiles: new RecordingFolder(files),
       backupHost: backupHostOf(parts),
       storageFolders: storageFolders(parts.node.paths),
       attachmentFolder: files.attachments,
-      store: new Store(store, clock),
+      store: new Store(history, clock),
       seals,
       dataKey,
       operations,
@@ -585,6 +623,7 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => {
     notify.stop();
     void scheduler.stop();
+    recordArchive.stop();
     operations.stop();
     stop.abort();
     live.stop();

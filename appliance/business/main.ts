@@ -22,6 +22,9 @@ import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { triageSettingFile } from '#firmware-config/paths/triage-files.js';
+import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
+import { JobRunner } from '#cluster/jobs/job.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
 import { composeBusiness } from './compose.js';
 import { createFeatures } from './features.js';
@@ -52,10 +55,15 @@ async function main(): Promise<void> {
   const dataKey = await DataKey.read(dataKeyFile(node, 'business'));
   const changes = new ChangeFeed(store).start(clock);
   dataKey.follow(store, changes, { clock, log });
+  void new JobRunner({ clock, log }, dataKey.archiveKeysJob(store)).follow(changes);
   const context = {
     nodeId: own.id,
     timeZone: site.timeZone,
-    store: new Store(store, clock, STORE_DEADLINE_MS),
+    store: new Store(
+      withArchiveFolder(store, dataPath(node.paths, 'archive'), clock),
+      clock,
+      STORE_DEADLINE_MS,
+    ),
     dataKey,
     isServing,
     connector: openConnector({ site, nodeId: own.id, store, clock, log }),

@@ -235,6 +235,12 @@ export class AuditLog implements AuditPort {
     return this.#auditor.state;
   }
 
+  /** Whether the logs have been verified, and no damage is left that a repair of the store could undo. */
+  async isSound(): Promise<boolean> {
+    const { logs } = await this.#auditor.verify('new');
+    return logs.every((log) => !isDamaged(log) || this.#auditor.state.acknowledged.includes(log.logId));
+  }
+
   async verify(): Promise<void> {
     const { log } = this.#options;
     try {

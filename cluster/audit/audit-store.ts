@@ -1,10 +1,13 @@
 /**
  * The copies of all logs in the store. Anyone with write access to the store can change them, so this class promises
- * only the types of what it returns. Reads use the local replica unless stated otherwise.
+ * only the types of what it returns. Reads use the local replica unless stated otherwise. The older entries
+ * are in the archive, but the heads and the last entry of each log never leave the store.
  */
 import { findJson } from '../base/json.js';
 import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry, SignedHead, StoredEntry } from '../contracts/audit.js';
+import type { ArchiveManifest } from '../store/archive/archive-port.js';
+import { addArchived, readHistory } from '../store/archive/history.js';
 import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { AuditFilter } from './audit-port.js';
 import { signedHeadSchema } from './verify-proof.js';
@@ -30,6 +33,9 @@ function entryOf(row: Row): StoredEntry {
     seal: textOf(row['seal']),
   };
 }
+
+/** Sorts like `log_id, idx`. */
+const placeOf = (row: Row): string => `${textOf(row['log_id'])} ${String(row['idx']).padStart(16, '0')}`;
 
 /** Omits rows that hold no head. */
 function headsOf(rows: readonly Row[]): readonly SignedHead[] {
@@ -127,15 +133,44 @@ export class AuditStore {
 
   /** Yields pages of entries in order. A `start` of 0 includes rows with a negative index. */
   async *readEntries(logId: string, start: number, end: number): AsyncGenerator<readonly StoredEntry[]> {
-    const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE log_id = ? AND idx > ? AND idx < ? ORDER BY idx LIMIT ?`;
     let after: number | undefined = start === 0 ? Number.MIN_SAFE_INTEGER : start - 1;
     while (after !== undefined) {
-      const page: readonly StoredEntry[] = (await this.#query([sql, logId, after, end, PAGE_SIZE])).map(
-        entryOf,
-      );
+      const { page, next } = await this.#readPage(logId, after, end);
       yield page;
-      after = page[PAGE_SIZE - 1]?.index;
+      after = next;
     }
+  }
+
+  /** @returns `next` is the index after which to continue, if there may be more. */
+  async #readPage(
+    logId: string,
+    after: number,
+    end: number,
+  ): Promise<{ readonly page: readonly StoredEntry[]; readonly next: number | undefined }> {
+    const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE log_id = ? AND idx > ? AND idx < ? ORDER BY idx LIMIT ?`;
+    const stored = await this.#query([sql, logId, after, end, PAGE_SIZE]);
+    const firstOf = ({ tallies }: ArchiveManifest): number => tallies[`first ${logId}`] ?? Infinity;
+    const hasLater = (file: ArchiveManifest): boolean =>
+      firstOf(file) < end && (file.tallies[`last ${logId}`] ?? -Infinity) > after;
+    const files = (await this.#store.archive?.list({ series: 'audit', isWanted: hasLater })) ?? [];
+    if (files.length === 0) {
+      const page = stored.map(entryOf);
+      return { page, next: page[PAGE_SIZE - 1]?.index };
+    }
+    // The page ends where no source can have been cut short, so only the files of that range are opened.
+    const archivedFrom = files.reduce((first, file) => Math.min(first, firstOf(file)), Infinity);
+    const last = Math.min(
+      end - 1,
+      Math.max(after + 1, archivedFrom) + PAGE_SIZE - 1,
+      Number(stored[PAGE_SIZE - 1]?.['idx'] ?? Infinity),
+    );
+    const rows = await addArchived(this.#store, stored, [sql, logId, after, last + 1, PAGE_SIZE], {
+      series: 'audit',
+      isWanted: (file) => hasLater(file) && firstOf(file) <= last,
+      idOf: placeOf,
+    });
+    const page = rows.map(entryOf).filter(({ index }) => index <= last);
+    return { page: page.sort((a, b) => a.index - b.index), next: last < end - 1 ? last : undefined };
   }
 
   async search(filter: AuditFilter): Promise<readonly StoredEntry[]> {
@@ -155,9 +190,23 @@ export class AuditStore {
       ['(wall_ms, log_id, idx) < (?, ?, ?)', before?.wallMs, before?.logId, before?.index],
     ];
     const given = conditions.filter((one): one is Statement => one[1] !== undefined);
-    const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
+    const sql = `SELECT ${COLUMNS}, wall_ms FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
       ORDER BY wall_ms DESC, log_id DESC, idx DESC LIMIT ?`;
-    return (await this.#query([sql, ...given.flatMap(([, ...values]) => values), filter.limit])).map(entryOf);
+    const lookup = filter.patient ?? filter.candidate ?? filter.subject ?? filter.actor ?? filter.action;
+    const rows = await readHistory<Row>(
+      this.#store,
+      [sql, ...given.flatMap(([, ...values]) => values), filter.limit],
+      {
+        series: 'audit',
+        fromWallMs: filter.fromWallMs,
+        toWallMs: Math.min(filter.toWallMs ?? Infinity, before?.wallMs ?? Infinity),
+        lookups: filter.subjects ?? (lookup === undefined ? undefined : [lookup]),
+        idOf: placeOf,
+        newest: { limit: filter.limit, timeOf: (row) => Number(row['wall_ms']) },
+      },
+      DEADLINE_MS,
+    );
+    return rows.map(entryOf);
   }
 
   /**

@@ -25,7 +25,7 @@ const TIME_LENGTH = 10;
 const NODE_LENGTH = 8;
 const COUNTER_LENGTH = 3;
 const RANDOM_LENGTH = 8;
-const ID_LENGTH = TIME_LENGTH + NODE_LENGTH + COUNTER_LENGTH + RANDOM_LENGTH;
+export const ID_LENGTH = TIME_LENGTH + NODE_LENGTH + COUNTER_LENGTH + RANDOM_LENGTH;
 
 const WALL_MS_MAX = 2 ** 48 - 1;
 const COUNTER_MAX = 32 ** COUNTER_LENGTH - 1;
@@ -76,6 +76,11 @@ export function createIdSource(options: {
       encode(timeMs, TIME_LENGTH) + nodePart + encode(counter, COUNTER_LENGTH) + encode(random, RANDOM_LENGTH)
     );
   };
+}
+
+/** Returns a text that sorts before every ID of this time, and after all earlier ones. */
+export function firstIdAt(wallMs: number): string {
+  return encode(wallMs, TIME_LENGTH);
 }
 
 /**

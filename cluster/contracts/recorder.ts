@@ -211,6 +211,9 @@ const s3Settings = object({
 
 export type S3Settings = typeof s3Settings extends Schema<infer Settings> ? Settings : never;
 
+/** A chunk of a file of closed records (cluster/archive). */
+const fileChunk = { sha256: text(64), chunk: integer(0) };
+
 export const ARCHIVE_CONTRACT = {
   status: method({}).returns<RecorderStatus>(),
   /** Returns the parts of a call that this node knows, including those that it has moved to S3. */
@@ -234,6 +237,16 @@ export const ARCHIVE_CONTRACT = {
    * @throws RECORDING_S3_FAILED after the local copy was deleted. The recorder keeps trying to delete the object.
    */
   erase: method({ callId: text(64), reason: optional(text(200)) }).returns<{ readonly parts: number }>(),
+
+  /**
+   * Reads an object that a panel has put into the bucket. It is empty if there is none, or no bucket.
+   * @throws RECORDING_S3_FAILED
+   */
+  readChunk: method(fileChunk).returns<{ readonly base64: string }>(),
+  /** @throws RECORDING_S3_FAILED */
+  writeChunk: method({ ...fileChunk, base64: text(4 * 1024 * 1024) }).returns<{ readonly done: true }>(),
+  /** @throws RECORDING_S3_FAILED */
+  removeChunk: method(fileChunk).returns<{ readonly done: true }>(),
 
   /** The settings are null until S3 is configured. */
   s3Settings: method({}).returns<{

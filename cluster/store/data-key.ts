@@ -16,23 +16,26 @@ import { dataKeyId } from '../base/data-key-file.js';
 import { every } from '../base/every.js';
 import type { CryptoProfile } from '../contracts/crypto-profiles.js';
 import { clusterErrors } from '../errors.js';
-import { JobRunner, type Changes, type JobContext } from '../jobs/job.js';
+import { JobRunner, type Changes, type Job, type JobContext } from '../jobs/job.js';
 import { RELOAD_INTERVAL_MS } from '../pki/credentials.js';
 import { profileJob } from './crypto-profile.js';
 import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
-import type { StorePort } from './store-port.js';
+import type { Statement, StorePort } from './store-port.js';
 
 const CIPHER = 'aes-256-gcm';
 const NONCE_BYTES = 12;
 /** A call to the generator for each nonce took over a third of the time of encrypting a field (measured). */
 const NONCES_AT_ONCE = 64;
 const TAG_BYTES = 16;
+const READ_DEADLINE_MS = 5000;
 const HASH_CHARACTERS = 8;
 const ENCRYPTED = /^enc:([0-9a-f]{8}):(sm4:)?([\w-]{38,})$/;
 
 interface Key {
   readonly id: string;
+  /** Its line of the key file. */
+  readonly line: string;
   readonly cipher: KeyObject;
   readonly hash: KeyObject;
   readonly getSm4Keys: () => Sm4Keys;
@@ -47,6 +50,7 @@ function parseKey(line: string): Key {
   let sm4Keys: Sm4Keys | undefined;
   return {
     id,
+    line,
     cipher: derive('field encryption'),
     hash: derive('lookup hash'),
     getSm4Keys: () => (sm4Keys ??= deriveSm4Keys(secret)),
@@ -67,6 +71,8 @@ function decryptAes({ id, cipher }: Key, field: EncryptedField, sealed: Buffer):
 export class DataKey implements DataKeyPort {
   /** The first key encrypts. The others only read. */
   #keys: readonly Key[];
+  /** Keys that archive files need and the key file lacks, after a restore onto a site with another key. They only read. */
+  #archiveKeys: readonly Key[] = [];
   /** Why no key is loaded. */
   problem: string | undefined;
   profile: CryptoProfile | undefined;
@@ -105,6 +111,30 @@ export class DataKey implements DataKeyPort {
     });
     void new JobRunner(context, job).follow(changes);
     every(RELOAD_INTERVAL_MS, context, () => this.#load());
+  }
+
+  /** Returns the statements that keep this site's keys in the store, for as long as archive files may need them. */
+  sealKeys(): readonly Statement[] {
+    const sql = 'INSERT OR IGNORE INTO archive_keys (key_id, sealed) VALUES (?, ?)';
+    return this.#keys.map(({ id, line }) => [sql, id, this.encrypt('archive_keys.sealed', line)]);
+  }
+
+  /** Returns the job that loads those keys. It omits the other rows, and a key that cannot be decrypted. */
+  archiveKeysJob(store: StorePort): Job {
+    const run = async (): Promise<void> => {
+      const rows = await store.query(['SELECT sealed FROM archive_keys'], 'none', READ_DEADLINE_MS);
+      this.#archiveKeys = rows.flatMap(({ sealed }) => {
+        try {
+          // `decrypt` passes a text in clear, which any writer of the store could have chosen.
+          return ENCRYPTED.test(String(sealed))
+            ? parseKey(this.decrypt('archive_keys.sealed', String(sealed)))
+            : [];
+        } catch {
+          return [];
+        }
+      });
+    };
+    return { name: 'archive-keys', topics: ['archive_keys'], run };
   }
 
   encrypt(field: EncryptedField, text: string, profile = this.profile): string {
@@ -156,6 +186,7 @@ export class DataKey implements DataKeyPort {
   #getKeys(): readonly [Key, ...Key[]] {
     const [first, ...others] = this.#keys;
     if (first === undefined) throw clusterErrors.DATA_KEY_MISSING({ problem: this.problem ?? '' });
-    return [first, ...others];
+    const isForeign = ({ id }: Key): boolean => !this.#keys.some((own) => own.id === id);
+    return [first, ...others, ...this.#archiveKeys.filter(isForeign)];
   }
 }

@@ -1,4 +1,5 @@
 /** The store interface, implemented by a single rqlited or by a failover across several. */
+import type { ArchivePort } from './archive/archive-port.js';
 
 export type SqlValue = string | number | boolean | null;
 /** SQL with `?` for each parameter. */
@@ -12,6 +13,8 @@ export type Row = Readonly<Record<string, unknown>>;
 export type ReadLevel = 'none' | 'weak' | 'strong';
 
 export interface StorePort {
+  /** The records that have left the store, in a process that can read them (archive/history.ts). */
+  readonly archive?: ArchivePort;
   /**
    * Executes all statements in one transaction. After STORE_UNAVAILABLE or STORE_NO_LEADER, the transaction may still have
    * been committed.

@@ -1,5 +1,7 @@
 /** The store as the features use it: with typed rows, deadlines, and retries that outlast a leader election. */
 import type { Clock } from '../base/clock.js';
+import type { Scope } from './archive/archive-port.js';
+import { readHistory, type HistoryQuery } from './archive/history.js';
 import { RqliteConfigVersions } from './config/rqlite-config-versions.js';
 import { SCAN_DEADLINE_MS } from './query-batcher.js';
 import { retryDuringElection } from './retry-during-election.js';
@@ -79,6 +81,34 @@ export class Store {
   /** Reads from the replica, with enough time for a report or search over many rows. No other read waits for it. */
   scan<T = Row>(statement: Statement): Promise<readonly T[]> {
     return this.#query(statement, 'none', Math.max(this.#deadlineMs, SCAN_DEADLINE_MS));
+  }
+
+  /**
+   * Like `scan`, and also reads the archived records (archive/history.ts). A query for one key is like `readReplica`.
+   * @throws ARCHIVE_UNAVAILABLE
+   */
+  history<T = Row>(statement: Statement, query: HistoryQuery<T>): Promise<readonly T[]> {
+    const isScan = query.keys?.length !== 1;
+    return readHistory(
+      this.port,
+      statement,
+      query,
+      Math.max(this.#deadlineMs, isScan ? SCAN_DEADLINE_MS : 0),
+    );
+  }
+
+  /**
+   * Like `history`, for a statement that adds up or joins the rows of a few days.
+   * @throws ARCHIVE_UNAVAILABLE
+   */
+  async mergedHistory<T = Row>(
+    statement: Statement,
+    scope: Scope & Record<'fromWallMs' | 'toWallMs', number>,
+  ): Promise<readonly T[]> {
+    const { archive } = this.port;
+    const rows = await this.scan<T>(statement);
+    if (archive === undefined || (await archive.list(scope)).length === 0) return rows;
+    return archive.queryMerged(scope, statement) as Promise<readonly T[]>;
   }
 
   #query<T>(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly T[]> {

@@ -20,22 +20,6 @@ export const DATA_FOLDERS = {
     backup: { none: { en: "Caches and the node's own keys.", zh: '缓存和节点自身的密钥。' } },
     encryption: 'fields',
   },
-  'admin/archive': {
-    retention: {
-      custom: {
-        en: 'The period of the archived tables, unless a legal hold applies.',
-        zh: '按各归档表的期限；法律保全期间不删除。',
-      },
-    },
-    merge: 'copied',
-    backup: {
-      none: {
-        en: 'Only the copies on the other nodes and in S3 protect them.',
-        zh: '仅由其他节点和 S3 上的副本保护。',
-      },
-    },
-    encryption: 'fields',
-  },
   'admin/attachments': {
     retention: { custom: { en: 'Until the attachment is removed.', zh: '保留至附件被删除。' } },
     merge: 'copied',
@@ -70,6 +54,17 @@ export const DATA_FOLDERS = {
     retention: { custom: { en: 'As the table `sealed_rows`.', zh: '同 `sealed_rows` 表。' } },
     merge: 'store',
     backup: 'store',
+    encryption: 'fields',
+  },
+  archive: {
+    retention: {
+      custom: {
+        en: 'The period of the archived tables, unless a legal hold applies.',
+        zh: '按各归档表的期限；法律保全期间不删除。',
+      },
+    },
+    merge: 'copied',
+    backup: 'files',
     encryption: 'fields',
   },
   calls: {
@@ -179,7 +174,7 @@ export function storageFolders(paths: Pick<NodeConfig['paths'], 'data'>) {
   return {
     data: paths.data,
     recordings: dataPath(paths, 'recordings'),
-    archive: dataPath(paths, 'admin/archive'),
+    archive: dataPath(paths, 'archive'),
     attachments: dataPath(paths, 'admin/attachments'),
     backups: dataPath(paths, 'admin/backups'),
     audit: dataPath(paths, 'admin/audit'),

@@ -71,7 +71,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     auditLog: `${folder}/audit/log`,
     auditState: dataPath(node.paths, 'admin/audit'),
     alerts: `${folder}/alerts.json`,
-    archive: dataPath(node.paths, 'admin/archive'),
+    archive: dataPath(node.paths, 'archive'),
     attachments: dataPath(node.paths, 'admin/attachments'),
     accountsCache: `${folder}/accounts.json`,
     sealedRows: dataPath(node.paths, 'admin/sealed-rows'),

@@ -15,7 +15,7 @@ import {
 } from './service-defaults.js';
 import type { ServiceSpec } from './service-spec.js';
 
-const BUSINESS_USER = 'wardline-business';
+export const BUSINESS_USER = 'wardline-business';
 const BUSINESS_FLAGS = ['--max-semi-space-size=8', '--v8-pool-size=1'];
 
 export function planBusiness(node: NodeConfig): ServiceSpec {

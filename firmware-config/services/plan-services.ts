@@ -21,7 +21,7 @@ import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import { installCertificate } from './own-certificate.js';
-import { planBusiness } from './plan-business.js';
+import { BUSINESS_USER, planBusiness } from './plan-business.js';
 import { planHost } from './plan-host.js';
 import { planMixer } from './plan-mixer.js';
 import { planPublic } from './plan-public.js';
@@ -322,7 +322,7 @@ function installFirstCodeKey(node: NodeConfig): Command {
 }
 
 function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
-  const { folder, runFolder, secretsFolder, recordings } = panelFiles(node);
+  const { folder, runFolder, secretsFolder, recordings, archive } = panelFiles(node);
   const folders = [folder, runFolder];
   const certificate = planPanelCertificate(node);
   const gateway = getNode(site, node.nodeId).location === 'dr' ? [shadowGatewayFolder(node)] : [];
@@ -350,9 +350,11 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
       { path: secretsFolder, mode: 0o750, owner: 'root', group: ADMIN_USER },
       // World-readable, because rtpengine plays the recordings and call control selects them.
       { path: recordings, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
+      // The business process reads the archived consent forms.
+      { path: archive, mode: 0o2750, owner: ADMIN_USER, group: BUSINESS_USER },
       ...gateway,
     ],
-    writablePaths: [folder, runFolder, recordings, ...gateway.map(({ path }) => path)],
+    writablePaths: [folder, runFolder, recordings, archive, ...gateway.map(({ path }) => path)],
   };
 }
 

@@ -8,6 +8,7 @@ const EXTERNAL = [
   '@cedar-policy/cedar-wasm',
   '@fastify/swagger-ui',
   '@node-rs/argon2',
+  'node-sqlite3-wasm',
   'onnxruntime-common',
   'openpgp',
   'pdfkit',

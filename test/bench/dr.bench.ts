@@ -4,9 +4,10 @@
  */
 import { once } from 'node:events';
 import type { Operation } from '#ops/runner/plan.js';
-import { DrSite, failuresOf, findingOf, SLOW, type Call, type DrPanel } from '#test/support/box/dr-site.js';
-import { clock, requestStore } from '#test/support/box/test-box.js';
+import { DrSite, failuresOf, findingOf, SLOW, type DrPanel } from '#test/support/box/dr-site.js';
+import { clock } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';
+import { untilAnswered, untilWritable } from './dr/promotion-times.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
@@ -34,7 +35,6 @@ export const trials = { full: 5, quick: 1 };
 const WAN = { delayMs: 100, lossPercent: 2 };
 const CALLS_BEFORE = 6;
 const SAFE_MS = 2000;
-const REDIAL_MS = 1000;
 /** One agent may be busy with the callback to a caller who was cut off. */
 const EXTENSIONS = ['8005', '8006'];
 const TRIAL_MS = 150_000;
@@ -66,40 +66,6 @@ async function callUntilPowerCut(site: DrSite): Promise<readonly string[]> {
   const lostMs = clock.monotonicMs();
   await site.cutPower();
   return ended.filter(({ endedMs }) => lostMs - endedMs > SAFE_MS).map(({ caller }) => caller);
-}
-
-async function untilWritable({ box }: DrSite): Promise<number> {
-  const write = {
-    path: 'db/execute',
-    user: 'admin' as const,
-    body: [['UPDATE site_lease SET renewals = renewals + 1']],
-  };
-  await waitFor(
-    'the store is writable',
-    async () => (await requestStore(box, 'd', write)).includes('"rows_affected":1'),
-    {
-      deadlineMs: SLOW.deadlineMs,
-      intervalMs: 200,
-    },
-  );
-  return clock.monotonicMs();
-}
-
-/** Returns the first answered call. New callers keep dialling, because a rejected call waits 32 s for a dead node. */
-async function untilAnswered(site: DrSite): Promise<Call> {
-  const answered: Call[] = [];
-  return waitFor(
-    'a call is answered',
-    () => {
-      if (answered.length === 0)
-        site.talk().then(
-          (call) => answered.push(call),
-          () => undefined,
-        );
-      return answered[0];
-    },
-    { deadlineMs: SLOW.deadlineMs, intervalMs: REDIAL_MS },
-  );
 }
 
 async function measurePromotion(site: DrSite, panel: DrPanel, { add }: BenchContext): Promise<void> {

@@ -2,7 +2,6 @@
  * Measures the recorder's cost, the audio that recordings lose in a failure, and the time to seek in a long recording.
  * Losses are found in the audio that the panel plays, not in the gaps that it reports.
  */
-import { runCommand } from '#cluster/base/run-command.js';
 import { createIdSource } from '#cluster/base/ids.js';
 import { systemRng } from '#cluster/base/rng.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
@@ -13,9 +12,9 @@ import { withBenchBox } from '#test/support/box/bench-box.js';
 import { readNodeUsage, readRssMiB } from '#test/support/box/node-usage.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { channelsOf, RecordingClient } from '#test/support/panel/recording-client.js';
-import { projectRoot } from '#test/support/project-files.js';
 import { RecordedCalls, recordedHospital } from '#test/support/recording/recorded-calls.js';
 import { measureMissingMs } from '#test/support/recording/missing-audio.js';
+import { runOnNode } from '#test/support/recording/run-on-node.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -53,13 +52,6 @@ const WAV_BYTES_PER_MS = 32;
 const TRIAL_MS_MAX = 90_000;
 const FILES = recorderFiles(parseNode({ version: 1, nodeId: 'a' }));
 const nextId = createIdSource({ node: 'bench', clock, rng: systemRng() });
-
-/** Runs a program of test/support/recording on node a. */
-async function runOnNode(box: Box, program: string, args: readonly string[]): Promise<void> {
-  const main = `${projectRoot}/dist/test/support/recording/${program}-main.js`;
-  const [command = '', ...words] = await box.commandOn('a', [process.execPath, main, ...args]);
-  await runCommand([command, ...words], { clock, deadlineMs: 300_000 });
-}
 
 async function measureLoad({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
   const samples = quick ? LOAD_SAMPLES.quick : LOAD_SAMPLES.full;

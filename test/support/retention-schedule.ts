@@ -78,13 +78,9 @@ function describePeriods(words: Words, rules: readonly ExpiryRule[]): string {
   return [...new Set(periods)].join(' / ') || words.seeNotes;
 }
 
-function describeSeries(words: Words, { series }: ArchiveRule): Cells {
-  const { afterDays, keepYears } = SERIES[series];
-  const kept =
-    typeof keepYears === 'number'
-      ? words.years(keepYears)
-      : { site: words.site, forever: words.always }[keepYears];
-  return [words.days(afterDays), kept];
+function describeSeries(words: Words, { series, isPermanent }: ArchiveRule): Cells {
+  const { afterDays, expiry } = SERIES[series];
+  return [words.days(afterDays), expiry === undefined || isPermanent === true ? words.always : words.site];
 }
 
 type Section = 'archived' | 'expiring' | 'following' | 'forever' | 'bounded';

@@ -8,6 +8,7 @@ export { configVersions } from './platform/config-versions/feature.js';
 export { userJobs } from './platform/user-jobs/feature.js';
 export { alerts } from './platform/alerts/feature.js';
 export { operations } from './platform/operations/feature.js';
+export { archive } from './platform/archive/feature.js';
 export { audit } from './platform/audit/feature.js';
 export { seals } from './platform/seals/feature.js';
 

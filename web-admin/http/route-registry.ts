@@ -2,6 +2,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { ServiceContext } from '#appliance/business/base/context.js';
+import type { Archive } from '#cluster/archive/archive.js';
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
@@ -45,6 +46,8 @@ export interface PanelDependencies {
   readonly peers: PeersPort & PeerRequests;
   readonly alerts: AlertService;
   readonly records: CdrReadPort;
+  /** The files of closed records. `store.history` reads them. */
+  readonly recordArchive: Archive;
   readonly prompts: PromptsPort;
   /** The audio of the custom prompts, which backups include. */
   readonly promptFiles: PromptFiles;

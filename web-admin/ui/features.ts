@@ -5,6 +5,7 @@ export { configVersions } from '../features/platform/config-versions/ui/feature.
 export { userJobs } from '../features/platform/user-jobs/ui/feature.ts';
 export { alerts } from '../features/platform/alerts/ui/feature.ts';
 export { operations } from '../features/platform/operations/ui/feature.ts';
+export { archive } from '../features/platform/archive/ui/feature.ts';
 export { audit } from '../features/platform/audit/ui/feature.ts';
 export { seals } from '../features/platform/seals/ui/feature.ts';
 

@@ -75,6 +75,15 @@ export function panelHandlers(options: PanelHandlersOptions): Handlers<ArchiveCo
       await s3.removeErased([callId]);
       return { parts };
     },
+    readChunk: async (chunk) => ({ base64: (await s3.readChunk(chunk)).toString('base64') }),
+    writeChunk: async (chunk) => {
+      await s3.writeChunk(chunk, Buffer.from(chunk.base64, 'base64'));
+      return { done: true };
+    },
+    removeChunk: async (chunk) => {
+      await s3.removeChunk(chunk);
+      return { done: true };
+    },
     s3Settings: () => {
       const { settings, updatedWallMs } = s3Config.current;
       if (settings === null) return { settings, updatedWallMs };

@@ -26,6 +26,21 @@ export const S3_READER = 's3';
 const VERIFY_SEGMENTS = 60;
 const SAMPLE_PARTS = 3;
 const SCAN_LINES = 5000;
+const CHUNK_BYTES_MAX = 4 * 1024 * 1024;
+/** The name of an object, and of a cursor, that exist once a panel has moved a file of closed records to the bucket. */
+const HAS_CHUNKS = 'records/in-use';
+
+interface ChunkId {
+  readonly sha256: string;
+  readonly chunk: number;
+}
+
+/** @throws RECORDING_BAD_PARAM */
+function chunkName({ sha256, chunk }: ChunkId): string {
+  if (!/^[0-9a-f]{64}$/.test(sha256))
+    throw archiveErrors.RECORDING_BAD_PARAM({ field: 'sha256', expected: 'a SHA-256' });
+  return `records/${sha256}/${String(chunk).padStart(6, '0')}`;
+}
 
 async function findIn(bucket: S3Bucket, range: SegmentRange): Promise<readonly Buffer[] | undefined> {
   if (range.bytes === 0) return [];
@@ -102,6 +117,30 @@ export class S3Tier {
     }
   }
 
+  /** Returns an empty buffer if there is no such object, or no bucket. */
+  async readChunk(id: ChunkId): Promise<Buffer> {
+    const { settings } = this.#options.s3Config.current;
+    return settings === null
+      ? Buffer.alloc(0)
+      : this.#bucketOf(settings).read(chunkName(id), 0, CHUNK_BYTES_MAX);
+  }
+
+  async writeChunk(id: ChunkId, content: Buffer): Promise<void> {
+    const { s3Config, progress } = this.#options;
+    const { settings } = s3Config.current;
+    if (settings === null) throw archiveErrors.RECORDING_S3_FAILED({ problem: 'no bucket is configured' });
+    const bucket = this.#bucketOf(settings);
+    await bucket.write(chunkName(id), content, content.length);
+    if (id.chunk > 0) return;
+    await bucket.write(HAS_CHUNKS, Buffer.from('1'), 1);
+    progress.setCursor(HAS_CHUNKS, { logId: '', position: 1 });
+  }
+
+  async removeChunk(id: ChunkId): Promise<void> {
+    const { settings } = this.#options.s3Config.current;
+    if (settings !== null) await this.#bucketOf(settings).remove(chunkName(id));
+  }
+
   /** Checks that the server answers and accepts the credentials, so that a fault shows before it matters. */
   async probe(): Promise<void> {
     const { settings } = this.#options.s3Config.current;
@@ -117,6 +156,12 @@ export class S3Tier {
     if (settings !== null) await this.#testAccess(settings, 'test');
     if (current === null || (settings?.endpoint === current.endpoint && settings.bucket === current.bucket))
       return;
+    const hasChunks = this.#options.progress.cursor(HAS_CHUNKS).position > 0;
+    if (
+      hasChunks &&
+      (settings === null || (await this.#bucketOf(settings).read(HAS_CHUNKS, 0, 1)).length === 0)
+    )
+      throw archiveErrors.RECORDING_S3_IN_USE({ bucket: current.bucket });
     for (const manifest of await this.#newestMoved()) {
       const last = rangeOf(manifest, manifest.segments.length - 1, 1);
       if (settings === null || (await findIn(this.#bucketOf(settings), last)) === undefined) {

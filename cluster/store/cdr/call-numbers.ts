@@ -98,6 +98,11 @@ export function endingIn(dataKey: DataKeyPort, number: string): Statement {
   return [`(${isHashed} OR (${isPlain}))`, ...hashes, digits, digits];
 }
 
+/** Returns the values by which the archive finds the files for `endingIn`. */
+export function endingLookups(dataKey: DataKeyPort, number: string): readonly string[] {
+  return dataKey.hashes(lastDigits(number));
+}
+
 /**
  * Returns the keyed hashes of a normalised number or prefix. Store the first, and search for all.
  * @throws DATA_KEY_MISSING

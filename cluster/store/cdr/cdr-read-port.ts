@@ -85,7 +85,7 @@ export interface CallHistory {
   readonly triggers: readonly RecordedTrigger[];
 }
 
-/** Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
+/** Every method may throw ARCHIVE_UNAVAILABLE, STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
 export interface CdrReadPort {
   /**
    * Returns matching calls, newest first.

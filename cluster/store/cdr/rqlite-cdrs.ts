@@ -14,7 +14,8 @@ import {
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
 import type { DataKeyPort } from '../data-key-port.js';
 import { SCAN_DEADLINE_MS } from '../query-batcher.js';
-import { endingIn, partyHashes, showNumber } from './call-numbers.js';
+import { ofCall, readHistory, type HistoryQuery } from '../archive/history.js';
+import { endingIn, endingLookups, partyHashes, showNumber } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
   readonly store: StorePort;
@@ -194,15 +195,28 @@ export class RqliteCdrs implements CdrReadPort {
 
   async findCalls(filter: CallFilter): Promise<readonly Cdr[]> {
     const { dataKey } = this.#options;
-    return (await this.#scan(planFindCalls(filter, dataKey))).map((row) => callOf(row, dataKey));
+    const { fromWallMs, toWallMs, before, number, party, callIds, limit } = filter;
+    const rows = await this.#scan(planFindCalls(filter, dataKey), {
+      series: 'calls',
+      fromWallMs,
+      toWallMs: Math.min(toWallMs, before?.openedWallMs ?? toWallMs),
+      keys: callIds,
+      lookups:
+        number === undefined
+          ? party?.flatMap((form) => partyHashes(dataKey, form))
+          : endingLookups(dataKey, number),
+      idOf: (row) => text(row['call_id']),
+      newest: { limit, timeOf: (row) => Number(row['opened_wall_ms']) },
+    });
+    return rows.map((row) => callOf(row, dataKey));
   }
 
   async findCall(callId: string): Promise<CallHistory | undefined> {
-    const [row] = await this.#query([`${CALLS} WHERE call_id = ? AND ${IS_CALL[0]}`, callId]);
+    const [row] = await this.#readOfCall(`${CALLS} WHERE call_id = ? AND ${IS_CALL[0]}`, callId, ['call_id']);
     if (row === undefined) return undefined;
     const [steps, triggers] = await Promise.all([
-      this.#query([STEPS, callId]),
-      this.#query([TRIGGERS_OF_CALL, callId]),
+      this.#readOfCall(STEPS, callId, ['node', 'step_no']),
+      this.#readOfCall(TRIGGERS_OF_CALL, callId, ['trigger_id']),
     ]);
     const { dataKey } = this.#options;
     return {
@@ -213,7 +227,15 @@ export class RqliteCdrs implements CdrReadPort {
   }
 
   async findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]> {
-    return (await this.#scan(planFindTriggers(filter))).map((row) => ({
+    const { fromWallMs, toWallMs, before, limit } = filter;
+    const rows = await this.#scan(planFindTriggers(filter), {
+      series: 'calls',
+      fromWallMs,
+      toWallMs: Math.min(toWallMs, before?.wallMs ?? toWallMs),
+      idOf: (row) => text(row['trigger_id']),
+      newest: { limit, timeOf: (row) => Number(row['wall_ms']) },
+    });
+    return rows.map((row) => ({
       ...triggerOf(row),
       ...numbersOf(row, this.#options.dataKey),
       openedWallMs: Number(row['opened_wall_ms']),
@@ -221,13 +243,14 @@ export class RqliteCdrs implements CdrReadPort {
   }
 
   /** A search may read every row of its period, so it must not share a request with other reads. */
-  #scan(statement: Statement): Promise<readonly Row[]> {
+  #scan(statement: Statement, query: HistoryQuery<Row>): Promise<readonly Row[]> {
     const { store, deadlineMs } = this.#options;
-    return store.query(statement, 'none', Math.max(deadlineMs, SCAN_DEADLINE_MS));
+    return readHistory(store, statement, query, Math.max(deadlineMs, SCAN_DEADLINE_MS));
   }
 
-  #query(statement: Statement): Promise<readonly Row[]> {
+  #readOfCall(sql: string, callId: string, key: readonly string[]): Promise<readonly Row[]> {
     const { store, deadlineMs } = this.#options;
-    return store.query(statement, 'none', deadlineMs);
+    const idOf = (row: Row): string => JSON.stringify(key.map((column) => row[column]));
+    return readHistory(store, [sql, callId], ofCall(callId, idOf), deadlineMs);
   }
 }

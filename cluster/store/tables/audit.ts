@@ -1,5 +1,4 @@
 /** The copies of the nodes' audit logs (cluster/audit). They are signed, so they must never be re-encrypted. */
-import { AUDIT_BLOCK } from '../archive/series.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 const PANEL_AUDIT = `CREATE TABLE panel_audit (
@@ -74,9 +73,16 @@ END`,
       retention: {
         archive: {
           series: 'audit',
-          key: AUDIT_BLOCK,
+          key: 'wall_ms',
           time: 'wall_ms',
-          lookups: ['subject', "entry ->> '$.detail.patient'", "entry ->> '$.detail.candidates'"],
+          isFinal: true,
+          lookups: [
+            'actor',
+            'action',
+            'subject',
+            "entry ->> '$.detail.patient'",
+            "entry ->> '$.detail.candidates'",
+          ],
         },
       },
       merge: { order: 315, since: 'wall_ms >= ?', version: [] },

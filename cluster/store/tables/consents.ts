@@ -1,5 +1,4 @@
 /** The tables of consent forms (docs/developer/consents.md). `summary` and `sealed` are encrypted. */
-import { keyColumn } from '../archive/series.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const CONSENTS_TABLES = defineTables({
@@ -76,12 +75,6 @@ export const CONSENTS_TABLES = defineTables({
     },
     consents: {
       retention: {
-        archive: {
-          series: 'consents',
-          key: keyColumn('id'),
-          time: 'created_wall_ms',
-          lookups: ['patient_ref'],
-        },
         expire: [{ days: 90, after: 'expires_wall_ms', where: "state = 'sent'" }],
         note: {
           en: 'Only a form that was never answered, counted from the end of its link.',
@@ -110,9 +103,10 @@ export const CONSENTS_TABLES = defineTables({
       retention: {
         archive: {
           series: 'documents',
-          key: keyColumn('consent_id'),
+          key: 'created_wall_ms',
           time: 'created_wall_ms',
-          lookups: ['sha256'],
+          lookups: ['consent_id', 'sha256'],
+          isFinal: true,
         },
       },
       merge: {

@@ -1,5 +1,5 @@
 /** Approval keys, legal holds and the records of expiry (web-admin/features/recording/keys and retention). */
-import { keyColumn, withCall } from '../archive/series.js';
+import { withCall } from '../archive/series.js';
 import { endedBy, greatest } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -144,12 +144,8 @@ export const KEY_CUSTODY_TABLES = defineTables({
     },
     key_destruction_calls: {
       retention: {
-        archive: {
-          series: 'destructions',
-          key: keyColumn('call_id'),
-          time: '(SELECT destroyed_wall_ms FROM key_destructions WHERE fingerprint = key_destruction_calls.fingerprint)',
-          lookups: ['fingerprint'],
-        },
+        // A certificate states the hash of its list, which must therefore stay complete.
+        archive: { series: 'calls', key: 'call_id', lookups: ['fingerprint'], isPermanent: true },
       },
       merge: {
         order: 117,

@@ -1,5 +1,4 @@
 /** Drills, promotions and other operations (ops/runner), their signed reports, and the drill schedule. */
-import { keyColumn } from '../archive/series.js';
 import { DAY_MS } from '../../base/durations.js';
 import { findJsonField, greatest } from '../compare-rows.js';
 import { defineTables } from '../table-rules.js';
@@ -54,13 +53,7 @@ export const OPERATIONS_TABLES = defineTables({
       },
     },
     operation_reports: {
-      retention: {
-        archive: {
-          series: 'reports',
-          key: keyColumn('operation_id'),
-          time: `(SELECT ${OPERATION_START} FROM operations WHERE operation_id = operation_reports.operation_id)`,
-        },
-      },
+      retention: { archive: { series: 'reports', key: 'operation_id', isFinal: true } },
       merge: 'review',
       restore: 'records',
       encrypted: [],

@@ -1,8 +1,12 @@
 /** The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields. */
-import { CALL_OF_PART, withCall } from '../archive/series.js';
+import { withCall } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
+
+/** A restore can bring such a row back, and it must not hide the key to which the part has since been rewrapped. */
+export const IS_UNDER_DESTROYED_KEY =
+  'fingerprint IN (SELECT fingerprint FROM key_destructions WHERE certificate IS NOT NULL)';
 
 export const RECORDINGS_TABLES = defineTables({
   migrations: {
@@ -45,14 +49,16 @@ export const RECORDINGS_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     recording_copies: {
-      retention: { archive: { series: 'calls', key: CALL_OF_PART, isSnapshot: true } },
+      retention: { archive: { series: 'calls', key: 'part_id' } },
       merge: { order: 312, since: OF_RECENT_PART, version: [] },
       restore: 'records',
       encrypted: [],
       reencryption: { skipsTable: true },
     },
     recording_keys: {
-      retention: { archive: { series: 'calls', key: CALL_OF_PART } },
+      retention: {
+        archive: { series: 'calls', key: 'part_id', isObsolete: IS_UNDER_DESTROYED_KEY },
+      },
       merge: { order: 313, since: OF_RECENT_PART, version: [] },
       restore: 'records',
       encrypted: [],

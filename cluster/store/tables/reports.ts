@@ -1,5 +1,4 @@
 /** The tables of the reports (docs/developer/reports.md). All but `agent_states` are derived from other tables. */
-import { quarterHourOf } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 /** Changes are tracked by quarter hour, because the midnight of every time zone is the start of one. */
@@ -191,7 +190,7 @@ export const REPORTS_TABLES = defineTables({
   tables: {
     agent_states: {
       retention: {
-        archive: { series: 'activity', key: quarterHourOf('from_wall_ms'), time: 'from_wall_ms' },
+        archive: { series: 'activity', key: 'from_wall_ms', time: 'from_wall_ms' },
       },
       merge: { order: 303, since: 'from_wall_ms >= ?', version: [] },
       restore: 'records',
@@ -207,7 +206,7 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_segments: {
-      retention: { archive: { series: 'activity', key: quarterHourOf('wall_ms'), time: 'wall_ms' } },
+      retention: { archive: { series: 'activity', key: 'wall_ms', time: 'wall_ms' } },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],

@@ -1,5 +1,4 @@
 /** The survey tables (docs/developer/surveys.md). `sealed` is encrypted. */
-import { keyColumn } from '../archive/series.js';
 import { DAY_MS } from '../../base/durations.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -45,7 +44,6 @@ export const SURVEYS_TABLES = defineTables({
   tables: {
     survey_responses: {
       retention: {
-        archive: { series: 'surveys', key: keyColumn('contact_id'), time: 'offered_wall_ms' },
         expire: [
           // This is also the longest `repeatAfterDays`.
           {

@@ -1,5 +1,4 @@
 /** The tables of tickets and voicemail (docs/developer/tickets.md). */
-import { keyColumn } from '../archive/series.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -97,11 +96,9 @@ export const TICKETS_TABLES = defineTables({
   tables: {
     tickets: {
       retention: {
-        archive: {
-          series: 'tickets',
-          key: keyColumn('ticket_id'),
-          time: 'created_wall_ms',
-          lookups: ['contact_id', 'patient_ref', 'phone_hash'],
+        forever: {
+          en: 'A closed ticket can be searched and reopened.',
+          zh: '已关闭的工单仍可查询和重新打开。',
         },
       },
       merge: {
@@ -115,7 +112,7 @@ export const TICKETS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['tickets.phone'] },
     },
     ticket_events: {
-      retention: { archive: { series: 'tickets', key: keyColumn('ticket_id') } },
+      retention: { forever: { en: 'They are the history of a ticket.', zh: '工单的处理记录。' } },
       merge: { order: 321, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['ticket_events.text'],

@@ -68,7 +68,9 @@ spec('the table catalogue', { deadlineMs: DEADLINE_MS }, (it, before) => {
         hashes?.version,
         reencryption?.skipsColumn,
       ];
-      if (typeof retention === 'object' && 'archive' in retention) named.push(retention.archive.key.column);
+      // The list of columns has no generated ones, such as the time of an audit entry.
+      if (typeof retention === 'object' && 'archive' in retention && name !== 'audit_entries')
+        named.push(retention.archive.key);
       const { columns } = schema.find((table) => table.name === name)!;
       for (const column of named.flatMap((some) => some ?? []))
         assert.ok(columns.includes(column), `${name}.${column}`);

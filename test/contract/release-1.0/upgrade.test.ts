@@ -4,6 +4,7 @@ import type { VerificationState } from '#cluster/audit/audit-port.js';
 import { ENCRYPTED_FIELDS, findTable } from '#cluster/store/catalogue.js';
 import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { numberKeys, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
@@ -20,6 +21,7 @@ import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.
 import { triage } from '#firmware-config/intent/model/triage.js';
 import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
+import { ArchiveNodes } from '#test/support/store/archive-nodes.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { rotateStore } from '#test/support/store/rotate-store.js';
 import { createSeals } from '#test/support/store/test-seals.js';
@@ -28,6 +30,18 @@ import { READS, SIGNED_CONSENT, type Read } from './expected-reads.js';
 import { dataKey, DEADLINE_MS, KEY_FILES, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
 import { decryptAll, findHashedColumns, readColumns, type Columns } from './key-traces.js';
 
+const ARCHIVED = [
+  'calls',
+  'call_steps',
+  'recording_parts',
+  'audit_entries',
+  'report_segments',
+  'consent_documents',
+  'operation_reports',
+];
+/** The pages that read those tables. */
+const HISTORY =
+  /^(audit|calls\/(search|0|live\/contacts)|consents|operations\/|recordings|reports|retention)/;
 const MIGRATION = { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS };
 
 async function readColumn(store: StorePort, sql: string): Promise<string[]> {
@@ -239,7 +253,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     });
   }
 
-  it('returns a signed consent form byte for byte', async () => {
+  async function assertReturnsForm(): Promise<void> {
     const { rawPayload } = await request({
       path: `consents/${SIGNED_CONSENT}/documents/consent`,
       role: 'clinician',
@@ -248,9 +262,11 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
       createHash('sha256').update(rawPayload).digest('hex'),
       '2a4f3d98ca9de49c764c07d79525c0be731d679af2710ed900e9b4b5a3aaf102',
     );
-  });
+  }
 
-  it('has an audit log that verifies', async () => {
+  it('returns a signed consent form byte for byte', assertReturnsForm);
+
+  async function assertLogVerifies(): Promise<void> {
     const verification = { path: 'audit/verification', role: 'auditor' } as const;
     await request({ ...verification, body: {} });
     const findReport = async () => {
@@ -261,7 +277,9 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     };
     const { logs } = await waitFor('the log is verified', findReport, { deadlineMs: 10_000 });
     assertContains(logs, [{ logId: 'a-b28989a64230', size: 52, problem: null }]);
-  });
+  }
+
+  it('has an audit log that verifies', assertLogVerifies);
 
   const newKeys = { data: createDataKeyFile(), seal: createDataKeyFile() };
 
@@ -324,5 +342,38 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     // A code is valid only once.
     site.panel.clock.jumpWall(60_000);
     await assertLogsIn();
+  });
+
+  it('shows everything once while its records move to the archive, and afterwards', async (t) => {
+    const nodes = new ArchiveNodes(t, store, ['a', 'b']);
+    await nodes.travelTo(NOW_WALL_MS + 60 * DAY_MS);
+    await store.execute(
+      [
+        ['UPDATE report_periods SET rolled_up = changes'],
+        ["UPDATE consent_documents SET write_id = 'long ago' WHERE signed_wall_ms IS NOT NULL"],
+      ],
+      DEADLINE_MS,
+    );
+    site = await openSite(t, nodes.node('b').store, newKeys);
+    const readAll = async (): Promise<readonly unknown[]> => {
+      const answers = [];
+      for (const read of Object.values(READS).filter(({ path }) => HISTORY.test(path)))
+        answers.push((await request(read)).json());
+      return answers;
+    };
+    const countRows = async () => {
+      const counts = ARCHIVED.map((table) => `(SELECT COUNT(*) FROM ${table})`);
+      return JSON.parse((await readColumn(store, `SELECT json_array(${counts.join()})`))[0]!) as number[];
+    };
+    const [before, rowsBefore] = [await readAll(), await countRows()];
+    while (await nodes.turn()) assert.equal(await readAll(), before);
+    assert.equal(await readAll(), before);
+    for (const [index, rows] of (await countRows()).entries())
+      assert.ok(
+        rows < rowsBefore[index]! / 2 + 1 && rows < rowsBefore[index]!,
+        `${ARCHIVED[index]!}: ${String(rows)}`,
+      );
+    await assertReturnsForm();
+    await assertLogVerifies();
   });
 });

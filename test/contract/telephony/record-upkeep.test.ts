@@ -1,5 +1,4 @@
-/** Tests the housekeeping of abandoned and old CDRs against a real store. */
-import type { SqlValue } from '#cluster/store/store-port.js';
+/** Tests the housekeeping of abandoned CDRs against a real store. */
 import type { CallRow } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { planCallStatements } from '#appliance/call-control/cdr/plan-call-statements.js';
@@ -34,7 +33,7 @@ const ROW: CallRow = {
 };
 
 spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
-  it('closes abandoned CDRs, lets a returning node correct them, and deletes old ones', async (t) => {
+  it('closes abandoned CDRs, and lets a returning node correct them', async (t) => {
     const { client: store } = await startRqlited(t);
     await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const write = async (row: Partial<CallRow> & Pick<CallRow, 'call_id'>): Promise<void> => {
@@ -52,14 +51,6 @@ spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
         DEADLINE_MS,
       );
     };
-    const ids = async (table: string): Promise<readonly SqlValue[]> => {
-      const rows = await store.query(
-        [`SELECT DISTINCT call_id FROM ${table} ORDER BY 1`],
-        'strong',
-        DEADLINE_MS,
-      );
-      return rows.map((row) => String(row['call_id']));
-    };
     const records = new RqliteCdrs({ dataKey, store, deadlineMs: DEADLINE_MS });
     const upkeep = new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS });
     const endOf = async (callId: string): Promise<unknown> => {
@@ -74,19 +65,5 @@ spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
     assert.equal(await endOf('talking'), [null, null, 'queued a']);
     await write({ call_id: 'lost', revision: 6, ended_wall_ms: 50, end_reason: 'completed' });
     assert.equal(await endOf('lost'), ['completed', 50, 'queued a,ended b']);
-
-    await write({ call_id: 'recorded', ended_wall_ms: 9, recording: 1 });
-    await write({ call_id: 'after a power cut', ended_wall_ms: 9, revision: 200 });
-    for (let number = 0; number < 100; number += 1)
-      await write({
-        call_id: `old-${String(number)}`,
-        ended_wall_ms: 9,
-        recording: number % 2 === 0 ? 0 : null,
-      });
-    assert.is(await upkeep.deleteOld(150), true);
-    assert.is(await upkeep.deleteOld(150), false);
-    for (const table of ['calls', 'call_steps'])
-      assert.equal(await ids(table), ['after a power cut', 'recorded', 'talking'], table);
-    assert.is(await upkeep.deleteOld(150), false);
   });
 });

@@ -138,6 +138,48 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
     for (const part of [raised, inRange]) await site.assertPlays(part);
   });
 
+  it('expires archived recordings, and keeps those that are held or raised', async (t) => {
+    const site = await CustodySite.open(t);
+    const [expired, held, raised] = [
+      await site.record('emergency'),
+      await site.record('emergency'),
+      await site.record('emergency'),
+    ];
+    const countParts = async () =>
+      (await site.store.query(['SELECT 1 FROM recording_parts'], 'weak', 10_000)).length;
+    await site.archiveRecords();
+    assert.is(await countParts(), 0);
+    let officer = await site.logIn('complianceOfficer');
+    await hold(officer, held);
+    await officer.ask('POST /api/retention/calls/:callId/class', {
+      params: { callId: raised.callId },
+      body: { retentionClass: 'outpatient', reason: 'follow-up' },
+    });
+    await site.passDays(EXPIRY_DAYS);
+    await site.runTask('expiry');
+    await site.archiveRecords();
+    await assertDestroyed(site, expired);
+    for (const part of [held, raised]) await site.assertPlays(part);
+    assert.is(await countParts(), 1, 'only the overdue call stays in the store');
+
+    officer = await site.logIn('complianceOfficer');
+    await assertRejects(hold(officer, expired), /RETENTION_EXPIRED/);
+    const found = await officer.ask('POST /api/recordings/search', { body: { limit: 10 } });
+    assert.equal(found.map(({ callId }) => callId).toSorted(), [held.callId, raised.callId]);
+    const { destructions } = await officer.ask('GET /api/retention/expiry');
+    const params = { fingerprint: destructions[0]!.fingerprint, file: 'calls.txt' };
+    assert.is(
+      await officer.ask('GET /api/retention/certificates/:fingerprint/:file', { params }),
+      `${expired.callId}\n`,
+    );
+
+    // The archive must know the key to which the raised call was rewrapped.
+    await site.passDays(14 * 365);
+    await site.runTask('expiry');
+    await assertDestroyed(site, raised);
+    await site.assertPlays(held);
+  });
+
   it('destroys nothing while a node, a vault or the leader is unreachable, or a rewrap fails', async (t) => {
     const site = await CustodySite.open(t);
     const [expired, held] = [await site.record('emergency'), await site.record('emergency')];

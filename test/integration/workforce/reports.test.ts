@@ -5,7 +5,6 @@ import { createInterface } from 'node:readline';
 import { parse } from 'csv-parse/sync';
 import { readReport, RollUp } from '#appliance/business/workforce/reports/index.js';
 import type { Contact, Report, Schedule } from '#appliance/business/workforce/reports/schemas.js';
-import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { COUNT_NAMES } from '#appliance/business/workforce/reports/model/measures.js';
@@ -337,18 +336,6 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
       .filter(({ id }) => /01-0[45]$/.test(id))
       .reduce((sum, { figures }) => sum + figures.offered, 0);
     assert.equal([rows.length - 1, rows.at(-1)!.at(-1)], [offered, 'Demo data']);
-  });
-
-  it('deletes the details with their CDRs, and keeps the daily figures', async () => {
-    const upkeep = new RqliteRecordUpkeep({ store, node: 'a', deadlineMs: STORE_MS });
-    await upkeep.deleteOld(Date.parse('2026-03-02T00:00:00+08:00'));
-    await rollUp();
-    const { contacts } = await manager<{ contacts: Contact[] }>(
-      'GET',
-      'reports/contacts?first=2026-02-01&last=2026-02-28',
-    );
-    const { totals } = await manager<Report>('GET', 'reports?first=2026-02-01&last=2026-02-28');
-    assert.equal([contacts.length, totals.offered], [0, 2]);
   });
 
   it("mails a due report once from two nodes, retries after a failure, and stops with its owner's access", async (t) => {

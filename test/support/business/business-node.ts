@@ -143,6 +143,7 @@ export class BusinessNode {
     // This error is not retried, which keeps the tests short.
     const fail = (): Promise<never> => Promise.reject(clusterErrors.STORE_CLOSED());
     const faulty: StorePort = {
+      ...(store.archive && { archive: store.archive }),
       execute: (...request) => {
         this.transactions += 1;
         return this.storeState === 'up' ? store.execute(...request) : fail();

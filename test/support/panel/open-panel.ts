@@ -57,6 +57,8 @@ import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 import { createSeals } from '../store/test-seals.js';
 import { describeRotation } from '#ops/membership/rotate-keys.js';
 import { MESSAGES, APPROVAL_ACTIONS } from '#web-admin/manifests.js';
+import { Archive } from '#cluster/archive/archive.js';
+import { archiveOptionsOf } from '../store/archive-nodes.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -423,6 +425,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     log,
     dataKey: setup.dataKey ?? dataKey,
     records: setup.cdrs ?? makeRecords(records, filters),
+    recordArchive: new Archive(archiveOptionsOf(database, NO_FOLDER)),
     prompts,
     promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
     backupHost: backupHostOf({

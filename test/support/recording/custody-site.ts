@@ -13,6 +13,7 @@ import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { assert, type TestContext } from '../spec.js';
+import { ArchiveNodes } from '../store/archive-nodes.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
 import { peerVaultOf, type TestVault } from '../vault/test-vault.js';
@@ -55,6 +56,8 @@ export class CustodySite {
   panel!: OpenedPanel;
   intercept = PASS;
   store!: StorePort;
+  /** The panel reads the archive of closed records through their node `a`. */
+  records!: ArchiveNodes;
 
   /** @param isDemoLogin Makes the vaults pin every key at once. */
   static async open(t: TestContext, isDemoLogin = true): Promise<CustodySite> {
@@ -62,6 +65,7 @@ export class CustodySite {
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
     site.store = client;
+    site.records = new ArchiveNodes(t, client, ['a']);
     site.archives = await ArchiveSite.open(t, ['a', 'b', 'd'], client);
     for (const [vaultId, id] of [
       ['v', 'w'],
@@ -73,6 +77,7 @@ export class CustodySite {
     site.panel = await openPanel({
       clock: site.scene.clock,
       database: {
+        archive: site.records.node('a').store.archive!,
         execute: (...args) =>
           site.intercept('store', 'execute', () => client.execute(...args)) as Promise<void>,
         query: (...args) => site.intercept('store', args[1], () => client.query(...args)) as Promise<never>,
@@ -107,6 +112,13 @@ export class CustodySite {
     await confirmClock(new Store(this.store, this.scene.clock), this.scene.clock);
     for (const vault of this.vaults) await vault.maintain();
     await this.panel.vaults.refresh();
+  }
+
+  /** Moves what is old enough to the archive. The recorders' IDs have the real date, so that must have passed too. */
+  async archiveRecords(): Promise<void> {
+    await this.records.travelTo(Math.max(this.scene.clock.wallMs(), Date.now() + 60 * DAY_MS));
+    await this.records.settle();
+    await this.records.travelTo(this.scene.clock.wallMs());
   }
 
   runTask(name: string): Promise<unknown> {

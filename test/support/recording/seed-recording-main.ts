@@ -1,11 +1,11 @@
 /**
  * Writes a long recording into node a's archive as an open part, which the recorder closes at its next start.
  *
- *     node seed-recording-main.js <archive folder> <call ID> <part ID> <seconds>
+ *     node seed-recording-main.js <archive folder> <call ID> <part ID> <seconds> [<start time>]
  */
 import { execFileSync } from 'node:child_process';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import { segmentsName } from '#appliance/recorder/archive/call-store.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { toneFrame } from '#cluster/base/tone.js';
@@ -17,14 +17,19 @@ import { CARRIER_HZ, SEAT_HZ } from '../box/hearing.js';
 
 const SEGMENT_MS = 2000;
 const SAMPLES = 16_000;
-const [folder = '', callId = '', partId = '', seconds = ''] = process.argv.slice(2);
+const [folder = '', callId = '', partId = '', seconds = '', start] = process.argv.slice(2);
 
-const cached = await readFile(`${folder}/certificates/v.json`, 'utf8');
-const { outpatient } = JSON.parse(cached) as VaultCertificates['encryption'];
-const { sessionKey, keyPackets } = await createSessionKey([await readRecipient('v', outpatient, Date.now())]);
+const recipients = [];
+for (const name of await readdir(`${folder}/certificates`)) {
+  const { outpatient } = JSON.parse(
+    await readFile(`${folder}/certificates/${name}`, 'utf8'),
+  ) as VaultCertificates['encryption'];
+  recipients.push(await readRecipient(basename(name, '.json'), outpatient, Date.now()));
+}
+const { sessionKey, keyPackets } = await createSessionKey(recipients);
 const audio = Buffer.concat([CARRIER_HZ, SEAT_HZ].map((hz) => Buffer.alloc(SAMPLES, toneFrame(hz, 'PCMA'))));
 const durationMs = Number(seconds) * 1000;
-const firstWallMs = Date.now() - durationMs;
+const firstWallMs = Number(start ?? Date.now() - durationMs);
 const entries: SegmentEntry[] = [];
 const segments: Buffer[] = [];
 for (let seq = 0; seq < durationMs / SEGMENT_MS; seq += 1) {

@@ -1,4 +1,3 @@
-import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { CallControlContract, ScheduledTest } from '#cluster/contracts/call-control.js';
 import { createClient } from '#cluster/base/contract.js';
@@ -29,38 +28,16 @@ spec('node that runs singleton tasks', (it) => {
 });
 
 spec('CDR maintenance task', (it) => {
-  const DAY_MS = 24 * 3_600_000;
-
-  /** Runs the task once and returns its cutoffs for closing and for deleting CDRs, in days before now. */
-  async function night(batches: number, turns = Infinity): Promise<readonly [number[], number[]]> {
-    const clock = new FakeClock();
-    const nowWallMs = clock.wallMs();
-    const [closed, deleted]: [number[], number[]] = [[], []];
-    const running = callRecordsTask({
-      keepYears: 2,
-      findExpiryWallMs: async () => nowWallMs,
-      clock,
-      isOurs: () => deleted.length < turns,
-      records: {
-        closeAbandoned: async (beforeWallMs) => void closed.push((nowWallMs - beforeWallMs) / DAY_MS),
-        deleteOld: async (beforeWallMs) => deleted.push((nowWallMs - beforeWallMs) / DAY_MS) < batches,
-      },
-    }).run();
-    await clock.advance(600_000);
-    await running;
-    return [closed, deleted];
-  }
-
-  it('closes CDRs older than the longest call and deletes those past the retention period', async () => {
-    const [closed, deleted] = await night(3);
-    assert.is(closed.length, 1);
-    assert.ok((closed[0] ?? 0) > 1);
-    assert.equal(deleted, [732, 732, 732]);
-  });
-
-  it('limits the batches per night and stops when the partner becomes responsible', async () => {
-    assert.is((await night(Infinity))[1].length, 100);
-    assert.is((await night(Infinity, 2))[1].length, 2);
+  it('closes CDRs older than the longest call, unless the clock is not trusted', async () => {
+    const closedHoursAgo: number[] = [];
+    for (const nowWallMs of [1e12, undefined])
+      await callRecordsTask({
+        findExpiryWallMs: async () => nowWallMs,
+        records: {
+          closeAbandoned: async (before, now) => void closedHoursAgo.push((now - before) / 3_600_000),
+        },
+      }).run();
+    assert.equal(closedHoursAgo, [25]);
   });
 });
 

@@ -5,6 +5,7 @@ import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { CallFilter, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import { ofCall } from '#cluster/store/archive/history.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { formsOfNumber, isSameNumber, normalisePhone } from '../../base/model/directory-lookups.js';
@@ -26,10 +27,12 @@ interface ContactFilter extends Omit<CallFilter, 'handlers' | 'party' | 'callIds
 /** A search may read every row of its period. This is a leap year, with a day to spare for a clock change. */
 const PERIOD_MS_MAX = 367 * DAY_MS;
 const RELATED_MAX = 20;
-const OF_SAME_PATIENT = `WITH patient AS (
-    SELECT patient_ref FROM call_patients WHERE call_id = ?1 UNION SELECT patient_ref FROM conversations WHERE id = ?1)
-  SELECT call_id AS id, wall_ms FROM call_patients WHERE patient_ref IN patient
-  UNION SELECT id, created_wall_ms FROM conversations WHERE patient_ref IN patient ORDER BY 2 DESC LIMIT 500`;
+const LINKED_MAX = 500;
+const PATIENT_OF_CALL = 'SELECT patient_ref AS ref FROM call_patients WHERE call_id = ?';
+const CALLS_OF_PATIENT = `SELECT call_id AS id, wall_ms AS wallMs FROM call_patients WHERE patient_ref IN ${LISTED}
+  ORDER BY 2 DESC LIMIT ?`;
+const CONVERSATIONS_OF_PATIENT = `SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
+  ORDER BY created_wall_ms DESC LIMIT ?`;
 
 function summariseCall(call: Cdr): ContactSummary {
   const lastPhase = call.answeredWallMs === null ? 'waitedMs' : 'talkedMs';
@@ -188,6 +191,27 @@ export async function getContact(sources: HistorySources, actor: Actor, id: stri
   return maskFor(actor, await getUnmasked(sources, actor, id));
 }
 
+async function findIdsOfSamePatient({ store }: ServiceContext, id: string): Promise<readonly string[]> {
+  const patients = await Promise.all([
+    store.history<{ ref: string | null }>([PATIENT_OF_CALL, id], ofCall(id)),
+    store.readReplica<{ ref: string | null }>([
+      'SELECT patient_ref AS ref FROM conversations WHERE id = ?',
+      id,
+    ]),
+  ]);
+  const refs = patients.flat().flatMap(({ ref }) => ref ?? []);
+  const linked = await Promise.all([
+    store.history<{ id: string; wallMs: number }>([CALLS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX], {
+      series: 'calls',
+      lookups: refs,
+      idOf: (row) => row.id,
+      newest: { limit: LINKED_MAX, timeOf: (row) => row.wallMs },
+    }),
+    store.readReplica<{ id: string }>([CONVERSATIONS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX]),
+  ]);
+  return [...new Set(linked.flat().map((row) => row.id))];
+}
+
 /**
  * Returns the latest other contacts of the same number, of any age. Supervisors also get those of the same patient.
  * @throws PANEL_NOT_FOUND
@@ -201,10 +225,7 @@ export async function listRelatedContacts(
   const contact = await getUnmasked(sources, actor, id);
   if (contact.direction === 'internal') return [];
   const party = partyOf(contact);
-  const linked = isSupervisor(actor)
-    ? await context.store.readReplica<{ id: string }>([OF_SAME_PATIENT, id])
-    : [];
-  const callIds = linked.map((one) => one.id);
+  const callIds = isSupervisor(actor) ? await findIdsOfSamePatient(context, id) : [];
   const limit = RELATED_MAX + 1;
   const ofParty = await ofNumber(context, party);
   const typedNumber = normalisePhone(context.directory(), party);

@@ -2,17 +2,19 @@
 import { maskIdentifier, maskName } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import type { Row } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
 import { IDENTIFIER_FIX } from './model/fixes.js';
 
 const REFS = '(SELECT value FROM json_each(?1))';
+const CALLS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${REFS}`;
+const OTHER_CONTACTS = `SELECT id FROM conversations WHERE patient_ref IN ${REFS}
+  UNION SELECT call_id FROM campaign_recipients WHERE patient_ref IN ${REFS} AND call_id IS NOT NULL`;
 /** A screen pop with one candidate links the call only in the audit log. An agent's later choice overrides it. */
-const CONTACTS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
-  UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${REFS}
-  UNION SELECT id FROM conversations WHERE patient_ref IN ${REFS}
-  UNION SELECT call_id FROM campaign_recipients WHERE patient_ref IN ${REFS} AND call_id IS NOT NULL
-  UNION SELECT subject FROM audit_entries WHERE json_extract(entry, '$.detail.patient') IN ${REFS}
-    AND +action = 'patientViewed' AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = subject)`;
+const POPPED = `SELECT DISTINCT subject AS id FROM audit_entries WHERE json_extract(entry, '$.detail.patient') IN ${REFS}
+  AND +action = 'patientViewed'`;
+const CHOSEN = `SELECT call_id AS id FROM call_patients WHERE call_id IN ${REFS}`;
 
 /** Returns the patient's ref and those of the merged records, as a JSON array. */
 export function refsOf({ ref, mergedRefs }: PatientCard): string {
@@ -45,5 +47,19 @@ export async function findContactIds(
   { store }: ServiceContext,
   card: PatientCard,
 ): Promise<readonly string[]> {
-  return (await store.scan([CONTACTS, refsOf(card)])).map((row) => String(row['id']));
+  const idOf = (row: Row): string => String(row['id']);
+  const refs = refsOf(card);
+  const lookups = [card.ref, ...card.mergedRefs];
+  const calls = await store.history([CALLS, refs], { series: 'calls', lookups, idOf });
+  const others = await store.scan([OTHER_CONTACTS, refs]);
+  const popped = (await store.history([POPPED, refs], { series: 'audit', lookups, idOf })).map(idOf);
+  const chosen = await store.history([CHOSEN, JSON.stringify(popped)], {
+    series: 'calls',
+    keys: popped,
+    idOf,
+  });
+  const overridden = new Set(chosen.map(idOf));
+  return [
+    ...new Set([...[...calls, ...others].map(idOf), ...popped.filter((id) => !overridden.has(id))]),
+  ].sort();
 }

@@ -6,9 +6,10 @@ import { createHash } from 'node:crypto';
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { ConsentDocument, SignedPdf } from '#cluster/contracts/consents.js';
+import { addArchived } from '#cluster/store/archive/history.js';
 import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
-import type { Row } from '#cluster/store/store-port.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisFeature } from '../his/feature.js';
@@ -95,21 +96,26 @@ export class ConsentDocuments {
     return this.#worker.stop();
   }
 
-  list(id: string): Promise<readonly ConsentDocument[]> {
-    const sql = `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, iif(write_id IS NULL, 'notQueued',
-      COALESCE((SELECT state FROM his_outbox WHERE id = write_id), 'finished')) AS emr
-      FROM consent_documents WHERE consent_id = ? ORDER BY kind`;
-    return this.#context.store.readLatest<ConsentDocument>([sql, id]);
+  async list(id: string): Promise<readonly ConsentDocument[]> {
+    const select = (emr: string): Statement => [
+      `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, iif(write_id IS NULL, 'notQueued', ${emr}) AS emr
+        FROM consent_documents WHERE consent_id = ?`,
+      id,
+    ];
+    const { store } = this.#context;
+    // A document stays in the store for as long as the outbox has its write.
+    const stored = await store.readLatest<ConsentDocument>(
+      select("COALESCE((SELECT state FROM his_outbox WHERE id = write_id), 'finished')"),
+    );
+    const query = { series: 'documents', lookups: [id], idOf: ({ kind }: ConsentDocument) => kind } as const;
+    const all = await addArchived(store.port, stored, select("'finished'"), query);
+    return all.toSorted((a, b) => a.kind.localeCompare(b.kind));
   }
 
   /** @throws CONSENT_NOT_FOUND */
   async read({ id, kind }: DocumentKey): Promise<SignedPdf> {
-    const { store, dataKey } = this.#context;
-    const [row] = await store.readLatest([
-      `SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`,
-      id,
-      kind,
-    ]);
+    const { dataKey } = this.#context;
+    const row = await this.#findRow([`SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`, id, kind], id);
     if (typeof row?.['sealed'] !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
     const compressed = Buffer.from(dataKey.decrypt(FIELD, row['sealed']), 'base64');
     return JSON.parse(inflateSync(compressed).toString()) as SignedPdf;
@@ -117,8 +123,16 @@ export class ConsentDocuments {
 
   async findByHash(sha256: string): Promise<DocumentKey | undefined> {
     const sql = 'SELECT consent_id, kind FROM consent_documents WHERE sha256 = ?';
-    const [row] = await this.#context.store.readLatest([sql, sha256]);
+    const row = await this.#findRow([sql, sha256], sha256);
     return row && keyOf(row);
+  }
+
+  /** @param lookup The form's ID or the document's hash, by which the archive finds its file. */
+  async #findRow(statement: Statement, lookup: string): Promise<Row | undefined> {
+    const { store } = this.#context;
+    const query = { series: 'documents', lookups: [lookup], idOf: () => '' } as const;
+    const [row] = await addArchived(store.port, await store.readLatest(statement), statement, query);
+    return row;
   }
 
   /** Never rejects. */

@@ -2,6 +2,7 @@
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import { nowOf } from '#cluster/base/clock.js';
 import type { Consent, ConsentDocument } from '#cluster/contracts/consents.js';
+import { ofCall } from '#cluster/store/archive/history.js';
 import type { ServiceContext } from '../../base/context.js';
 
 const AUDIT_ENTRIES_MAX = 500;
@@ -51,7 +52,10 @@ export async function buildEvidence(
     exportedWallMs: nowOf(clock),
     consent,
     documents: reports,
-    recording: await store.readReplica([RECORDING_PARTS, callId]),
+    recording: await store.history(
+      [RECORDING_PARTS, callId],
+      ofCall(callId ?? '', (row) => String(row['partId'])),
+    ),
     audit: await audit.search({ subject: id, limit: AUDIT_ENTRIES_MAX }),
   };
   const isDemo = consent.isDemo || reports.some(({ verification }) => verification?.isDemo === true);

@@ -1,7 +1,8 @@
 /** Call notes and earlier contacts. A note is kept encrypted beside its CDR, and a copy goes to the HIS. */
-import { nowOf } from '#cluster/base/clock.js';
+import { nowOf, waitAtMost } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { addArchived, ofCall, type HistoryQuery } from '#cluster/store/archive/history.js';
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -28,6 +29,7 @@ interface NoteRow {
 }
 
 const CONTACTS_MAX = 5;
+const ARCHIVE_WAIT_MS = 1000;
 /** Leaves room for the contacts of other numbers with the same hash. */
 const CANDIDATES_MAX = 50;
 /** A number may pass to another person. Calls that are linked to the patient are found at any age. */
@@ -108,13 +110,25 @@ function hashesOfNumber({ directory, dataKey }: ServiceContext, number: string):
   return JSON.stringify(formsOfNumber(directory(), number).flatMap((form) => partyHashes(dataKey, form)));
 }
 
-/** Leaves out the contacts of another number that has the same hash as one of `numbers`. */
-async function readContacts(
-  { store, dataKey, directory }: ServiceContext,
+/** The agent is on a call, so archived rows are left out if they are slow or cannot be read. */
+async function readForPop<T>(
+  { store, clock }: ServiceContext,
   statement: Statement,
+  query: HistoryQuery<T>,
+): Promise<readonly T[]> {
+  const stored = await store.readReplica<T>(statement);
+  if (store.port.archive === undefined) return stored;
+  const all = addArchived(store.port, stored, statement, { ...query, isLocalOnly: true }).catch(() => stored);
+  return (await waitAtMost(clock, ARCHIVE_WAIT_MS, all)) ?? stored;
+}
+
+/** Leaves out the contacts of another number that has the same hash as one of `numbers`. */
+function confirmContacts(
+  { dataKey, directory }: ServiceContext,
+  rows: readonly ContactRow[],
   numbers: readonly string[],
-): Promise<readonly Contact[]> {
-  const contacts = (await store.readReplica<ContactRow>(statement)).flatMap(({ party, ...contact }) => {
+): readonly Contact[] {
+  const contacts = rows.flatMap(({ party, ...contact }) => {
     if (party === null) return contact;
     const callField = contact.direction === 'inbound' ? 'calls.caller' : 'calls.dialled';
     const found = showNumber(dataKey, contact.channel === 'call' ? callField : 'conversations.phone', party);
@@ -132,7 +146,8 @@ export async function findEarlierConversations(
   const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
   const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(context.dataKey, one)));
   const statement: Statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CANDIDATES_MAX];
-  return (await readContacts(context, statement, numbers)).map((one) => ({ ...one, notes: [] }));
+  const rows = await context.store.readReplica<ContactRow>(statement);
+  return confirmContacts(context, rows, numbers).map((one) => ({ ...one, notes: [] }));
 }
 
 /**
@@ -145,18 +160,32 @@ export async function findContacts(
   call: AgentCall,
   card: PatientCard | undefined,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
-  const { store, dataKey, accounts, business, clock } = context;
+  const { dataKey, accounts, business, clock } = context;
   const { account, callId, conversation } = call;
   // A chat has no number until its patient has entered a one-time code.
   const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
   const refs = refsOf(card);
   const ofNumber = [hashesOfNumber(context, number), nowOf(clock) - BY_NUMBER_MS];
-  const [calls, conversations] = await Promise.all([
-    readContacts(context, [CONTACTS, refs, refs, callId, ...ofNumber, CANDIDATES_MAX], [number]),
+  const [rows, conversations] = await Promise.all([
+    readForPop<ContactRow>(context, [CONTACTS, refs, refs, callId, ...ofNumber, CANDIDATES_MAX], {
+      series: 'calls',
+      lookups: JSON.parse(refs) as string[],
+      idOf: (row) => row.callId,
+      newest: { limit: CANDIDATES_MAX, timeOf: (row) => row.wallMs },
+    }),
     findEarlierConversations(context, call, card),
   ]);
-  const callIds = JSON.stringify([callId, ...calls.map((one) => one.callId)]);
-  const notes = await store.readReplica<NoteRow>([NOTES, callIds, refs, callId, account.accountId]);
+  const calls = confirmContacts(context, rows, [number]);
+  const callIds = [callId, ...calls.map((one) => one.callId)];
+  const notes = await readForPop<NoteRow>(
+    context,
+    [NOTES, JSON.stringify(callIds), refs, callId, account.accountId],
+    {
+      series: 'calls',
+      keys: callIds,
+      idOf: (row) => row.note_id,
+    },
+  );
   const hasOwnNotes = notes.some((row) => row.call_id === callId && row.outbox_id !== null);
   const entries = hasOwnNotes ? (await business('outbox', { callId })).entries : [];
   const deliveryOf = (row: NoteRow): string | null => {
@@ -191,10 +220,10 @@ export async function listCallNotes(
   callId: string,
   inWorkspace: readonly NoteView[],
 ): Promise<{ readonly notes: readonly NoteView[]; readonly withheld: number }> {
-  const rows = await store.readReplica<NoteRow>([
-    'SELECT * FROM call_notes WHERE call_id = ? ORDER BY wall_ms',
-    callId,
-  ]);
+  const rows = await store.history<NoteRow>(
+    ['SELECT * FROM call_notes WHERE call_id = ? ORDER BY wall_ms', callId],
+    ofCall(callId, (row) => row.note_id),
+  );
   const written = rows
     .map((row) => ({ ...row, text: dataKey.decrypt('call_notes.text', row.text) }))
     .filter(({ text }) => text !== '');

@@ -8,20 +8,21 @@ interface HitRow {
   readonly wall_ms: number;
   readonly word: string;
   readonly source: string;
+  readonly trigger_id: string;
   readonly outcome: string;
   readonly undone_wall_ms: number | null;
   readonly answer_ms: number | null;
 }
 
 /** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
-const HITS = `SELECT wall_ms, word, source, outcome, undone_wall_ms,
+const HITS = `SELECT trigger_id, wall_ms, word, source, outcome, undone_wall_ms,
     (SELECT MIN(step.wall_ms) FROM call_steps step
       WHERE step.call_id = hit.call_id AND step.kind = 'answered' AND step.wall_ms >= hit.wall_ms
         AND (hit.outcome = 'done' OR hit.undone_wall_ms IS NULL AND EXISTS (SELECT 1 FROM trigger_log
           WHERE call_id = hit.call_id AND input = 'hotKey' AND wall_ms BETWEEN hit.wall_ms AND step.wall_ms))
     ) - wall_ms AS answer_ms
   FROM trigger_log hit WHERE wall_ms >= ? AND input = 'speech' AND outcome IN ('done', 'alerted', 'ended')`;
-const ROUTED = `SELECT COUNT(DISTINCT call_id) AS calls FROM trigger_log
+const ROUTED = `SELECT DISTINCT call_id FROM trigger_log
   WHERE wall_ms >= ? AND input = 'speech' AND outcome = 'moved'`;
 
 /** @param dayCount Includes today. */
@@ -32,9 +33,13 @@ export async function readKeywordQuality(
   const period = lastDays(dayCount, clock.wallMs(), timeZone);
   const days = listDays(period);
   const fromWallMs = periodOf(period, timeZone).from;
-  const [rows, [routed]] = await Promise.all([
-    store.readReplica<HitRow>([HITS, fromWallMs]),
-    store.readReplica([ROUTED, fromWallMs]),
+  const [rows, routed] = await Promise.all([
+    store.history<HitRow>([HITS, fromWallMs], { series: 'calls', fromWallMs, idOf: (row) => row.trigger_id }),
+    store.history([ROUTED, fromWallMs], {
+      series: 'calls',
+      fromWallMs,
+      idOf: (row) => String(row['call_id']),
+    }),
   ]);
   const hits = rows.map((row) => ({
     day: dayOf(row.wall_ms, timeZone),
@@ -44,5 +49,5 @@ export async function readKeywordQuality(
     isTooLate: row.outcome === 'ended',
     answerMs: row.answer_ms,
   }));
-  return { ...summariseHits(hits, days), routed: Number(routed?.['calls'] ?? 0) };
+  return { ...summariseHits(hits, days), routed: routed.length };
 }

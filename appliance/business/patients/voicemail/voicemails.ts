@@ -9,6 +9,7 @@ import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Store } from '#cluster/store/store.js';
 import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import { ofCall } from '#cluster/store/archive/history.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -79,7 +80,7 @@ export async function getVoicemail(
   actor: Actor,
   callId: string,
 ): Promise<VoicemailRow> {
-  const [message] = await store.readReplica<VoicemailRow>([ONE, scopeParameterOf(actor), callId]);
+  const [message] = await store.history<VoicemailRow>([ONE, scopeParameterOf(actor), callId], ofCall(callId));
   if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
   return message;
 }

@@ -3,6 +3,7 @@ import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluste
 import { badField } from '#cluster/base/request-errors.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf } from '../../base/model/roles.js';
@@ -13,15 +14,16 @@ import { flagOf } from './model/segment.js';
 import type { Contact, Drill } from './schemas.js';
 
 type Flag = 'isResponseInTime' | 'isResolutionInTime' | 'isDemo';
-type ContactRow = Omit<Contact, Flag | 'number'> & Record<Flag, number | null> & { number: string | null };
+type ContactRow = Omit<Contact, Flag | 'number'> & Record<Flag, number | null>;
 type Key = readonly [wallMs: number, contactId: string, kind: string, part: number];
 
 /** The prefix tells which field the number was encrypted for. */
+const NUMBERS = `SELECT call_id AS id, iif(direction = 'outbound', '>' || dialled, '<' || caller) AS number FROM calls
+  WHERE call_id IN ${LISTED}`;
 const SELECT = `SELECT wall_ms AS wallMs, contact_id AS contactId, kind, part, channel, department, agent, outcome,
     wait_ms AS waitMs, talk_ms AS talkMs, wrap_up_ms AS wrapUpMs, transferred_to AS transferredTo, enquiry, disposition,
     mos, score, is_response_in_time AS isResponseInTime, is_resolution_in_time AS isResolutionInTime,
-    period_wall_ms IS NULL AS isDemo,
-    (SELECT iif(direction = 'outbound', '>' || dialled, '<' || caller) FROM calls WHERE call_id = contact_id) AS number
+    period_wall_ms IS NULL AS isDemo
   FROM report_segments`;
 const ORDER = 'ORDER BY wall_ms DESC, contact_id DESC, kind DESC, part DESC LIMIT ?';
 
@@ -42,11 +44,11 @@ function rangesOf(
   });
 }
 
-function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow): Contact {
-  const field = row.number?.startsWith('>') === true ? 'calls.dialled' : 'calls.caller';
+function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow, number?: string): Contact {
+  const field = number?.startsWith('>') === true ? 'calls.dialled' : 'calls.caller';
   return {
     ...row,
-    number: numberFor(actor, row.number === null ? '' : showNumber(dataKey, field, row.number.slice(1))),
+    number: numberFor(actor, number === undefined ? '' : showNumber(dataKey, field, number.slice(1))),
     isResponseInTime: flagOf(row.isResponseInTime),
     isResolutionInTime: flagOf(row.isResolutionInTime),
     isDemo: row.isDemo === 1,
@@ -69,7 +71,7 @@ function drillConditionsOf(drill: Drill, actor: Actor): readonly Statement[] {
   ];
 }
 
-/** Counts at most `limit` contacts of a filter that `readContacts` has accepted. */
+/** Counts at most `limit` contacts of a filter that `readContacts` has accepted. One that is being archived counts twice. */
 export async function countContacts(
   { store, timeZone }: DataContext,
   drill: Drill,
@@ -79,13 +81,13 @@ export async function countContacts(
   const [condition, ...values] = allOf(drillConditionsOf(drill, actor));
   const sql = `SELECT COUNT(*) AS count FROM (SELECT 1 FROM json_each(?) AS span CROSS JOIN report_segments
     WHERE wall_ms BETWEEN span.value ->> 'from' AND span.value ->> 'to' AND ${condition} LIMIT ?)`;
-  const [row] = await store.scan<{ count: number }>([
-    sql,
-    JSON.stringify(rangesOf(drill, timeZone)),
-    ...values,
-    limit,
-  ]);
-  return row?.count ?? 0;
+  const statement: Statement = [sql, JSON.stringify(rangesOf(drill, timeZone)), ...values, limit];
+  const { from, to } = periodOf([drill.first, drill.last], timeZone);
+  const { archive } = store.port;
+  let count = Number((await store.scan(statement))[0]?.['count']);
+  for (const file of (await archive?.list({ series: 'activity', fromWallMs: from, toWallMs: to })) ?? [])
+    if (count < limit) count += Number((await archive?.query(file, statement))?.[0]?.['count']);
+  return Math.min(count, limit);
 }
 
 interface ContactPage {
@@ -113,12 +115,31 @@ export async function readContacts(
   const rows: ContactRow[] = [];
   for (const { from, to } of rangesOf(drill, context.timeZone)) {
     const end = Math.min(to, before?.[0] ?? to);
-    if (from <= end && rows.length <= limit)
-      rows.push(
-        ...(await context.store.scan<ContactRow>([sql, from, end, ...values, limit + 1 - rows.length])),
-      );
+    const wanted = limit + 1 - rows.length;
+    if (from > end || wanted <= 0) continue;
+    const found = await context.store.history<ContactRow>([sql, from, end, ...values, wanted], {
+      series: 'activity',
+      fromWallMs: from,
+      toWallMs: end,
+      idOf: ({ wallMs, contactId, kind, part }) =>
+        [contactId, kind, String(part).padStart(6, '0'), wallMs].join(' '),
+      newest: { limit: wanted, timeOf: ({ wallMs }) => wallMs },
+    });
+    rows.push(...found);
   }
-  const contacts = rows.slice(0, limit).map((row) => contactOf(context, actor, row));
+  const keys = rows.map(({ contactId }) => contactId);
+  const calls = await context.store.history<Record<'id' | 'number', string>>(
+    [NUMBERS, JSON.stringify(keys)],
+    {
+      series: 'calls',
+      keys,
+      idOf: ({ id }) => id,
+    },
+  );
+  const numbers = new Map(calls.map(({ id, number }) => [id, number]));
+  const contacts = rows
+    .slice(0, limit)
+    .map((row) => contactOf(context, actor, row, numbers.get(row.contactId)));
   const last = rows.length > limit ? contacts.at(-1) : undefined;
   return {
     contacts,

@@ -127,15 +127,21 @@ class ReportReader {
   }
 
   /** @param source The SQL between SELECT and WHERE, and its parameters. */
+  /** @param details The period, if the source is a table whose older rows are archived. */
   #select<T = Row>(
     source: string | Statement,
     conditions: readonly Statement[],
     groups: string,
+    details?: Record<'fromWallMs' | 'toWallMs', number>,
   ): Promise<readonly T[]> {
     const [columns, ...first] = typeof source === 'string' ? [source] : source;
     const [condition, ...values] = allOf(conditions);
     const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}`;
-    return this.#context.store.scan([sql, ...first, ...values]);
+    const { store } = this.#context;
+    const statement: Statement = [sql, ...first, ...values];
+    return details === undefined
+      ? store.scan(statement)
+      : store.mergedHistory(statement, { series: 'activity', ...details });
   }
 
   #agentsOf(isWanted: (departmentId: string) => boolean): readonly string[] {
@@ -169,6 +175,7 @@ class ReportReader {
         ],
         [[`${time} BETWEEN ? AND ?`, from, to], ...conditions],
         '1',
+        { fromWallMs: from, toWallMs: to },
       );
     const measures = `${MEASURES.map((name) => `${AGGREGATES[name]} AS ${name}`).join(', ')} FROM report_segments`;
     const [rows, times, hospital] = await Promise.all([

@@ -5,10 +5,11 @@
  * Two nodes may do so at once: each records the count that it had read, so a node that writes outdated segments also makes
  * the period pending again.
  */
-import { addDays, dayOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
-import { DAY_MS } from '#cluster/base/durations.js';
+import { addDays, dayOf, periodOf, QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
+import { WORKING_DAYS } from '#cluster/store/archive/series.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
@@ -26,12 +27,16 @@ const PAUSE_MS = 250;
 const RUN_MS_MAX = 25_000;
 /** A segment begins at most this long after its period, because no call lasts longer. */
 const SPAN_MS = DAY_MS;
+/** A day's trunk use includes the calls of some hours around it. */
+const MARGIN_MS = 4 * HOUR_MS;
+const RECALL_MS = 10 * 60_000;
 
 const PENDING = `SELECT start_wall_ms AS start, changes FROM report_periods WHERE changes > rolled_up
   ORDER BY start_wall_ms DESC LIMIT ${String(BATCH.periods)}`;
 const OF_PERIOD = `FROM report_segments WHERE wall_ms BETWEEN ?1 AND ?1 + ${String(SPAN_MS)} AND period_wall_ms = ?1`;
-/** The other segments keep their keys and are replaced, so they outlive a conversation that has been deleted. */
-const DELETE_CALLS = `DELETE ${OF_PERIOD} AND channel = 'voice' AND kind NOT IN ('rating', 'ticket')`;
+/** The other segments keep their keys and are replaced, so they outlive a conversation that has been deleted. Those of an archived call stay too. */
+const DELETE_CALLS = `DELETE ${OF_PERIOD} AND channel = 'voice' AND kind NOT IN ('rating', 'ticket')
+  AND EXISTS (SELECT 1 FROM calls WHERE call_id = contact_id)`;
 const MARK_DONE = 'UPDATE report_periods SET rolled_up = ? WHERE start_wall_ms = ?';
 const LAST_STORED = `SELECT MAX(MAX(wall_ms, COALESCE(trunk_from_wall_ms + trunk_ms, 0))) AS last ${OF_PERIOD}`;
 
@@ -91,6 +96,7 @@ export class RollUp {
     for (const { start, changes } of pending) {
       const day = dayOf(start, timeZone);
       if (segmentCount >= BATCH.segments || (days.size >= BATCH.days && !days.has(day))) break;
+      if (!days.has(day)) await this.#recall(day);
       const segments = (await readSegments(this.#context, [start, start + QUARTER_HOUR_MS - 1], rules)).map(
         (one) => ({
           ...one,
@@ -114,6 +120,22 @@ export class RollUp {
     return periods < pending.length || periods === BATCH.periods;
   }
 
+  /** A late change, such as the closing of an old ticket, rebuilds a day whose details may have been archived. */
+  async #recall(day: string): Promise<void> {
+    const { archive } = this.#store.port;
+    const { from, to } = periodOf([day, addDays(day, 1)], this.#context.timeZone);
+    const [fromWallMs, toWallMs] = [from - MARGIN_MS, to + MARGIN_MS];
+    if (fromWallMs > this.#context.clock.wallMs() - WORKING_DAYS * DAY_MS) return;
+    await archive?.recall(
+      { series: 'activity', fromWallMs, toWallMs },
+      {
+        report_segments: ['wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs],
+        agent_states: ['from_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs],
+      },
+      RECALL_MS,
+    );
+  }
+
   /** Rebuilds the days that were rolled up in another time zone, and the neighbours into which their contacts may have moved. */
   async #followZone(): Promise<boolean> {
     const { timeZone } = this.#context;
@@ -129,6 +151,7 @@ export class RollUp {
     }
     const [day] = this.#outdatedDays;
     if (day === undefined) return false;
+    await this.#recall(day);
     await this.#store.writeOnce(planDay(day, timeZone));
     this.#outdatedDays.shift();
     return true;

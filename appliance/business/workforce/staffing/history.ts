@@ -104,12 +104,10 @@ export async function readAgentStates(
   agentIds: readonly string[],
 ): Promise<ReadonlyMap<string, readonly LoggedIn[]>> {
   const { store, snapshot, clock } = context;
-  const rows = await store.scan<StateRow>([
-    STATES,
-    fromWallMs - PIECE_MS_MAX,
-    toWallMs,
-    JSON.stringify(agentIds),
-  ]);
+  const rows = await store.mergedHistory<StateRow>(
+    [STATES, fromWallMs - PIECE_MS_MAX, toWallMs, JSON.stringify(agentIds)],
+    { series: 'activity', fromWallMs: fromWallMs - PIECE_MS_MAX, toWallMs },
+  );
   const states = new Map(agentIds.map((id): [string, LoggedIn[]] => [id, []]));
   for (const { agent, ...row } of rows) states.get(agent)?.push({ ...row, isWorking: row.isWorking === 1 });
   // A state is stored only when it ends.

@@ -11,6 +11,14 @@ async function findLastRun({ operations }: RouteParts, ...kinds: string[]): Prom
 }
 
 /** A fact that cannot be read makes its own check unknown, and leaves the others valid. */
+async function findOldestAuditWallMs(store: RouteParts['store']): Promise<number | undefined> {
+  const [row] = await store.readReplica<{ wallMs: number | null }>([
+    'SELECT MIN(wall_ms) AS wallMs FROM audit_entries',
+  ]);
+  const files = (await store.port.archive?.list({ series: 'audit' })) ?? [];
+  return files.at(-1)?.fromWallMs ?? row?.wallMs ?? undefined;
+}
+
 export async function readFacts(parts: RouteParts): Promise<SiteFacts> {
   const { store, clock, live, vaults, identity, audit, dataKey } = parts;
   // Otherwise two checks would be unknown from a restart until the nightly verification.
@@ -18,20 +26,19 @@ export async function readFacts(parts: RouteParts): Promise<SiteFacts> {
   const unread = (): undefined => undefined;
   const [cryptography, oldest, backup, drill, machine] = await Promise.all([
     findSetting(parts, 'none').then((setting) => describeSetting(parts, setting), unread),
-    store.readReplica(['SELECT MIN(wall_ms) AS wall_ms FROM audit_entries']).catch(unread),
+    findOldestAuditWallMs(store).catch(unread),
     findLastRun(parts, 'backup').catch(unread),
     findLastRun(parts, 'shadow', 'fullSite').catch(unread),
     parts.commands.ask('host', 'hostFacts').catch(unread),
   ]);
   const { alarms, nodes } = live.siteSnapshot();
-  const oldestWallMs = oldest?.[0]?.['wall_ms'];
   return {
     nowWallMs: clock.wallMs(),
     alarms,
     accounts: identity.options.cache.accounts,
     retentionYears: findYears(vaults),
     audit: audit.verification.report,
-    oldestAuditWallMs: typeof oldestWallMs === 'number' ? oldestWallMs : undefined,
+    oldestAuditWallMs: oldest,
     hasDataKey: dataKey.isLoaded,
     respondingVaults: vaults.all.filter(({ status }) => status !== undefined).length,
     cryptography,

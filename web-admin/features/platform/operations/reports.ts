@@ -1,8 +1,9 @@
 /**
- * Signed reports. A report is rendered and signed when it is first requested, and then kept in the store, so that every
+ * Signed reports. A report is rendered and signed when it is first requested, and then kept, so that every
  * node and every later release returns the same bytes.
  */
-import type { ReadLevel } from '#cluster/store/store-port.js';
+import { addArchived } from '#cluster/store/archive/history.js';
+import type { ReadLevel, Statement } from '#cluster/store/store-port.js';
 import { reportErrors } from '#ops/report/errors.js';
 import { buildReport, findAuditCosigners, renderJson } from '#ops/report/report.js';
 import { signFile } from '#ops/report/signed-file.js';
@@ -45,10 +46,16 @@ export async function getReport(
 ): Promise<Buffer> {
   const { store } = parts;
   const find = async (level: ReadLevel): Promise<Buffer | undefined> => {
-    const [row] = await store.readOnce(
-      ['SELECT base64 FROM operation_reports WHERE operation_id = ? AND format = ?', operationId, format],
-      level,
-    );
+    const statement: Statement = [
+      'SELECT base64 FROM operation_reports WHERE operation_id = ? AND format = ?',
+      operationId,
+      format,
+    ];
+    const [row] = await addArchived(store.port, await store.readOnce(statement, level), statement, {
+      series: 'reports',
+      keys: [operationId],
+      idOf: () => '',
+    });
     return row === undefined ? undefined : Buffer.from(String(row['base64']), 'base64');
   };
   const stored = await find('none');

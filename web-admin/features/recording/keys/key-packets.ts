@@ -6,6 +6,7 @@ import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { VaultKey } from '#cluster/contracts/key-vault.js';
 import type { KeyPacket } from '#cluster/contracts/recorder.js';
+import type { ArchiveManifest } from '#cluster/store/archive/archive-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
@@ -39,6 +40,14 @@ function fingerprintsOf(...vaults: readonly Vault[]): string {
   return JSON.stringify(vaults.flatMap(liveKeysOf).map(({ fingerprint }) => fingerprint));
 }
 
+/** Counts the parts in an archive file that a vault cannot decrypt. */
+function countLacking({ tallies }: ArchiveManifest, vault: Vault): number {
+  return liveKeysOf(vault).reduce(
+    (left, { fingerprint }) => left - (tallies[fingerprint] ?? 0),
+    tallies['parts'] ?? 0,
+  );
+}
+
 export class KeyPacketJob {
   readonly #deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner'>;
   readonly #store: Store;
@@ -60,14 +69,16 @@ export class KeyPacketJob {
   }
 
   /** Counts the parts that each vault cannot decrypt. Omits vaults whose keys are unknown. */
-  backlog(): Promise<readonly { readonly vaultId: string; readonly parts: number }[]> {
+  async backlog(): Promise<readonly { readonly vaultId: string; readonly parts: number }[]> {
     const sql = `SELECT (SELECT COUNT(*) FROM recording_parts)
       - (SELECT COUNT(*) FROM recording_keys WHERE fingerprint IN ${LISTED}) AS parts`;
     const known = this.#deps.vaults.all.filter((vault) => liveKeysOf(vault).length > 0);
+    const files = (await this.#store.port.archive?.list({ series: 'calls' })) ?? [];
     return Promise.all(
       known.map(async (vault) => {
         const [row] = await this.#store.readReplica<{ parts: number }>([sql, fingerprintsOf(vault)]);
-        return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) };
+        const archived = files.reduce((sum, file) => sum + countLacking(file, vault), 0);
+        return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) + archived };
       }),
     );
   }
@@ -84,30 +95,48 @@ export class KeyPacketJob {
     }
   }
 
-  /** @returns The first failure. */
-  async #fill(target: Vault, sources: readonly Vault[]): Promise<string | undefined> {
-    const { identity, isTaskRunner } = this.#deps;
+  /** Yields the parts that a vault cannot decrypt. An archived one stays among them until its file has been rewritten. */
+  async *#readLacking(target: Vault): AsyncGenerator<PartId> {
+    const { archive } = this.#store.port;
     const sql = `SELECT part_id AS partId, call_id AS callId FROM recording_parts part WHERE part_id > ?
       AND NOT EXISTS (SELECT 1 FROM recording_keys WHERE part_id = part.part_id AND +fingerprint IN ${LISTED})
       AND NOT EXISTS (SELECT 1 FROM expired_recordings WHERE call_id = part.call_id)
       ORDER BY part_id LIMIT ?`;
+    const live = fingerprintsOf(target);
+    for (let after: string | undefined = ''; after !== undefined;) {
+      const parts: readonly PartId[] = await this.#store.readOnce([sql, after, live, PAGE_SIZE]);
+      yield* parts;
+      after = parts.at(-1)?.partId;
+    }
+    const files = await archive?.list({
+      series: 'calls',
+      isWanted: (file) => countLacking(file, target) > 0,
+    });
+    for (const file of files ?? []) {
+      const rows = (await archive?.query(file, [sql, '', live, -1])) ?? [];
+      const settled = await this.#store.readOnce<{ id: string }>([
+        `SELECT part_id AS id FROM recording_keys WHERE part_id IN ${LISTED} AND +fingerprint IN ${LISTED}
+          UNION ALL SELECT call_id FROM expired_recordings WHERE call_id IN ${LISTED}`,
+        JSON.stringify(rows.map(({ partId }) => partId)),
+        live,
+        JSON.stringify(rows.map(({ callId }) => callId)),
+      ]);
+      const ids = new Set<unknown>(settled.map(({ id }) => id));
+      for (const { partId, callId } of rows)
+        if (!ids.has(partId) && !ids.has(callId)) yield { partId: String(partId), callId: String(callId) };
+    }
+  }
+
+  /** @returns The first failure. */
+  async #fill(target: Vault, sources: readonly Vault[]): Promise<string | undefined> {
+    const { identity, isTaskRunner } = this.#deps;
     const problems: string[] = [];
     let added = 0;
-    let after: string | undefined = '';
-    while (after !== undefined && problems.length < FAILURES_MAX && isTaskRunner()) {
-      const parts: readonly PartId[] = await this.#store.readOnce([
-        sql,
-        after,
-        fingerprintsOf(target),
-        PAGE_SIZE,
-      ]);
-      for (const part of parts) {
-        if (problems.length >= FAILURES_MAX) break;
-        const problem = await this.#add(part, target, sources).catch(describeErrorChain);
-        if (problem === undefined) added += 1;
-        else problems.push(`call ${part.callId}: ${problem}`);
-      }
-      after = parts.at(-1)?.partId;
+    for await (const part of this.#readLacking(target)) {
+      if (problems.length >= FAILURES_MAX || !isTaskRunner()) break;
+      const problem = await this.#add(part, target, sources).catch(describeErrorChain);
+      if (problem === undefined) added += 1;
+      else problems.push(`call ${part.callId}: ${problem}`);
     }
     if (added > 0) identity.audit('', 'keyPacketsAdded', target.id, 'done', { parts: String(added) });
     return problems[0];

@@ -7,7 +7,7 @@ import { LISTED, type Store } from '#cluster/store/store.js';
 import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
 import type { RecordingView } from './api.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import { endingIn, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { endingIn, endingLookups, showNumber } from '#cluster/store/cdr/call-numbers.js';
 
 /** Bounds the index scan for recordings that started before the searched range and reach into it. */
 const CALL_MS_MAX = 24 * 3_600_000;
@@ -53,8 +53,7 @@ const OF_DEPARTMENTS = `(department IN ${LISTED} OR EXISTS (SELECT 1 FROM (${QUE
 /** A recording is represented by its first part, so that the index on the start time gives the order. */
 const SELECT = `SELECT head.call_id, calls.direction, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
     head.started_wall_ms,
-    calls.is_emergency, (${PARTS}) AS parts, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in,
-    (SELECT json_group_array(retention_class) FROM raised_classes WHERE call_id = head.call_id) AS raised
+    calls.is_emergency, (${PARTS}) AS parts, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in
   FROM recording_parts head LEFT JOIN calls ON calls.call_id = head.call_id AND calls.revision > 0
   WHERE NOT EXISTS (SELECT 1 FROM recording_parts WHERE call_id = head.call_id
     AND (started_wall_ms, part_id) < (head.started_wall_ms, head.part_id))`;
@@ -72,7 +71,6 @@ interface IndexRow {
   readonly is_emergency: number;
   readonly parts: string;
   readonly queued_in: string;
-  readonly raised: string;
 }
 
 type IndexedPart = Omit<Recording['parts'][number], 'isTranscript'> & Pick<Recording, 'retentionClass'>;
@@ -127,17 +125,19 @@ function numbersOf(row: IndexRow, dataKey: DataKeyPort): Record<'caller' | 'dial
   };
 }
 
-function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean): Recording {
+function recordingOf(
+  row: IndexRow,
+  raised: readonly string[],
+  dataKey: DataKeyPort,
+  masksNumbers: boolean,
+): Recording {
   const { department, agent } = row;
   const { caller, dialled } = numbersOf(row, dataKey);
   const parts = (JSON.parse(row.parts) as IndexedPart[])
     .map((part) => ({ ...part, isTranscript: part.durationMs === 0 && part.bytes > 0 }))
     .sort((a, b) => a.startedWallMs - b.startedWallMs);
   const departments = [department, ...(JSON.parse(row.queued_in) as (string | null)[])];
-  const classes = [
-    ...parts.map(({ retentionClass }) => retentionClass),
-    ...(JSON.parse(row.raised) as string[]),
-  ];
+  const classes = [...parts.map(({ retentionClass }) => retentionClass), ...raised];
   return {
     callId: row.call_id,
     startedWallMs: Math.min(...parts.map(({ startedWallMs }) => startedWallMs)),
@@ -163,24 +163,36 @@ function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean)
 
 /**
  * Returns the matching recordings, newest first.
- * @throws STORE_UNAVAILABLE, STORE_NO_TABLES
+ * @throws ARCHIVE_UNAVAILABLE, STORE_UNAVAILABLE, STORE_NO_TABLES
  */
 export async function findRecordings(
   store: Store,
   dataKey: DataKeyPort,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
-  const { limit, isWanted, masksNumbers = false } = filter;
+  const { from, to, callId, number, limit, isWanted, masksNumbers = false } = filter;
   const read = (last: IndexRow | undefined): Promise<readonly IndexRow[]> => {
     const cursor = last && { beforeMs: last.started_wall_ms, beforeId: last.call_id };
     const conditions = conditionsOf({ ...filter, ...cursor }, dataKey);
     const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
-    return store[filter.callId === undefined ? 'scan' : 'readReplica']<IndexRow>([
-      `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`,
-      ...conditions.flatMap(([, ...values]) => values),
-      limit,
-    ]);
+    const sql = `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`;
+    return store.history<IndexRow>([sql, ...conditions.flatMap(([, ...values]) => values), limit], {
+      series: 'calls',
+      fromWallMs: from === undefined ? undefined : from - CALL_MS_MAX,
+      toWallMs: Math.min(to ?? Infinity, cursor?.beforeMs ?? filter.beforeMs ?? Infinity),
+      keys: callId === undefined ? filter.callIds : [callId],
+      lookups: number === undefined ? undefined : endingLookups(dataKey, number),
+      idOf: (row) => row.call_id,
+      newest: { limit, timeOf: (row) => row.started_wall_ms },
+    });
   };
   const rows = await fillPage(limit, read, (row) => isWanted?.(numbersOf(row, dataKey)) ?? true);
-  return rows.map((row) => recordingOf(row, dataKey, masksNumbers));
+  const raised = await store.readReplica<{ callId: string; name: string }>([
+    `SELECT call_id AS callId, retention_class AS name FROM raised_classes WHERE call_id IN ${LISTED}`,
+    JSON.stringify(rows.map((row) => row.call_id)),
+  ]);
+  return rows.map((row) => {
+    const classes = raised.filter((one) => one.callId === row.call_id).map(({ name }) => name);
+    return recordingOf(row, classes, dataKey, masksNumbers);
+  });
 }

@@ -119,7 +119,9 @@ export class ExpiryJob {
     const outdated = planned.filter((fingerprint) => !due.some((key) => key.fingerprint === fingerprint));
     if (outdated.length > 0) await this.#ledger.cancel(outdated);
     await this.#ledger.condemnReleased(cutoff);
+    await this.#ledger.recall(due.filter(({ fingerprint }) => !planned.includes(fingerprint)));
     await this.#plan(due, cutoff);
+    await this.#ledger.resumeArchiving();
     await this.#check(cutoff);
     for (const key of due) await this.#destroy(key);
     await vaults.refresh();

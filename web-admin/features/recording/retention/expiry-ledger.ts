@@ -4,6 +4,9 @@
  */
 import type { DestructionCertificate, VaultKey } from '#cluster/contracts/key-vault.js';
 import { UNMERGED_NODES } from '#cluster/dr/held-work.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { addArchived } from '#cluster/store/archive/history.js';
+import { IS_UNDER_DESTROYED_KEY } from '#cluster/store/tables/recordings.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { DestructionView, ErasureView } from './api.js';
@@ -46,6 +49,8 @@ export interface Cutoff {
 
 /** Some statements cover all recordings of a quarter. */
 const TIMEOUT_MS = 120_000;
+/** Far longer than a run needs from the recall to its plan. It matters only if the run never gets there. */
+const RECALL_MS = 7 * DAY_MS;
 const PAGE_SIZE = 200;
 const CALL_IDS_PAGE_SIZE = 10_000;
 const ERASURES_SHOWN_MAX = 100;
@@ -123,6 +128,32 @@ export class ExpiryLedger {
         cutoff.nowWallMs,
       ],
     ]);
+  }
+
+  /**
+   * Brings the index of the archived recordings under some keys back into the store, where the statements below decide about
+   * them. No call is archived until `resumeArchiving`.
+   * @throws ARCHIVE_UNAVAILABLE, so that no key is destroyed while some of its recordings are unknown.
+   */
+  async recall(keys: readonly VaultKey[]): Promise<void> {
+    const { archive } = this.#store.port;
+    if (archive === undefined || keys.length === 0) return;
+    const calls = `call_id IN (SELECT call_id ${UNDER_KEYS})`;
+    const listed = fingerprintsOf(keys);
+    await this.#store.writeOnce([[`DELETE FROM recording_keys WHERE ${IS_UNDER_DESTROYED_KEY}`]]);
+    await archive.recall(
+      { series: 'calls', isWanted: ({ tallies }) => keys.some(({ fingerprint }) => fingerprint in tallies) },
+      {
+        expired_recordings: [calls, listed],
+        recording_parts: [calls, listed],
+        recording_keys: [`part_id IN (SELECT part_id FROM recording_parts WHERE ${calls})`, listed],
+      },
+      RECALL_MS,
+    );
+  }
+
+  async resumeArchiving(): Promise<void> {
+    await this.#store.port.archive?.resume('calls');
   }
 
   /** Lists the calls that must survive a key as unconfirmed, before any of their packets is changed. */
@@ -208,8 +239,14 @@ export class ExpiryLedger {
         CALL_IDS_PAGE_SIZE,
       ]);
       ids.push(...page.map(({ id }) => id));
-      if (page.length < CALL_IDS_PAGE_SIZE) return ids;
+      if (page.length < CALL_IDS_PAGE_SIZE) break;
     }
+    const archived = await addArchived<{ id: string }>(this.#store.port, [], [sql, fingerprint, '', -1], {
+      series: 'calls',
+      lookups: [fingerprint],
+      idOf: ({ id }) => id,
+    });
+    return [...new Set([...ids, ...archived.map(({ id }) => id)])].sort();
   }
 
   certify(
@@ -272,12 +309,16 @@ export class ExpiryLedger {
     return row === undefined ? undefined : (JSON.parse(row.certificate) as StoredCertificate);
   }
 
-  /** Counts the recording parts under each key, by fingerprint. */
+  /** Counts the recording parts under each key, by fingerprint. One that is being archived counts twice. */
   async countParts(keys: readonly VaultKey[]): Promise<ReadonlyMap<string, number>> {
     const rows = await this.#store.readReplica<{ fingerprint: string; parts: number }>([
       `SELECT fingerprint, COUNT(*) AS parts FROM recording_keys WHERE fingerprint IN ${LISTED} GROUP BY fingerprint`,
       fingerprintsOf(keys),
     ]);
-    return new Map(rows.map(({ fingerprint, parts }) => [fingerprint, parts]));
+    const counts = new Map(rows.map(({ fingerprint, parts }) => [fingerprint, parts]));
+    for (const { tallies } of (await this.#store.port.archive?.list({ series: 'calls' })) ?? [])
+      for (const { fingerprint } of keys.filter((key) => key.fingerprint in tallies))
+        counts.set(fingerprint, (counts.get(fingerprint) ?? 0) + (tallies[fingerprint] ?? 0));
+    return counts;
   }
 }

@@ -4,13 +4,14 @@
  */
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
+import { addArchived, ofCall } from '#cluster/store/archive/history.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import { keyErrors } from '../keys/errors.js';
 import type { CallRetentionView, HoldView } from './api.js';
-import { classesOf, endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
+import { endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
 import { retentionErrors } from './errors.js';
 import { addYears, longestClass } from './model/retention-rules.js';
 import { findYears } from './periods.js';
@@ -110,7 +111,8 @@ export class Holds {
     const { identity, seals, clock } = this.#deps;
     const { callId, fromWallMs, toWallMs } = parseScope(input);
     const { reason, caseNumber } = input;
-    if (callId !== null) await this.#getCall(callId);
+    // The store's own condition below does not see an expiry that has been archived.
+    const hasExpired = callId !== null && (await this.#getCall(callId)).expiredWallMs !== null;
     // The ID is what the approver of a release sees, so it names the case.
     const holdId = `${caseNumber}#${Buffer.from(identity.options.rng.bytes(3)).toString('hex')}`;
     const row = {
@@ -125,7 +127,8 @@ export class Holds {
       released_wall_ms: null,
     };
     const isIntact = `NOT ${isCondemned('?')} AND NOT EXISTS (SELECT 1 ${BEING_DESTROYED})`;
-    const hold = await seals.add('legal_holds', row, { condition: [isIntact, callId, fromWallMs, toWallMs] });
+    const condition: Statement = [isIntact, callId, fromWallMs, toWallMs];
+    const hold = hasExpired ? undefined : await seals.add('legal_holds', row, { condition });
     const range = [fromWallMs, toWallMs].flatMap((wallMs) =>
       wallMs === null ? [] : new Date(wallMs).toISOString(),
     );
@@ -156,16 +159,26 @@ export class Holds {
   }
 
   async #getCall(callId: string): Promise<CallRow> {
-    const [row] = await this.#store.readLatest<CallRow>([
+    const statement: Statement = [
       `SELECT ${startOf('asked.id')} AS startedWallMs, ${endOf('asked.id')} AS endedWallMs,
-        ${classesOf('asked.id')} AS classes,
+        (SELECT json_group_array(retention_class) FROM recording_parts WHERE call_id = asked.id) AS classes,
         (SELECT expired_wall_ms FROM expired_recordings WHERE call_id = asked.id) AS expiredWallMs
-        FROM (SELECT ? AS id) AS asked`,
+        FROM (SELECT ? AS id) AS asked WHERE IFNULL(endedWallMs, expiredWallMs) IS NOT NULL`,
       callId,
+    ];
+    const [stored, raised] = await Promise.all([
+      this.#store.readLatest<CallRow>(statement),
+      this.#store.readLatest(['SELECT retention_class FROM raised_classes WHERE call_id = ?', callId]),
     ]);
-    if (row === undefined || (row.endedWallMs ?? row.expiredWallMs) === null)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: callId });
-    return row;
+    const [archived] = await addArchived<CallRow>(this.#store.port, [], statement, ofCall(callId));
+    // The store has the later state of a recording that is expiring.
+    const row = [...stored, archived].find((one) => one?.expiredWallMs != null) ?? archived ?? stored[0];
+    if (row === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: callId });
+    const classes = [
+      ...(JSON.parse(row.classes) as string[]),
+      ...raised.map((one) => one['retention_class']),
+    ];
+    return { ...row, classes: JSON.stringify(classes) };
   }
 
   /** Returns the oldest first. */

@@ -1,0 +1,242 @@
+/** The archive of closed records, with three nodes on a real store. test/faults/platform has its crashes and its 31 years. */
+import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { RollUp } from '#appliance/business/workforce/reports/index.js';
+import { findContactIds } from '#appliance/business/governance/sharing/index.js';
+import type { ServiceContext } from '#appliance/business/base/context.js';
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import { DataKey } from '#cluster/store/data-key.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
+import { findRecordings } from '#web-admin/features/recording/recordings/recording-index.js';
+import { REPORT_DIRECTORY } from '#test/support/reports/report-site.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { callIdAt, planAgedCalls } from '#test/support/store/aged-calls.js';
+import { ArchiveNodes, emptyStore } from '#test/support/store/archive-nodes.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+
+const deadlineMs = 20_000;
+const START = Date.parse('2026-03-02T03:00:00Z');
+/** Three calls on each of three days. Every third is recorded and has a patient. */
+const CALLS = Array.from({ length: 9 }, (_, index) => ({
+  wallMs: START + Math.floor(index / 3) * DAY_MS + (index % 3) * HOUR_MS,
+  caller: `1380013800${String(index)}`,
+  ...(index % 3 === 0 && { isRecorded: true, patientRef: 'p1' }),
+}));
+const IDS = CALLS.map(({ wallMs }) => callIdAt(wallMs));
+const ALWAYS = { fromWallMs: 0, toWallMs: Number.MAX_SAFE_INTEGER, limit: 100 };
+
+async function openSite(t: TestContext, client: StorePort) {
+  await emptyStore(client);
+  const write = (...statements: readonly Statement[]) => client.execute(statements, deadlineMs);
+  await write(...planAgedCalls(dataKey, CALLS));
+  const nodes = new ArchiveNodes(t, client);
+  await nodes.travelTo(START + 60 * DAY_MS);
+  const count = async (table: string): Promise<unknown> =>
+    (await client.query([`SELECT COUNT(*) AS count FROM ${table}`], 'weak', deadlineMs))[0]?.['count'];
+  const cdrsOf = (store: StorePort, key = dataKey) => new RqliteCdrs({ store, dataKey: key, deadlineMs });
+  const cdrs = (id = 'a') => cdrsOf(nodes.node(id).store);
+  const storeOf = (id = 'a') => new Store(nodes.node(id).store, nodes.clock);
+  const listIds = async (id = 'a') =>
+    (await cdrs(id).findCalls(ALWAYS)).map(({ callId }) => callId).toReversed();
+  const alarms = (id: string) =>
+    nodes
+      .node(id)
+      .alarms()
+      .map(({ code, params }) => `${code} ${params['node'] ?? ''}`);
+  return { nodes, write, count, cdrs, cdrsOf, storeOf, listIds, alarms };
+}
+
+spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
+  let client: StorePort;
+  before({ deadlineMs: 60_000 }, async (t) => {
+    ({ client } = await startRqlited(t));
+    await applyMigrations(client, { nowWallMs: 0, deadlineMs });
+  });
+
+  it('answers every search as before, at each step and on every node', async (t) => {
+    const { nodes, count, cdrs, storeOf } = await openSite(t, client);
+    const card = { ref: 'p1', mergedRefs: [] } as unknown as PatientCard;
+    const readAll = async (id: string) => {
+      const first = await cdrs(id).findCalls({ ...ALWAYS, limit: 4 });
+      return {
+        first,
+        second: await cdrs(id).findCalls({ ...ALWAYS, limit: 4, before: first.at(-1)! }),
+        byNumber: await cdrs(id).findCalls({ ...ALWAYS, number: '8004' }),
+        byParty: await cdrs(id).findCalls({ ...ALWAYS, party: ['13800138001'] }),
+        one: await cdrs(id).findCall(IDS[0]!),
+        recordings: await findRecordings(storeOf(id), dataKey, { limit: 2 }),
+        ofPatient: await findContactIds({ store: storeOf(id) } as ServiceContext, card),
+      };
+    };
+    const earlier = await readAll('a');
+    assert.equal(
+      [earlier.second.length, earlier.byNumber.length, earlier.byParty.length, earlier.ofPatient.length],
+      [4, 1, 1, 3],
+    );
+    while (await nodes.turn()) assert.equal(await readAll('b'), earlier);
+    for (const table of ['calls', 'call_steps', 'recording_keys', 'agent_states', 'archive_batch'])
+      assert.is(await count(table), 0, table);
+    for (const id of ['a', 'b', 'd']) assert.equal(await readAll(id), earlier, id);
+  });
+
+  it('keeps open and recent records, and moves nothing while the clock is not trusted', async (t) => {
+    const { nodes, write, count, listIds } = await openSite(t, client);
+    await write(
+      ['UPDATE calls SET ended_wall_ms = NULL WHERE call_id = ?', IDS[0]!],
+      ['DELETE FROM report_periods'],
+    );
+    await nodes.travelTo(START + 42 * DAY_MS);
+    nodes.clock.shiftMs += 3650 * DAY_MS;
+    await nodes.settle();
+    assert.is(await count('calls'), 9);
+    nodes.clock.shiftMs -= 3650 * DAY_MS;
+    await nodes.settle();
+    assert.equal([await count('calls'), await listIds()], [4, IDS]);
+  });
+
+  it('deletes nothing until two other nodes have the file, and names the node that it waits for', async (t) => {
+    const { nodes, count, alarms } = await openSite(t, client);
+    nodes.down.add('d');
+    for (let turn = 0; turn < 3; turn += 1) await nodes.turn();
+    await nodes.passDays(1);
+    await nodes.turn();
+    assert.equal([await count('calls'), alarms('a')], [9, ['archiveWaiting d']]);
+    nodes.down.clear();
+    await nodes.turn();
+    await nodes.settle();
+    assert.equal([await count('calls'), alarms('a')], [0, []]);
+  });
+
+  it('keeps a record that changes just before its deletion, and adds late rows to its day', async (t) => {
+    const { nodes, write, count, cdrs, storeOf } = await openSite(t, client);
+    const change: Statement = [
+      "UPDATE calls SET disposition = 'late', disposition_wall_ms = 5 WHERE call_id = ?",
+      IDS[0]!,
+    ];
+    nodes.restart('a', {
+      store: {
+        query: (...request) => client.query(...request),
+        execute: async (statements) => {
+          if (statements.some(([sql]) => sql.startsWith('DELETE FROM calls')))
+            await write(change, ['DELETE FROM report_periods']);
+          await write(...statements);
+        },
+      },
+    });
+    await nodes.settle();
+    // A recorder indexes a call again when it moves the audio to S3.
+    await write(
+      [
+        "INSERT INTO recording_parts VALUES (?1, ?1, 'a', 'outpatient', ?2, ?2 + 60000, 60000, 9, '')",
+        IDS[3]!,
+        CALLS[3]!.wallMs,
+      ],
+      ["INSERT INTO recording_copies VALUES (?, 's3')", IDS[3]!],
+    );
+    const findRecording = async () => findRecordings(storeOf(), dataKey, { callId: IDS[3]!, limit: 5 });
+    assert.equal(
+      (await findRecording()).map(({ call }) => call?.caller),
+      [CALLS[3]!.caller],
+    );
+    await nodes.settle();
+    assert.equal([await count('calls'), await count('recording_parts')], [0, 0]);
+    assert.is((await cdrs().findCall(IDS[0]!))?.call.disposition, 'late');
+    assert.equal((await findRecording())[0]?.copies, ['s3']);
+    assert.is(nodes.filesOf('d').length, 8);
+    await nodes.passDays(2);
+    await nodes.settle();
+    assert.is(nodes.filesOf('d').length, 6, 'the replaced files are deleted');
+  });
+
+  it('repairs a changed, rotten or lost file from a copy, and reports one that has none', async (t) => {
+    const { nodes, listIds, cdrs, alarms } = await openSite(t, client);
+    await nodes.settle();
+    const [file] = await nodes.node('a').store.archive!.list({ series: 'calls' });
+    const pathOf = (id: string, kind = 'sqlite'): string => `${nodes.folderOf(id)}/${file!.sha256}.${kind}`;
+    const intact = readFileSync(pathOf('a'));
+    const forged = Buffer.from(intact.toString('latin1').replaceAll('reception', 'pharmacy!'), 'latin1');
+
+    writeFileSync(pathOf('a'), forged);
+    assert.ok((await cdrs().findCalls(ALWAYS)).every(({ department }) => department === 'reception'));
+    assert.ok(readFileSync(pathOf('a')).equals(intact));
+
+    // Rot changes no modification time, so the scrub must find it.
+    utimesSync(pathOf('b'), 1000, 1000);
+    await listIds('b');
+    writeFileSync(pathOf('b'), forged);
+    utimesSync(pathOf('b'), 1000, 1000);
+    writeFileSync(pathOf('b', 'index'), Buffer.alloc(statSync(pathOf('b', 'index')).size));
+    rmSync(pathOf('d'));
+    await nodes.passDays(31);
+    await nodes.settle();
+    for (const id of ['b', 'd']) assert.ok(readFileSync(pathOf(id)).equals(intact), id);
+    assert.is((await cdrs('b').findCalls({ ...ALWAYS, number: '8008' })).length, 1);
+
+    for (const id of ['a', 'b', 'd']) writeFileSync(pathOf(id), forged);
+    await assertRejects(listIds(), /records of 2026-03-04 cannot be read/);
+    await nodes.passDays(1);
+    await assertRejects(nodes.node('a').jobs[1].run(), /intact copy/);
+    await nodes.passDays(1);
+    assert.equal(alarms('a'), ['archiveFileMissing a']);
+  });
+
+  it('refuses a file that no panel of the site has signed', async (t) => {
+    const { nodes, write, count } = await openSite(t, client);
+    await nodes.node('a').jobs[0].run();
+    await write(["UPDATE archive_files SET manifest = json_set(manifest, '$.records', 1000)"]);
+    for (let turn = 0; turn < 3; turn += 1) await nodes.turn();
+    assert.equal([nodes.filesOf('b'), await count('calls')], [[], 9]);
+  });
+
+  it('is read and searched after a key rotation', async (t) => {
+    const { nodes, cdrsOf } = await openSite(t, client);
+    await nodes.settle();
+    const oldLine = dataKey.decrypt('archive_keys.sealed', String(dataKey.sealKeys()[0]?.[2]));
+    const rotated = DataKey.parse(`${createDataKeyFile()}${oldLine}`);
+    const found = await cdrsOf(nodes.node('d').store, rotated).findCalls({
+      ...ALWAYS,
+      number: '13800138004',
+    });
+    assert.equal(
+      found.map(({ caller }) => caller),
+      ['13800138004'],
+    );
+  });
+
+  it("keeps a day's figures when a late change has it rolled up again", async (t) => {
+    const { nodes, write, count, storeOf } = await openSite(t, client);
+    const rollUp = async () => {
+      const store = storeOf();
+      const context = {
+        store,
+        dataKey,
+        clock: nodes.clock,
+        timeZone: 'Asia/Shanghai',
+        directory: () => REPORT_DIRECTORY,
+      };
+      await write(['UPDATE report_periods SET changes = changes + 1']);
+      await new RollUp(context).run();
+      return [
+        await store.scan(['SELECT * FROM report_days']),
+        await store.scan(['SELECT * FROM report_agent_days']),
+      ];
+    };
+    const sumUp = () =>
+      storeOf().mergedHistory(['SELECT COUNT(*) AS count FROM report_segments'], {
+        ...ALWAYS,
+        series: 'activity',
+      });
+    const earlier = await rollUp();
+    await nodes.settle();
+    assert.equal([await count('report_segments'), await sumUp()], [0, [{ count: 9 }]]);
+    assert.equal(await rollUp(), earlier);
+    assert.equal([await count('report_segments'), await sumUp()], [9, [{ count: 9 }]]);
+    await nodes.settle();
+    assert.equal([await count('report_segments'), nodes.filesOf('a').length], [0, 6]);
+  });
+});

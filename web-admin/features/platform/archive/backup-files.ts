@@ -1,0 +1,39 @@
+/** The archive's files as the backup target sees them. */
+import { createReadStream } from 'node:fs';
+import type { Archive } from '#cluster/archive/archive.js';
+import type { ArchiveFile } from '#cluster/archive/register.js';
+import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
+
+export function archiveForBackup({ register, copies }: Archive): ImmutableFiles {
+  const findFile = async (sha256: string): Promise<ArchiveFile | undefined> =>
+    (await register.read()).current.find((file) => file.sha256 === sha256);
+  return {
+    kind: 'archive',
+    list: async (firstDigit) => {
+      const { current, successors } = await register.read();
+      const listed = current.map(({ sha256, bytes, storedWallMs }) => ({
+        sha256,
+        bytes,
+        addedWallMs: storedWallMs ?? 0,
+        removedWallMs: null,
+      }));
+      const removed = [...successors].map(([sha256, { storedWallMs }]) => ({
+        sha256,
+        bytes: 0,
+        addedWallMs: 0,
+        removedWallMs: storedWallMs,
+      }));
+      return [...listed, ...removed].filter(({ sha256 }) => sha256.startsWith(firstDigit));
+    },
+    open: async (sha256) => {
+      const file = await findFile(sha256);
+      const path = file && (await copies.open(file, true).catch(() => undefined));
+      return path === undefined ? undefined : createReadStream(path);
+    },
+    has: (sha256) => copies.hasIntact(sha256),
+    add: async (sha256, path) => {
+      const file = await findFile(sha256);
+      if (file !== undefined) await copies.import(file, path);
+    },
+  };
+}

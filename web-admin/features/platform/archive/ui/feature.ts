@@ -1,0 +1,4 @@
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { messages } from '../messages.ts';
+
+export const archive: UiFeature = { messages };
