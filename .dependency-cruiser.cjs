@@ -182,7 +182,7 @@ const PACKAGE_ROOMS = [
   },
   { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$|^ops/lab/demo-page/' },
   { package: 'node-sqlite3-wasm', names: 'node-sqlite3-wasm', room: '^cluster/archive/sqlite-files[.]ts$' },
-  { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
+  { package: 'aws4fetch', names: 'aws4fetch', room: '^cluster/outbound/s3[.]ts$' },
   {
     package: 'cockatiel',
     names: 'cockatiel',

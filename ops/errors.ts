@@ -13,8 +13,8 @@ export const opsErrors = defineErrors({
     retryable: true,
   },
   VAULT_PIN_INPUT: {
-    message: 'cannot read the PIN: {problem}',
-    action: 'Type the PIN at the prompt, or pass it as one line on standard input.',
+    message: 'cannot read the PIN or the recovery code: {problem}',
+    action: 'Type it at the prompt, or pass it as one line on standard input.',
     retryable: false,
   },
   CA_EXISTS: {

@@ -48,6 +48,11 @@ export const vaultErrors = defineErrors({
     action: 'Free disk space on the vault host. If the journal is damaged, restore it and restart the vault.',
     retryable: true,
   },
+  VAULT_NO_RECOVERY_CODE: {
+    message: 'vault {vaultId} exports no keys, because its custodians have no recovery code yet',
+    action: 'Have two custodians run "wardline vault recovery-code" on the vault host.',
+    retryable: false,
+  },
   VAULT_NOT_CONFIGURED: {
     message: 'the site config places no key vault on host {hostId}',
     action: 'Add the host to "vaults" in the site config, or stop the vault service on this host.',

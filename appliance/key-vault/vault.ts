@@ -1,7 +1,7 @@
 /** Assembles the key vault, and implements its two contracts. */
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { RpcMethods } from '#cluster/base/local-rpc.js';
+import type { RpcMethod, RpcMethods } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
 import { implement, type Handlers } from '#cluster/base/contract.js';
 import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
@@ -28,6 +28,7 @@ import { decideAlarms } from './alarms.js';
 import { refusal, vaultErrors } from './errors.js';
 import { Journal } from './journal/journal.js';
 import { DrillKey } from './keys/drill-key.js';
+import { KeyExports } from './keys/key-export.js';
 import { CERTIFICATE_NAMES, duePeriod } from './keys/key-plan.js';
 import { Keyring } from './keys/keyring.js';
 import { Retention } from './keys/retention.js';
@@ -134,6 +135,8 @@ function createParts(options: VaultOptions) {
     certificates,
     rewrapper,
     drillKey: new DrillKey(token, journal),
+    keyExports: new KeyExports({ ...options, keyring, journal }),
+    refusals: new Refusals(journal, clock),
   };
 }
 
@@ -214,6 +217,11 @@ function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
     destroyKey: whenUnsealed(({ fingerprint, recordings }) =>
       retention.destroyKey(peer, fingerprint, recordings),
     ),
+    exportKeys: whenUnsealed(() => parts.keyExports.export(peer)),
+    offerKeys: ({ exports }) => {
+      parts.keyExports.offer(exports);
+      return DONE;
+    },
   };
 }
 
@@ -228,7 +236,7 @@ function parseCustodians(names: readonly string[]): readonly string[] {
   return custodians;
 }
 
-function consoleHandlers(parts: Parts): Handlers<VaultConsoleContract> {
+function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<VaultConsoleContract> {
   const { siteId, vaultId, seal, keyring, approvers, retention, rewrapper, journal, certificates, clock } =
     parts;
   return {
@@ -279,22 +287,36 @@ function consoleHandlers(parts: Parts): Handlers<VaultConsoleContract> {
       await rewrapper.pinPeer(fingerprint, parseCustodians(custodians));
       return DONE;
     },
+    recoveryCode: ({ custodians }) => {
+      seal.requireUnsealed();
+      return { code: parts.keyExports.showCode(parseCustodians(custodians)) };
+    },
+    restore: async (request) => {
+      const custodians = parseCustodians(request.custodians);
+      const restored = parts.keyExports.restore({ ...request, custodians }, () => {
+        seal.close();
+      });
+      await restart();
+      return restored;
+    },
     journal: ({ last }) => journal.verify(last),
   };
 }
 
 export function createVault(options: VaultOptions): Vault {
-  const parts = createParts(options);
-  const { nodeIds, peerVault, journal, seal, accesses, clock, log } = parts;
-  const refusals = new Refusals(journal, clock);
+  const { nodeIds, peerVault, isAutoInit, log } = options;
+  /** A restore replaces them all, because each part builds its state from the journal. */
+  let parts = createParts(options);
   let lastProblem: string | undefined;
 
   const maintain = async (): Promise<void> => {
+    const { journal, seal, accesses, keyExports } = parts;
     accesses.sweep();
     try {
       journal.ensureWritable();
       parts.legacyGrants.recordUpgrade();
       await seal.refresh();
+      if (isAutoInit && seal.state === 'unsealed' && !keyExports.hasCode) keyExports.showCode(['automatic']);
       lastProblem = undefined;
     } catch (error) {
       if (describeErrorChain(error) !== lastProblem) log.error({ err: error }, 'vault maintenance failed');
@@ -315,28 +337,39 @@ export function createVault(options: VaultOptions): Vault {
     return Object.fromEntries(
       methods.map(([method, handle]) => [
         method,
-        UNGUARDED.has(method) ? handle : refusals.guard(peer, method, handle),
+        UNGUARDED.has(method) ? handle : parts.refusals.guard(peer, method, handle),
       ]),
     );
   };
 
-  const consoleMethods = Object.entries(
-    implement(VAULT_CONSOLE_CONTRACT, consoleHandlers(parts), invalidParam),
-  ).map(
-    ([method, handle]) =>
-      [method, method === 'pinApprover' ? refusals.guard(CONSOLE, method, handle) : handle] as const,
-  );
+  const start = async (): Promise<void> => {
+    await parts.journal.load();
+    await maintain();
+  };
+  const restart = (): Promise<void> => {
+    parts = createParts(options);
+    return start();
+  };
+  const askConsole = (method: string): RpcMethod => {
+    const handle = implement(VAULT_CONSOLE_CONTRACT, consoleHandlers(parts, restart), invalidParam)[method];
+    if (handle === undefined) throw new TypeError(`the console has no method ${method}`);
+    return ['pinApprover', 'restore'].includes(method)
+      ? parts.refusals.guard(CONSOLE, method, handle)
+      : handle;
+  };
 
   return {
-    start: async () => {
-      await journal.load();
-      await maintain();
-    },
+    start,
     maintain,
     methodsFor,
-    consoleMethods: Object.fromEntries(consoleMethods),
+    consoleMethods: Object.fromEntries(
+      Object.keys(VAULT_CONSOLE_CONTRACT).map((method): [string, RpcMethod] => [
+        method,
+        (params) => askConsole(method)(params),
+      ]),
+    ),
     close: () => {
-      seal.close();
+      parts.seal.close();
     },
   };
 }

@@ -194,6 +194,17 @@ export interface DestructionCertificate {
   readonly signature: string;
 }
 
+/** A vault's keys, approvers and retention periods, for the backup target. */
+export interface KeyExport {
+  /** Increases with each change of the vault. */
+  readonly sequence: number;
+  /** The fingerprints of encryption subkeys. */
+  readonly liveKeys: readonly string[];
+  readonly destroyedKeys: readonly string[];
+  /** Encrypted with the custodians' recovery code, in base64. */
+  readonly sealed: string;
+}
+
 export const KEY_VAULT_CONTRACT = {
   status: method({}).returns<VaultStatus>(),
   /**
@@ -288,6 +299,14 @@ export const KEY_VAULT_CONTRACT = {
     fingerprint: text(64),
     recordings: object({ count: integer(0), sha256: text(64) }),
   }).returns<DestructionCertificate>(),
+
+  /**
+   * Returns the same export until the vault changes.
+   * @throws VAULT_NO_RECOVERY_CODE, VAULT_SEALED, VAULT_TOKEN_FAILED
+   */
+  exportKeys: method({}).returns<KeyExport>(),
+  /** Hands the vault the `sealed` parts of its exports, from which the custodians can restore it at its console. */
+  offerKeys: method({ exports: array(text()) }).returns<{ readonly done: true }>(),
 };
 
 export type KeyVaultContract = typeof KEY_VAULT_CONTRACT;

@@ -8,8 +8,9 @@
 import { RETENTION_CLASSES } from '../base/recording-policy.js';
 import type { Signature } from '../pki/signature.js';
 import { method } from '../base/contract.js';
-import { array, integer, object, oneOf, optional, text, type Schema } from '../base/params.js';
+import { array, integer, object, oneOf, optional, string, text, type Schema } from '../base/params.js';
 import type { CryptoProfile } from './crypto-profiles.js';
+import type { CallRecord, ClosedPart } from './recorder-replication.js';
 import { transcriptLine } from './transcript.js';
 
 export type RetentionClass = (typeof RETENTION_CLASSES)[number];
@@ -214,6 +215,14 @@ export type S3Settings = typeof s3Settings extends Schema<infer Settings> ? Sett
 /** A chunk of a file of closed records (cluster/archive). */
 const fileChunk = { sha256: text(64), chunk: integer(0) };
 
+/** The manifest's signature covers its other fields. */
+const closedPart = object({
+  manifest: object({ callId: text(64), partId: text(64), segments: array(object({})) }),
+  signature: object({}),
+  closedBy: text(8),
+  keyPackets: array(keyPacket),
+}) as Schema<ClosedPart>;
+
 export const ARCHIVE_CONTRACT = {
   status: method({}).returns<RecorderStatus>(),
   /** Returns the parts of a call that this node knows, including those that it has moved to S3. */
@@ -247,6 +256,33 @@ export const ARCHIVE_CONTRACT = {
   writeChunk: method({ ...fileChunk, base64: text(4 * 1024 * 1024) }).returns<{ readonly done: true }>(),
   /** @throws RECORDING_S3_FAILED */
   removeChunk: method(fileChunk).returns<{ readonly done: true }>(),
+
+  /**
+   * Lists the next calls in this node's change log, for the backup target. If `logId` is not that of the log, the list
+   * starts at the beginning. `backlog` describes everything from the listed calls on.
+   */
+  changedCalls: method({ logId: string, position: integer(0) }).returns<{
+    readonly logId: string;
+    readonly callIds: readonly string[];
+    readonly nextPosition: number;
+    readonly backlog: {
+      readonly parts: number;
+      readonly bytes: number;
+      readonly oldestWallMs: number | null;
+    };
+  }>(),
+  /** @throws RECORDING_CORRUPT */
+  callRecord: method({ callId: text(64) }).returns<CallRecord>(),
+  /**
+   * Adds a part from a backup, unless its call has been erased. Idempotent. Call it first without segments, and then with
+   * up to 60 in base64 from each index that it returns, until that is null.
+   * @throws RECORDING_BAD_PARAM for a wrong signature or segment.
+   * @throws RECORDING_DISK_FULL if less than 15 % of the disk is free.
+   * @throws RECORDING_S3_FAILED
+   */
+  restorePart: method({ part: closedPart, fromIndex: integer(0), segments: array(text()) }).returns<{
+    readonly neededIndex: number | null;
+  }>(),
 
   /** The settings are null until S3 is configured. */
   s3Settings: method({}).returns<{

@@ -41,6 +41,13 @@ export interface ConsoleStatus extends VaultStatus {
   readonly journal: JournalHead;
 }
 
+export interface RestoredKeys {
+  /** The time of the last change in the export. */
+  readonly changedWallMs: number;
+  /** Where the earlier journal and token are now. */
+  readonly replacedFolder: string;
+}
+
 /** The names of two different people. */
 const custodians = array(text(100));
 const pin = text(255);
@@ -65,6 +72,13 @@ export const VAULT_CONSOLE_CONTRACT = {
   revokeApprover: method({ fingerprint: text(64) }).returns<ApproverState>(),
   /** Allows `rewrap` to the vault that has this fingerprint. */
   pinPeer: method({ fingerprint: text(64), custodians }).returns<{ readonly done: true }>(),
+  /** Returns the code that encrypts the vault's exports. It is created on first use, and nothing is exported before. */
+  recoveryCode: method({ custodians }).returns<{ readonly code: string }>(),
+  /**
+   * Returns to the latest export that a panel has offered. The vault is sealed afterwards.
+   * @param isGivingUpKeys Continues although the vault has keys that the export lacks.
+   */
+  restore: method({ custodians, code: text(100), isGivingUpKeys: boolean }).returns<RestoredKeys>(),
   /** Verifies the whole journal on the disk, and returns its last entries. */
   journal: method({ last: integer(0) }).returns<JournalReport>(),
 };

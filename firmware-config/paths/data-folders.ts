@@ -7,8 +7,8 @@ export interface FolderRules {
   readonly retention: 'bounded' | { readonly forever: ManualText } | { readonly custom: ManualText };
   /** How the content reaches the other nodes, also after a failback. A `local` folder describes only its own node. */
   readonly merge: 'local' | 'copied' | 'store';
-  /** `store`: the backup has the same data as tables. `none` gives the reason. */
-  readonly backup: 'store' | 'files' | 'kit' | { readonly none: ManualText };
+  /** `store`: the backup has the same data as tables. `target`: only the backup target has it. `none` gives the reason. */
+  readonly backup: 'store' | 'files' | 'target' | 'kit' | { readonly none: ManualText };
   /** Whether whole files are encrypted, only the sensitive fields in them, or nothing. */
   readonly encryption: 'files' | 'fields' | 'none';
 }
@@ -23,9 +23,7 @@ export const DATA_FOLDERS = {
   'admin/attachments': {
     retention: { custom: { en: 'Until the attachment is removed.', zh: '保留至附件被删除。' } },
     merge: 'copied',
-    backup: {
-      none: { en: 'Only the copies on the other nodes protect them.', zh: '仅由其他节点上的副本保护。' },
-    },
+    backup: 'target',
     encryption: 'files',
   },
   'admin/audit': {
@@ -64,7 +62,7 @@ export const DATA_FOLDERS = {
       },
     },
     merge: 'copied',
-    backup: 'files',
+    backup: 'target',
     encryption: 'fields',
   },
   calls: {
@@ -109,12 +107,7 @@ export const DATA_FOLDERS = {
       },
     },
     merge: 'copied',
-    backup: {
-      none: {
-        en: 'Only the copies on the other nodes and in S3 protect them.',
-        zh: '仅由其他节点和 S3 上的副本保护。',
-      },
-    },
+    backup: 'target',
     encryption: 'files',
   },
   rqlite: {
@@ -158,9 +151,7 @@ export const DATA_FOLDERS = {
       custom: { en: 'A key is destroyed when its recordings expire.', zh: '录音到期时销毁对应密钥。' },
     },
     merge: 'local',
-    backup: {
-      none: { en: "The vault's custodians back up its keys by hand.", zh: '由密钥保管人手工备份。' },
-    },
+    backup: 'target',
     encryption: 'fields',
   },
 } satisfies Record<string, FolderRules>;

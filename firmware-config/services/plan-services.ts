@@ -321,6 +321,9 @@ function installFirstCodeKey(node: NodeConfig): Command {
   return ['install', '-m', '0440', '-g', ADMIN_USER, siteFirstCodeKey, firstCodeKey];
 }
 
+/** Where the administrator mounts the share of a backup target. The panel's sandbox admits no other path. */
+const BACKUP_MOUNT = '/mnt/wardline-backup';
+
 function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
   const { folder, runFolder, secretsFolder, recordings, archive } = panelFiles(node);
   const folders = [folder, runFolder];
@@ -354,7 +357,7 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
       { path: archive, mode: 0o2750, owner: ADMIN_USER, group: BUSINESS_USER },
       ...gateway,
     ],
-    writablePaths: [folder, runFolder, recordings, archive, ...gateway.map(({ path }) => path)],
+    writablePaths: [folder, runFolder, recordings, archive, BACKUP_MOUNT, ...gateway.map(({ path }) => path)],
   };
 }
 

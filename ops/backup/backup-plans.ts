@@ -70,7 +70,7 @@ async function checkStore(
   }
 }
 
-function findingsOf({ manifest, calls, accounts }: OpenedBackup): Findings {
+export function findingsOf({ manifest, calls, accounts }: OpenedBackup): Findings {
   const { backupId, createdWallMs } = manifest;
   return { backupId, backupWallMs: createdWallMs, backupCalls: calls, backupAccounts: accounts };
 }
@@ -148,7 +148,7 @@ async function openSource(
 }
 
 /** A step during which a disk that fills up is reported as such. */
-function step({ folder }: BackupServices, id: string, run: Step['run']): Step {
+export function step({ folder }: BackupServices, id: string, run: Step['run']): Step {
   const explained: Step['run'] = (context) =>
     run(context).catch(async (error: unknown) => {
       if (!isOperatingError(error)) await folder.assertSpace(0);

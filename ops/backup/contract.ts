@@ -1,6 +1,6 @@
 /** The methods that backups add to the panel's local socket, for the `wardline` command and for the other nodes. */
 import { method } from '#cluster/base/contract.js';
-import { array, integer, optional, string, text } from '#cluster/base/params.js';
+import { array, integer, object, optional, string, text } from '#cluster/base/params.js';
 
 /** Files are transferred in chunks of this size, which in base64 fit one request. */
 export const CHUNK_BYTES = 512 * 1024;
@@ -74,3 +74,35 @@ export const BACKUP_CONTRACT = {
 };
 
 export type BackupContract = typeof BACKUP_CONTRACT;
+
+/** A backup on the target. */
+export interface OfferedBackup extends Pick<
+  BackupInfo,
+  'backupId' | 'createdWallMs' | 'keyId' | 'calls' | 'bytes'
+> {
+  /** False until a recovery kit with its key has been imported. */
+  readonly hasKey: boolean;
+}
+
+const participants = array(text(200));
+
+export const TARGET_CONTRACT = {
+  setTarget: method({
+    location: object({
+      kind: text(16),
+      folder: optional(string),
+      endpoint: optional(string),
+      region: optional(string),
+      bucket: optional(string),
+      accessKeyId: optional(string),
+      secretAccessKey: optional(string),
+      caCertificate: optional(string),
+    }),
+    participants,
+  }).returns<Done>(),
+  /** Lists the backups on the target, newest first. */
+  targetBackups: method({}).returns<readonly OfferedBackup[]>(),
+  startRebuild: method({ backupId: text(64), participants }).returns<Started>(),
+};
+
+export type TargetContract = typeof TARGET_CONTRACT;

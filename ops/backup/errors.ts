@@ -58,6 +58,28 @@ export const backupErrors = defineErrors({
     action: 'The previous version stays in use. Add what the restored one needs, such as a trunk.',
     retryable: false,
   },
+  BACKUP_TARGET_NONE: {
+    message: 'the site has no backup target',
+    action: 'Set one under Recovery → Backups, or with "wardline backup set-target".',
+    retryable: false,
+  },
+  BACKUP_TARGET_FAILED: {
+    message: 'cannot use the backup target: {problem}',
+    action:
+      'Check that the share is mounted on every node, or that the S3 server runs, has space and accepts the key.',
+    retryable: true,
+  },
+  BACKUP_TARGET_FULL: {
+    message: 'the backup target is full',
+    action: 'Enlarge it or raise its quota. Nothing was deleted, and copying continues by itself.',
+    retryable: true,
+  },
+  BACKUP_TARGET_LACKS: {
+    message: 'the backup target has no intact copy of {what}',
+    action:
+      "Check the target's storage and what it lacks under Recovery → Backups, and that the latest recovery kit is imported.",
+    retryable: false,
+  },
   KIT_PASSPHRASE_INPUT: {
     message: '{problem}',
     action: 'Run the command again and type the passphrase, or use --passphrase-file.',

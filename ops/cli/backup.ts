@@ -6,6 +6,7 @@ import type { Command } from 'commander';
 import { digestFile, ID_PATTERN } from '../backup/backup-folder.js';
 import { CHUNK_BYTES, type BackupContract, type ListedBackup } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
+import { addRebuildCommands } from './rebuild.js';
 import { addKitCommands, addKitOptions, importKit, type KitOptions } from './recovery-kit.js';
 import {
   addPanelCommand,
@@ -124,6 +125,7 @@ export function addBackupCommands(program: Command): void {
     await followOperation(operationId, options);
   });
   addKitCommands(group);
+  addRebuildCommands(program, group);
   const restore = addSourceCommand(
     program,
     'restore <backup|file>',

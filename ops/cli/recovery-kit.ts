@@ -10,7 +10,14 @@ import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { BackupContract, KitFiles } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
-import { assertPanelFiles, assertStrong, kitKeysOf, openKit, sealKit } from '../backup/recovery-kit.js';
+import {
+  assertPanelFiles,
+  assertStrong,
+  keyIdsOf,
+  kitKeysOf,
+  openKit,
+  sealKit,
+} from '../backup/recovery-kit.js';
 import { opsErrors } from '../errors.js';
 import type { SiteState } from '../membership/state-files.js';
 import { addPanelCommand, consoleUser, panelClient, printResult, type PanelOptions } from './panel.js';
@@ -42,9 +49,15 @@ async function readKit(file: string, options: KitOptions): Promise<KitFiles> {
   return openKit(await readFile(file, 'utf8'), await readPassphrase(options));
 }
 
-export async function importKit(file: string, options: PanelOptions & KitOptions): Promise<void> {
-  const keys = kitKeysOf(await readKit(file, options));
+/** @returns The IDs of the kit's backup keys. */
+export async function importKit(
+  file: string,
+  options: PanelOptions & KitOptions,
+): Promise<readonly string[]> {
+  const files = await readKit(file, options);
+  const keys = kitKeysOf(files);
   await panelClient<BackupContract>(options)('importKit', { ...keys, by: consoleUser() });
+  return keyIdsOf(Object.keys(files));
 }
 
 /** Reads the setup files, and the CA if its key is available. They replace the panel's copies. */

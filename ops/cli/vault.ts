@@ -23,6 +23,7 @@ interface Options {
   readonly json?: true;
   readonly custodian: readonly string[];
   readonly replaceLostToken?: true;
+  readonly giveUpKeys?: true;
   readonly last: string;
 }
 
@@ -121,6 +122,36 @@ function addKeyCommands(group: Command): void {
   ).addOption(custodianOption());
 }
 
+function addRecoveryCommands(group: Command): void {
+  addCommand(
+    group,
+    'recovery-code',
+    "print the code that encrypts the vault's keys on the backup target; they are not copied before",
+    (vault, { custodian }) => vault('recoveryCode', { custodians: custodian }),
+    ({ code }) =>
+      `${code}\nWrite it down, and store it apart from the PIN. Without both, the keys cannot be restored.`,
+  ).addOption(custodianOption());
+  addCommand(
+    group,
+    'restore',
+    'restore the keys from the backup target (reads the recovery code from standard input)',
+    async (vault, { custodian, giveUpKeys }) =>
+      vault('restore', {
+        custodians: custodian,
+        code: await readSecret('recovery code', false, opsErrors.VAULT_PIN_INPUT),
+        isGivingUpKeys: giveUpKeys === true,
+      }),
+    ({ changedWallMs, replacedFolder }) =>
+      [
+        `The vault is as it was after its change of ${new Date(changedWallMs).toISOString()}.`,
+        'Check "wardline vault approvers list", then run "wardline vault unseal" with the PIN of that time.',
+        `The replaced files are in ${replacedFolder}. Delete that folder once recordings play.`,
+      ].join('\n'),
+  )
+    .addOption(custodianOption())
+    .option('--give-up-keys', 'continue although the vault has keys that the backup lacks');
+}
+
 function addApproverCommands(group: Command): void {
   addCommand(
     group,
@@ -149,6 +180,7 @@ export function addVaultCommands(program: Command): void {
   const group = program.command('vault').description('the key vault on this host; run as root');
   addCommand(group, 'status', 'show the state, keys and alarms', (vault) => vault('status'), formatStatus);
   addKeyCommands(group);
+  addRecoveryCommands(group);
   addApproverCommands(group.command('approvers').description('the credentials that may approve access'));
   addCommand(
     group,

@@ -34,7 +34,13 @@ CDR is kept at least as long as its recording.`,
   never: 'Always. ',
   yes: 'Yes',
   no: 'No',
-  backup: { store: 'With the store.', files: 'Yes.', kit: 'In the recovery kit.', none: 'None. ' },
+  backup: {
+    store: 'With the store.',
+    files: 'Yes.',
+    target: 'On the backup target.',
+    kit: 'In the recovery kit.',
+    none: 'None. ',
+  },
 };
 
 const zh: typeof en = {
@@ -61,7 +67,13 @@ const zh: typeof en = {
   never: '永久。',
   yes: '是',
   no: '否',
-  backup: { store: '随数据库备份。', files: '有。', kit: '在恢复包中。', none: '无。' },
+  backup: {
+    store: '随数据库备份。',
+    files: '有。',
+    target: '在备份目标上。',
+    kit: '在恢复包中。',
+    none: '无。',
+  },
 };
 
 type Words = typeof en;

@@ -120,7 +120,7 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
 
 async function main(): Promise<number> {
   const options = parseRunArguments(process.argv.slice(2), process.env, availableParallelism());
-  if (options.suite === 'interop') installInteropTools(print);
+  if (options.suite === 'interop') installInteropTools(options.words, print);
   const stop = stopOnSignal();
   const verdicts = await runAll(options, options.root ?? projectRoot, stop);
   if (options.junitPath !== undefined) writeFileSync(options.junitPath, junitXml(verdicts));

@@ -5,7 +5,7 @@ import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import type { HostContract } from '#cluster/contracts/host.js';
 import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
-import type { BackupContract } from '#ops/backup/contract.js';
+import type { BackupContract, TargetContract } from '#ops/backup/contract.js';
 import type { DrContract } from '#ops/dr/contract.js';
 import type { DrillsContract } from '#ops/drill/contract.js';
 import type { OperationsContract } from '#ops/runner/contract.js';
@@ -20,7 +20,7 @@ export interface Contracts {
   /** Only on DR nodes. */
   readonly shadow: ShadowContract;
   /** The panel itself. */
-  readonly admin: BackupContract & OperationsContract & DrContract & DrillsContract;
+  readonly admin: BackupContract & TargetContract & OperationsContract & DrContract & DrillsContract;
 }
 
 export type Service = keyof Contracts;

@@ -1,4 +1,4 @@
-/** The events of the vault's journal. The vault has no other state on disk. No event contains a secret. */
+/** The events of the vault's journal. Apart from the recovery code, the vault has no other state on disk. No event contains a secret. */
 import type { TreeHead } from '#cluster/contracts/audit.js';
 import type {
   ApproverCredential,
@@ -32,6 +32,7 @@ export interface AccessOpened {
 
 export type VaultEvent =
   | { readonly type: 'ceremonyStarted' | 'initialised' | 'tokenAbandoned'; readonly custodians: Custodians }
+  | { readonly type: 'recoveryCodeShown' | 'restored'; readonly custodians: Custodians }
   | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' | 'twoSignaturesRequired' }
   | {
       readonly type: 'keyAdded';
@@ -40,7 +41,7 @@ export type VaultEvent =
       /** The key's part of its certificate, in base64. */
       readonly packets: string;
     }
-  | { readonly type: 'rotationRequested'; readonly peer: string }
+  | { readonly type: 'rotationRequested' | 'keysExported'; readonly peer: string }
   | {
       readonly type: 'destructionStarted' | 'drillKeyUsed';
       readonly peer: string;

@@ -24,10 +24,13 @@ import type { JournalHead, JournalReport } from '#cluster/contracts/vault-consol
 import { vaultErrors } from '../errors.js';
 import type { VaultEvent } from './events.js';
 
-interface Entry extends JournalHead {
+export interface DatedEvent {
   readonly wallMs: number;
-  readonly previous: string;
   readonly event: VaultEvent;
+}
+
+interface Entry extends JournalHead, DatedEvent {
+  readonly previous: string;
 }
 
 type Listener = (event: VaultEvent, wallMs: number) => void;
@@ -37,6 +40,17 @@ const EMPTY: JournalHead = { seq: 0, hash: '0'.repeat(64) };
 function entryAfter(head: JournalHead, wallMs: number, event: VaultEvent): Entry {
   const content = { seq: head.seq + 1, wallMs, previous: head.hash, event };
   return { ...content, hash: sha256Of(JSON.stringify(content)) };
+}
+
+/** Returns the content of a new journal that has these events. */
+export function formatJournal(events: readonly DatedEvent[]): string {
+  let head = EMPTY;
+  let text = '';
+  for (const { wallMs, event } of events) {
+    head = entryAfter(head, wallMs, event);
+    text += `${JSON.stringify(head)}\n`;
+  }
+  return text;
 }
 
 function findEntryAfter(head: JournalHead, line: string): Entry | undefined {

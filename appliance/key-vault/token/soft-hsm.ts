@@ -9,7 +9,7 @@ export function softHsmConfigFile(folder: string): string {
 }
 
 /** Writes a file that only the vault's user can read. After a crash, the file is either complete or absent. */
-export function writePrivateFile(path: string, content: string): void {
+export function writePrivateFile(path: string, content: string | Uint8Array): void {
   writeFileSync(`${path}.new`, content, { mode: 0o600, flush: true });
   renameSync(`${path}.new`, path);
 }

@@ -5,19 +5,21 @@ import type { Log } from '#cluster/base/log.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import type { CallRecord } from '#cluster/contracts/recorder-replication.js';
 import type { ArchiveContract, KeyPacket, RecorderStatus } from '#cluster/contracts/recorder.js';
-import { findPart, type CallStore, type PartIds } from './call-store.js';
+import { findPart, type PartIds } from './call-store.js';
+import type { ChangeLog } from './change-log.js';
 import { archiveErrors } from './errors.js';
 import { mergePart } from './merge-parts.js';
 import type { PartReader } from './part-reader.js';
 import type { Repair } from './repair.js';
+import { restorePart, type RestoreOptions } from './restore-part.js';
 import type { S3Config } from './s3-config.js';
-import type { S3Tier } from './s3-tier.js';
 
-export interface PanelHandlersOptions {
-  readonly calls: CallStore;
+const CHANGES_MAX = 50;
+
+export interface PanelHandlersOptions extends RestoreOptions {
+  readonly changes: ChangeLog;
   readonly reader: PartReader;
   readonly repair: Repair;
-  readonly s3: S3Tier;
   readonly s3Config: S3Config;
   readonly index: (callIds: readonly string[]) => Promise<void>;
   readonly status: () => Promise<RecorderStatus>;
@@ -43,7 +45,7 @@ function withKeyPacket(
 }
 
 export function panelHandlers(options: PanelHandlersOptions): Handlers<ArchiveContract> {
-  const { calls, reader, repair, s3, s3Config, clock, log } = options;
+  const { calls, changes, reader, repair, s3, s3Config, clock, log } = options;
   const readOrRepair = <T>(callId: string, read: () => Promise<T>): Promise<T> =>
     read().catch(async (error: unknown) => {
       if (!isOperatingError(error, 'RECORDING_CORRUPT')) throw error;
@@ -84,6 +86,18 @@ export function panelHandlers(options: PanelHandlersOptions): Handlers<ArchiveCo
       await s3.removeChunk(chunk);
       return { done: true };
     },
+    changedCalls: async (cursor) => {
+      const position = cursor.logId === changes.id && cursor.position <= changes.length ? cursor.position : 0;
+      const [before, [oldest]] = [await changes.totalsBefore(position), await changes.read(position, 1)];
+      const backlog = {
+        parts: changes.totals.parts - before.parts,
+        bytes: changes.totals.bytes - before.bytes,
+        oldestWallMs: oldest?.wallMs ?? null,
+      };
+      return { ...(await changes.readCalls(position, CHANGES_MAX)), logId: changes.id, backlog };
+    },
+    callRecord: ({ callId }) => readOrRepair(callId, () => calls.read(callId)),
+    restorePart: async (request) => ({ neededIndex: await restorePart(options, request) }),
     s3Settings: () => {
       const { settings, updatedWallMs } = s3Config.current;
       if (settings === null) return { settings, updatedWallMs };

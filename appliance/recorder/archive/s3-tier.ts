@@ -102,6 +102,22 @@ export class S3Tier {
     return true;
   }
 
+  /** Moves a call out of turn, if it is old enough. */
+  async moveIfOld(callId: string): Promise<void> {
+    const { s3Config, calls, clock } = this.#options;
+    const { settings } = s3Config.current;
+    if (settings === null || clock.wallMs() - idTimeMs(callId) < settings.ageDays * DAY_MS) return;
+    await calls.transfers.run(callId, () => this.#moveCall(settings, callId));
+  }
+
+  /**
+   * Returns whether the bucket has the last segment of a part.
+   * @throws RECORDING_S3_FAILED
+   */
+  async has(manifest: PartManifest): Promise<boolean> {
+    return (await this.findSegments(rangeOf(manifest, manifest.segments.length - 1, 1))) !== undefined;
+  }
+
   /** Deletes the objects of those calls that have been erased. */
   async removeErased(callIds: readonly string[]): Promise<void> {
     const { s3Config, calls } = this.#options;

@@ -98,7 +98,8 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const writers = new PartWriters({ nodeId, openParts, disk, clock, log });
   const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, connector, clock });
   const reader = new PartReader({ calls, openParts, s3 });
-  const copier = new CallCopier({ calls, disk, getCa: () => credentials?.ca ?? '' });
+  const getCa = (): string => credentials?.ca ?? '';
+  const copier = new CallCopier({ calls, disk, getCa });
   const repair = new Repair({ calls, changes, progress, reader, copier, peers, sleep, clock, log });
   const replication = {
     nodeId,
@@ -176,7 +177,20 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     return { ...archive, ...capture, nodeId, alarms: [...capture.alarms, ...archive.alarms] };
   };
 
-  const handlers = panelHandlers({ calls, reader, repair, s3, s3Config, index, status, clock, log });
+  const handlers = panelHandlers({
+    calls,
+    changes,
+    disk,
+    getCa,
+    reader,
+    repair,
+    s3,
+    s3Config,
+    index,
+    status,
+    clock,
+    log,
+  });
   const panelMethods = implement(ARCHIVE_CONTRACT, handlers, invalidParam);
   return {
     port: writers,

@@ -1,4 +1,5 @@
 /** What is on the backup target and what is not. One node writes it to the store, and every node reads it. */
+import { sum } from '#cluster/base/lists.js';
 import type { Store } from '#cluster/store/store.js';
 import type { Failure } from '../../runner/plan.js';
 
@@ -12,14 +13,32 @@ export interface Coverage {
   readonly pendingBytes: number;
   /** Since when the oldest of them has been waiting. Null if none is. */
   readonly oldestWallMs: number | null;
-  /** Why they wait, if the cause is not the target. */
+  /** Why they wait, if the cause is not the target. For keys of which none wait, what the target cannot protect. */
   readonly problem: string | null;
+}
+
+/** @param waiting The size of each item that waits, and since when. */
+export function coverageOf(
+  kind: string,
+  waiting: readonly { readonly bytes: number; readonly addedWallMs: number }[],
+  problem: string | null = null,
+): Coverage {
+  const oldestWallMs = waiting.reduce((oldest, { addedWallMs }) => Math.min(oldest, addedWallMs), Infinity);
+  return {
+    kind,
+    pending: waiting.length,
+    pendingBytes: sum(waiting.map(({ bytes }) => bytes)),
+    oldestWallMs: waiting.length === 0 ? null : oldestWallMs,
+    problem,
+  };
 }
 
 export interface TargetStatus {
   /** When a node last tried to copy. It is written at least once an hour. */
   readonly checkedWallMs: number;
-  /** Why the target could not be used then. */
+  /** Everything from before this time has been copied, unless `kinds` counts it. 0 before the first success. */
+  readonly copiedWallMs: number;
+  /** Why the target could not be used at the last attempt. */
   readonly failure: Failure | null;
   readonly kinds: readonly Coverage[];
   /** When the newest backup of the store on the target was made. */
@@ -50,15 +69,17 @@ export interface HistoryStatus {
   readonly problem: string | null;
 }
 
+/** How far each recorder's change log has been copied to the target with this marker. */
+export interface Cursors {
+  readonly markerId: string;
+  readonly byNode: Readonly<Record<string, { readonly logId: string; readonly position: number }>>;
+}
+
 interface Progress {
   readonly status: TargetStatus;
   readonly trial: TrialStatus;
   readonly history: HistoryStatus;
-  /** How far each recorder's change log has been copied, for the target that was saved at this time. */
-  readonly cursors: {
-    readonly savedWallMs: number;
-    readonly byNode: Readonly<Record<string, { readonly logId: string; readonly position: number }>>;
-  };
+  readonly cursors: Cursors;
 }
 
 /**

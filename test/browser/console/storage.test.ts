@@ -81,6 +81,7 @@ spec('the storage page in a browser', { deadlineMs: 200_000 }, (it) => {
     const done = { pending: 0, pendingBytes: 0, oldestWallMs: null, problem: null };
     await saveProgress(store, 'status', {
       checkedWallMs: clock.wallMs(),
+      copiedWallMs: clock.wallMs(),
       failure: null,
       kinds: [
         ...['store', 'keys', 'attachments', 'archive'].map((kind) => ({ ...done, kind })),

@@ -153,6 +153,7 @@ spec('the storage page', { deadlineMs: 60_000 }, (it, before) => {
     const done = { pending: 0, pendingBytes: 0, oldestWallMs: null, problem: null };
     const status: TargetStatus = {
       checkedWallMs: panel.clock.wallMs(),
+      copiedWallMs: panel.clock.wallMs(),
       failure: null,
       kinds: [
         { ...done, kind: 'store' },
@@ -166,6 +167,7 @@ spec('the storage page', { deadlineMs: 60_000 }, (it, before) => {
     await saveProgress(panel.parts.store, 'status', {
       ...status,
       checkedWallMs: status.checkedWallMs - DAY_MS,
+      copiedWallMs: status.checkedWallMs - DAY_MS,
     });
     assert.is(await summary(), 'failing store:unknown keys:none recordings:waiting');
   });

@@ -50,6 +50,7 @@ export interface PagesOptions extends Pick<
   | 'cdrs'
   | 'hasDemoLogin'
   | 'attachmentFolder'
+  | 'dataFolder'
   | 'clock'
   | 'peer'
   | 'vaults'

@@ -68,6 +68,17 @@ export class SeaweedFs {
     await waitFor(`the bucket ${bucket} is ready`, probe, { deadlineMs: 60_000, intervalMs: 250 });
   }
 
+  /** Creates a bucket in which Object Lock keeps every new object for a day, in compliance mode. */
+  async createLockedBucket(bucket: string): Promise<void> {
+    const headers = { 'x-amz-bucket-object-lock-enabled': 'true' };
+    await this.#client.fetch(`${this.endpoint}/${bucket}`, { method: 'PUT', headers });
+    await this.createBucket(bucket);
+    const rule = '<Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule>';
+    const xml = `<ObjectLockConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><ObjectLockEnabled>Enabled</ObjectLockEnabled>${rule}</ObjectLockConfiguration>`;
+    const response = await this.request('PUT', `${bucket}?object-lock`, Buffer.from(xml));
+    if (!response.ok) throw new Error(`cannot lock the bucket ${bucket}: ${await response.text()}`);
+  }
+
   /** @param path A bucket, or a bucket and a key. */
   request(method: string, path: string, body?: Uint8Array): Promise<Response> {
     return this.#client.fetch(`${this.endpoint}/${path}`, { method, body: body ?? null });

@@ -3,7 +3,16 @@
  * Poppler and jq are installed on the machine itself, because Debian's builds run nowhere else.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../project-files.js';
 
@@ -201,32 +210,51 @@ function installOfficeTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'libreoffice-calc-nogui', 'poppler-utils']);
 }
 
-/** @throws MissingToolError */
-export function installInteropTools(print: (lines: readonly string[]) => void): void {
+/** Returns the source of the interop tests whose path has one of the words, and of their support files in this folder. */
+function readSelected(words: readonly string[]): string {
+  const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
+  const tests = readdirSync(join(projectRoot, 'test/interop'))
+    .map((name) => `test/interop/${name}`)
+    .filter((path) => path.endsWith('.ts') && words.some((word) => path.includes(word)))
+    .map(read)
+    .join('');
+  const imported = [...tests.matchAll(/#(test\/support\/interop\/(?!tools)[\w-]+)\.js/g)];
+  return tests + imported.map(([, path = '']) => read(`${path}.ts`)).join('');
+}
+
+/** Each entry is a file that the tool has, its name, its installation, and a word in every test that needs it. */
+const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
+  [WEED, 'SeaweedFS from conda-forge', installSeaweedFs, 'WEED'],
+  [HAPI_FHIR, "HAPI FHIR's validator from Maven Central", installHapiFhir, 'HAPI_FHIR'],
+  [join(MEDPLUM, 'package-lock.json'), 'Medplum from npm', installMedplum, 'MEDPLUM'],
+  [join(SMS_TOOLS, 'usr'), 'Kannel and Net::SMPP from Debian', installSmsTools, 'SMS_TOOLS'],
+  [join(CLOUD_SDKS, 'package-lock.json'), 'cloud SDKs from npm', installCloudSdks, 'CLOUD_SDKS'],
+  [SCHEMATHESIS, 'Schemathesis from PyPI', installSchemathesis, 'SCHEMATHESIS'],
+  [SPYNE, 'spyne from PyPI', installSpyne, 'SPYNE'],
+  [join(PYHANKO, 'bin/certomancer'), 'pyHanko and Certomancer from PyPI', installPyHanko, 'PYHANKO'],
+  [join(WHISPER, 'bin/pypinyin'), 'faster-whisper from PyPI', installWhisper, 'WHISPER'],
+  ['/usr/bin/jq', 'jq from Debian', installJq, 'openssl'],
+  [GOSOP, 'gosop from Debian 13', installGosop, 'GOSOP'],
+  [PROMTOOL, 'promtool from Debian', installMonitoringTools, 'PROMTOOL'],
+  [PYTHON_PACKAGES, 'aiosmtpd from Debian', installMonitoringTools, 'PYTHON_PACKAGES'],
+  [HAPI_HL7, 'HAPI HL7v2 from Maven Central', installHapiHl7, 'HAPI_HL7'],
+  [PYTHON_HL7, 'python3-hl7 from Debian', installPythonHl7, 'PYTHON_HL7'],
+  ['/usr/bin/soffice', 'LibreOffice from Debian', installOfficeTools, 'soffice'],
+  ['/usr/bin/pdftoppm', 'Poppler from Debian', installOfficeTools, 'pdfto'],
+];
+
+/**
+ * @param words Select the tests whose tools are installed. Without any, all tools are.
+ * @throws MissingToolError
+ */
+export function installInteropTools(
+  words: readonly string[],
+  print: (lines: readonly string[]) => void,
+): void {
   mkdirSync(FOLDER, { recursive: true });
-  const tools = [
-    { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
-    { path: HAPI_FHIR, name: "HAPI FHIR's validator from Maven Central", install: installHapiFhir },
-    { path: join(MEDPLUM, 'package-lock.json'), name: 'Medplum from npm', install: installMedplum },
-    { path: join(SMS_TOOLS, 'usr'), name: 'Kannel and Net::SMPP from Debian', install: installSmsTools },
-    { path: join(CLOUD_SDKS, 'package-lock.json'), name: 'cloud SDKs from npm', install: installCloudSdks },
-    { path: SCHEMATHESIS, name: 'Schemathesis from PyPI', install: installSchemathesis },
-    { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
-    {
-      path: join(PYHANKO, 'bin/certomancer'),
-      name: 'pyHanko and Certomancer from PyPI',
-      install: installPyHanko,
-    },
-    { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
-    { path: '/usr/bin/jq', name: 'jq from Debian', install: installJq },
-    { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
-    { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
-    { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },
-    { path: PYTHON_HL7, name: 'python3-hl7 from Debian', install: installPythonHl7 },
-    { path: '/usr/bin/soffice', name: 'LibreOffice from Debian', install: installOfficeTools },
-    { path: '/usr/bin/pdftoppm', name: 'Poppler from Debian', install: installOfficeTools },
-  ];
-  for (const { path, name, install } of tools.filter(({ path }) => !existsSync(path))) {
+  const source = readSelected(words);
+  for (const [path, name, install, word] of TOOLS) {
+    if (existsSync(path) || (words.length > 0 && !source.includes(word))) continue;
     print([`Installing ${name}${path.startsWith(FOLDER) ? ' into artefacts/interop' : ''}`]);
     install();
   }

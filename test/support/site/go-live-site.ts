@@ -100,6 +100,7 @@ export class SimulatedGoLiveSite {
   };
   target: TargetStatus | undefined = {
     checkedWallMs: NOW,
+    copiedWallMs: NOW,
     failure: null,
     kinds: [{ kind: 'recordings', pending: 3, pendingBytes: 0, oldestWallMs: NOW, problem: null }],
     storeWallMs: NOW - DAY_MS,

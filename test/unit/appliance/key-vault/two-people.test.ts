@@ -124,6 +124,15 @@ spec('one pinned person at the key vault', { deadlineMs: 30_000 }, (it, before) 
     auditSize: () => revealsNoKey(vault.panel('auditSize', { logId: 'a-1' })),
     drillCertificate: () => revealsNoKey(vault.panel('drillCertificate')),
     rotate: () => revealsNoKey(vault.panel('rotate')),
+    exportKeys: async () => {
+      await vault.console('recoveryCode', { custodians: ['Li', 'Wang'] });
+      await revealsNoKey(vault.panel('exportKeys'));
+    },
+    offerKeys: async () => {
+      const before = await vault.panel('status');
+      await vault.panel('offerKeys', { exports: ['AAAA'] });
+      assert.equal(await vault.panel('status'), before);
+    },
     // Being the only pinned person must not lower the threshold.
     revokeApprover: async () => {
       await vault.panel('revokeApprover', bob.credential);

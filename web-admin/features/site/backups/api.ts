@@ -1,4 +1,4 @@
-/** API contract for backups and the recovery kit. A restore is started by the approval `restore`. */
+/** API contract for backups, their target and the recovery kit. The approvals `restore` and `rebuild` start a restore. */
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
@@ -42,6 +42,75 @@ const BackupsView = frozen(
   }),
 );
 export type BackupsView = Static<typeof BackupsView>;
+
+const optionalText = (lengthMax: number) =>
+  Type.Optional(text(lengthMax, 'Check the value, which is empty or too long.'));
+const locationFields = {
+  kind: Type.Enum(['folder', 's3'], { description: 'Use folder or s3.' }),
+  folder: optionalText(300),
+  endpoint: optionalText(300),
+  region: optionalText(64),
+  bucket: optionalText(63),
+  accessKeyId: optionalText(128),
+  caCertificate: optionalText(16_384),
+};
+const TargetInput = Type.Object({ ...locationFields, secretAccessKey: optionalText(256) }, strict);
+export type TargetInput = Static<typeof TargetInput>;
+
+const Coverage = Type.Object({
+  kind: Type.String(),
+  pending: Type.Integer({ description: 'The backups, vaults, recordings or files that the target lacks.' }),
+  pendingBytes: Type.Number(),
+  oldestWallMs: nullable(Type.Number()),
+  problem: nullable(Type.String()),
+});
+
+const TargetView = frozen(
+  Type.Object({
+    location: nullable(Type.Object(locationFields)),
+    lockDays: nullable(Type.Integer({ description: "The bucket's default retention when it was set." })),
+    status: nullable(
+      Type.Object({
+        checkedWallMs: Type.Number(),
+        copiedWallMs: Type.Number(),
+        failure: nullable(
+          Type.Object({
+            code: Type.String(),
+            message: Type.String(),
+            action: Type.String(),
+            details: Type.Optional(Type.Record(Type.String(), Type.String())),
+          }),
+        ),
+        kinds: Type.Array(Coverage),
+        storeWallMs: nullable(Type.Number({ description: 'When its newest backup was made.' })),
+        destroyedKeysWallMs: nullable(
+          Type.Number({ description: 'Until when it must keep a destroyed key.' }),
+        ),
+      }),
+    ),
+    history: nullable(
+      Type.Object({
+        startedWallMs: Type.Number(),
+        endedWallMs: nullable(Type.Number()),
+        foldersDone: Type.Integer(),
+        folders: Type.Integer(),
+        lastFolder: Type.String(),
+        restored: Type.Integer(),
+        restoredBytes: Type.Number(),
+        unreadable: Type.Integer(),
+        problem: nullable(Type.String()),
+      }),
+    ),
+    trial: nullable(
+      Type.Object({
+        operationId: Type.String(),
+        state: Type.Enum(['running', 'undoing', 'passed', 'failed', 'aborted']),
+        wallMs: Type.Number(),
+      }),
+    ),
+  }),
+);
+export type TargetView = Static<typeof TargetView>;
 
 const Started = Type.Object({ operationId: Type.String() });
 const id = (description: string) => Type.String({ pattern: '^[0-9a-z][0-9a-z-]{0,63}$', description });
@@ -96,6 +165,51 @@ export const BACKUPS_API = {
     access: OPERATOR_ROLES,
     params: upload,
     response: Started,
+  },
+  'GET /api/backup-target': {
+    summary: 'Show the backup target, what it lacks, its last trial restore and the progress of a rebuild',
+    access: OPERATION_READERS,
+    response: TargetView,
+  },
+  'PUT /api/backup-target': {
+    summary:
+      'Set the backup target, once for each approval `backupTarget`; without a secret, the stored one stays',
+    access: OPERATOR_ROLES,
+    body: TargetInput,
+    response: Done,
+  },
+  'DELETE /api/backup-target': {
+    summary:
+      'Stop using the backup target, once for each approval `removeBackupTarget`; deletes nothing on it',
+    access: OPERATOR_ROLES,
+    response: Done,
+  },
+  'GET /api/backup-target/backups': {
+    summary: 'List the backups on the target, newest first',
+    access: OPERATOR_ROLES,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          backupId: Type.String(),
+          createdWallMs: Type.Number(),
+          keyId: Type.String(),
+          calls: Type.Integer(),
+          bytes: Type.Integer(),
+          hasKey: Type.Boolean({ description: 'False until its recovery kit has been imported.' }),
+        }),
+      ),
+    ),
+  },
+  'POST /api/backup-target/check': {
+    summary: 'Start a trial restore from the target, which also opens a drill recording',
+    access: OPERATOR_ROLES,
+    response: Started,
+  },
+  'POST /api/backup-target/history': {
+    summary:
+      'Bring back the files and recordings that the target has and the site lacks, in the background; audited',
+    access: OPERATOR_ROLES,
+    response: Done,
   },
   'POST /api/recovery-kit': {
     summary: 'Create the recovery kit, encrypted with a passphrase, once for each approval `saveKit`',

@@ -2,7 +2,7 @@ import type { Feature } from '#web-admin/feature.js';
 import { BACKUPS_API } from './api.js';
 import { messages } from './messages.js';
 import { BACKUP_APPROVALS } from './model/approvals.js';
-import { addBackupRoutes, hasBackup, startRestore } from './routes.js';
+import { addBackupRoutes, hasBackup, hasTargetBackup, startApproved } from './routes.js';
 
 export const backups: Feature = {
   api: BACKUPS_API,
@@ -10,7 +10,10 @@ export const backups: Feature = {
   messages,
   errorFields: { KIT_DAMAGED: 'kit', KIT_WEAK_PASSPHRASE: 'passphrase', KIT_WRONG_PASSPHRASE: 'passphrase' },
   approvals: {
-    restore: { ...BACKUP_APPROVALS.restore, isKnown: hasBackup, execute: startRestore },
+    restore: { ...BACKUP_APPROVALS.restore, isKnown: hasBackup, execute: startApproved('restore') },
+    rebuild: { ...BACKUP_APPROVALS.rebuild, isKnown: hasTargetBackup, execute: startApproved('rebuild') },
+    backupTarget: BACKUP_APPROVALS.backupTarget,
+    removeBackupTarget: BACKUP_APPROVALS.removeBackupTarget,
     downloadBackup: { ...BACKUP_APPROVALS.downloadBackup, isKnown: hasBackup },
     saveKit: BACKUP_APPROVALS.saveKit,
   },

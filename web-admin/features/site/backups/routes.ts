@@ -15,9 +15,11 @@ import { Keyring } from '#ops/backup/keyring.js';
 import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
 import type { Findings, Params } from '#ops/runner/plan.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import type { ApprovalAction } from '#web-admin/feature.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { BackupsView } from './api.js';
 import { BackupJob } from './backup-job.js';
+import { addTargetRoutes } from './target-routes.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
@@ -96,15 +98,17 @@ export async function hasBackup({ commands }: RouteParts, backupId: string): Pro
   return (await commands.ask('admin', 'backups')).some((one) => one.backupId === backupId);
 }
 
-/** Starts an approved restore on this node. */
-export function startRestore(
-  { identity, operations }: RouteParts,
-  backupId: string,
-  requesterId: string,
-  actor: string,
-): Promise<unknown> {
-  const participants = [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id);
-  return operations.start({ kind: 'restore', params: { backupId }, participants, actor });
+/** Returns whether the backup target has the backup. */
+export async function hasTargetBackup({ commands }: RouteParts, backupId: string): Promise<boolean> {
+  return (await commands.ask('admin', 'targetBackups')).some((one) => one.backupId === backupId);
+}
+
+/** Returns the action that starts an approved restore or rebuild on this node. */
+export function startApproved(kind: 'restore' | 'rebuild'): NonNullable<ApprovalAction['execute']> {
+  return ({ identity, operations }, backupId, requesterId, actor) => {
+    const participants = [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id);
+    return operations.start({ kind, params: { backupId }, participants, actor });
+  };
 }
 
 function addCommands(
@@ -192,6 +196,7 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
   operations.register('restore', restorePlan(services));
   addCommands(parts, services);
   addKitRoutes(routes, parts, keyring);
+  addTargetRoutes(routes, parts, services, job);
   live.addAlarms(() => job.alarms());
   schedule(job);
   schedule({ name: 'backup-copies', cron: '* * * * *', run: () => copies.sync() });

@@ -30,6 +30,8 @@ async function checkTarget({ store, clock }: GoLiveSite, problems: Problems): Pr
   if (problem !== null) throw goLiveErrors.GO_LIVE_BACKUP_TARGET_FAILED({ problem });
   const isOld = (wallMs: number): boolean => nowWallMs - wallMs > BACKUP_AGE_MS_MAX;
   const behind = status.kinds
+    // A hardware token always has a remark, because only its vendor can back it up.
+    .filter((one) => one.kind !== 'keys' || one.pending > 0)
     .filter((one) => one.problem !== null || isOld(one.oldestWallMs ?? nowWallMs))
     .map(({ kind }) => kind);
   for (const kind of isOld(status.storeWallMs ?? 0) ? ['store', ...behind] : behind)

@@ -1,4 +1,4 @@
-import { DECIDERS, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { DECIDERS, destinationRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { KIT_ROLES } from './roles.js';
 
@@ -9,6 +9,14 @@ export const BACKUP_APPROVALS = {
     about: 'backup',
     summary: (backupId) => `restore backup ${backupId}`,
   },
+  rebuild: {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'backup',
+    summary: (backupId) => `rebuild the site from backup ${backupId} on the backup target`,
+  },
+  backupTarget: destinationRule((destination) => `send all backups and recordings to ${destination}`),
+  removeBackupTarget: destinationRule((destination) => `stop sending backups to ${destination}`),
   downloadBackup: {
     requesters: OPERATOR_ROLES,
     approvers: DECIDERS,

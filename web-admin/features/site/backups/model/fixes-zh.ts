@@ -15,4 +15,17 @@ export const BACKUPS_FIXES: Readonly<Record<string, string>> = {
   'Enter the passphrase that was chosen when this kit was saved. Nothing was changed.':
     '请输入保存该恢复包时设置的口令。',
   'Use another copy of the kit. Nothing was changed.': '请改用恢复包的其他副本。',
+  'Use folder or s3.': '请选择文件夹或 S3。',
+  'Check the value, which is empty or too long.': '该值为空或过长，请检查。',
+  'Enter a full path such as /mnt/wardline-backup.': '请填写完整路径，例如 /mnt/wardline-backup。',
+  'Enter an address without a path, such as https://s3.example.org:9000.':
+    '请填写不含路径的地址，例如 https://s3.example.org:9000。',
+  'Enter the name of the bucket, in lower case.': '请填写存储桶名称（小写）。',
+  'Enter a region such as us-east-1.': '请填写区域，例如 us-east-1。',
+  'Enter the access key, without spaces.': '请填写访问密钥 ID，不含空格。',
+  'Enter the secret of this access key.': '请填写该访问密钥的密文。',
+  'Paste a certificate in PEM format.': '请粘贴 PEM 格式的证书。',
+  'Use a bucket with Object Lock and a default retention.':
+    '请使用已启用对象锁定并设置了默认保留期的存储桶。',
+  'Mount a network share there on every node.': '请在每个节点上将网络共享挂载到该路径。',
 };

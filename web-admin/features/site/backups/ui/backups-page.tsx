@@ -19,13 +19,21 @@ import { OperationProgress, OperationState } from '../../../platform/operations/
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { BackupList } from './backup-list.tsx';
 import { KitCard, ScheduleCard } from './setup-cards.tsx';
+import { TargetCard } from './target-card.tsx';
 import { useRecentApprovals } from '../../../platform/accounts/ui/approval-gate.tsx';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REFRESH_MS = 5000;
 const DRAWER_WIDTH = 640;
-const APPROVED_KINDS = ['restore', 'downloadBackup', 'saveKit'];
-const KINDS = ['backup', 'backupCheck', 'restore'];
+const APPROVED_KINDS = [
+  'restore',
+  'rebuild',
+  'downloadBackup',
+  'saveKit',
+  'backupTarget',
+  'removeBackupTarget',
+];
+const KINDS = ['backup', 'backupCheck', 'restore', 'targetCheck', 'rebuild'];
 
 async function readHistory(): Promise<readonly Operation[]> {
   const lists = await Promise.all(KINDS.map((kind) => callApi('GET /api/operations', { query: { kind } })));
@@ -80,8 +88,15 @@ export default function BackupsPage(): ReactNode {
   const showRunning = (): void => {
     refresh();
     void history.refetch().then(({ data }) => {
-      setShownId(data?.find(({ kind, state }) => kind === 'restore' && state === 'running')?.operationId);
+      setShownId(
+        data?.find(({ kind, state }) => ['restore', 'rebuild'].includes(kind) && state === 'running')
+          ?.operationId,
+      );
     });
+  };
+  const show = (operationId: string): void => {
+    setShownId(operationId);
+    refresh();
   };
   const shown = history.data?.find(({ operationId }) => operationId === shownId);
   return (
@@ -102,14 +117,8 @@ export default function BackupsPage(): ReactNode {
                 <KitCard view={view} onChanged={refresh} />
               </Col>
             </Row>
-            <BackupList
-              backups={view.backups}
-              onStarted={(operationId) => {
-                setShownId(operationId);
-                refresh();
-              }}
-              onRequested={refresh}
-            />
+            <TargetCard onShow={show} onRequested={refresh} />
+            <BackupList backups={view.backups} onStarted={show} onRequested={refresh} />
           </>
         )}
       </QueryResult>

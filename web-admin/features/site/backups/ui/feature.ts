@@ -19,6 +19,7 @@ export const backups: UiFeature = {
       actions: [
         { title: 'backups.create', roles: OPERATOR_ROLES },
         { title: 'backups.restore', roles: OPERATOR_ROLES },
+        { title: 'backupTarget.rebuild', roles: OPERATOR_ROLES },
       ],
     },
   ],

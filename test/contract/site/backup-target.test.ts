@@ -1,0 +1,114 @@
+/** The backup target in the panel: its approval, its alarms and the schedule of its trial restore. */
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { findProgress } from '#ops/backup/target/target-status.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import type { TargetView } from '#web-admin/features/site/backups/api.js';
+
+async function open(t: TestContext) {
+  const { client } = await startRqlited(t);
+  await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
+  const dataFolder = makeFolder(t);
+  mkdirSync(`${dataFolder}/admin/backups`, { recursive: true });
+  // The target must be on another file system than the data.
+  const folder = mkdtempSync('/dev/shm/wardline-');
+  t.defer(() => rmSync(folder, { recursive: true, force: true }));
+  const panel = await openPanel({ database: client, dataFolder });
+  t.defer(() => panel.server.close());
+  await panel.server.ready();
+  for (const node of ['b', 'd']) panel.answers.set(`${node} nodeBackups`, { backups: [] });
+  const [operator, manager] = [await panel.logIn(['operations']), await panel.logIn(['dutyManager'])];
+  const send = (method: 'GET' | 'PUT' | 'DELETE', payload?: object) =>
+    panel.server.inject({
+      method,
+      url: '/api/backup-target',
+      headers: panel.headers(operator),
+      ...(payload && { payload }),
+    });
+  const approve = async (): Promise<void> => {
+    const { approvalId } = panel.identity.options.cache.approvals.find(({ state }) => state === 'pending')!;
+    const url = `/api/approvals/${approvalId}/decision`;
+    const payload = { decision: 'approve' };
+    assert.is(
+      (await panel.server.inject({ method: 'POST', url, headers: panel.headers(manager), payload }))
+        .statusCode,
+      200,
+    );
+  };
+  const run = async (...names: readonly string[]): Promise<readonly string[]> => {
+    for (const name of [...names, 'backup-target', 'backup-target-alarms'])
+      await panel.tasks.find((task) => task.name === name)!.run();
+    const { alarms = [] } = await panel.live.snapshot();
+    return alarms.map(({ code }) => code).filter((code) => /^backup(Target|Missing|Trial)/.test(code));
+  };
+  return { panel, dataFolder, location: { kind: 'folder', folder }, send, approve, run };
+}
+
+spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
+  it('changes only with a second person, and to exactly the approved place', async (t) => {
+    const { location, send, approve } = await open(t);
+    const bucket = {
+      kind: 's3',
+      endpoint: 'https://s3.example',
+      bucket: 'backups',
+      region: 'x',
+      accessKeyId: 'key',
+    };
+    for (const [body, field] of [
+      [{ kind: 'folder', folder: '/mnt/../etc' }, 'folder'],
+      [{ ...bucket, endpoint: 'https://s3.example/path' }, 'endpoint'],
+      [bucket, 'secretAccessKey'],
+    ] as const)
+      assert.match((await send('PUT', body)).body, `"path":"${field}"`);
+    assert.match((await send('PUT', location)).body, 'PANEL_APPROVAL_REQUIRED');
+    assert.equal(readdirSync(location.folder), []);
+    await approve();
+    mkdirSync(`${location.folder}/other`);
+    assert.match(
+      (await send('PUT', { ...location, folder: `${location.folder}/other` })).body,
+      'PANEL_APPROVAL_REQUIRED',
+    );
+    await approve();
+    assert.is((await send('PUT', location)).statusCode, 200);
+    assert.match((await send('DELETE')).body, 'PANEL_APPROVAL_REQUIRED');
+    assert.equal((await send('GET')).json<TargetView>().location, location);
+    await approve();
+    assert.is((await send('DELETE')).statusCode, 200);
+    assert.is((await send('GET')).json<TargetView>().location, null);
+  });
+
+  it('raises its alarms, and starts a trial restore after the scheduled backup', async (t) => {
+    const { panel, dataFolder, location, send, approve, run } = await open(t);
+    await send('PUT', location);
+    await approve();
+    await send('PUT', location);
+    assert.equal(await run(), []);
+    renameSync(`${location.folder}/box`, `${location.folder}/away`);
+    assert.equal(await run(), ['backupTargetFailing']);
+    renameSync(`${location.folder}/away`, `${location.folder}/box`);
+    panel.clock.jumpWall(DAY_MS + HOUR_MS);
+    assert.equal(await run(), ['backupMissing']);
+
+    const wallMs = panel.clock.wallMs();
+    const info = { backupId: 'night', origin: 'scheduled', createdWallMs: wallMs, addedWallMs: wallMs };
+    const content = { release: '0.0.0', keyId: 'lost', calls: 0, bytes: 4, sha256: sha256Of('junk') };
+    writeFileSync(`${dataFolder}/admin/backups/night.tar.gz.gpg`, 'junk');
+    writeFileSync(`${dataFolder}/admin/backups/night.json`, JSON.stringify({ ...info, ...content }));
+    const finished = new Promise<void>((resolve) => panel.operations.onFinished(resolve));
+    await run('backup-copies');
+    assert.is(panel.operations.own.length, 1);
+    await finished;
+    assert.equal(await run(), ['backupTrialFailed']);
+    assert.match((await findProgress(panel.parts.store, 'trial'))!.problem!, 'no intact copy');
+    assert.equal(
+      panel.operations.own.map(({ kind }) => kind),
+      ['targetCheck'],
+      'it is not repeated that night',
+    );
+  });
+});

@@ -1,0 +1,29 @@
+/** A file system of its own that stands for a network share. It needs root. */
+import { execFileSync } from 'node:child_process';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import type { TestContext } from '../spec.js';
+
+export interface Share {
+  readonly kind: 'folder';
+  readonly folder: string;
+}
+
+export function mountShare(t: Pick<TestContext, 'defer'>): Share {
+  const folder = mkdtempSync(`${tmpdir()}/wardline-share-`);
+  execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1g', 'share', folder]);
+  chmodSync(folder, 0o777);
+  t.defer(() => {
+    execFileSync('umount', ['--lazy', folder]);
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return { kind: 'folder', folder };
+}
+
+/** Leaves the share this many bytes beyond what it holds. */
+export function limitShare({ folder }: Share, freeBytes: number): void {
+  const [, used = ''] = execFileSync('df', ['-B1', '--output=used', folder], { encoding: 'utf8' }).split(
+    '\n',
+  );
+  execFileSync('mount', ['-o', `remount,size=${String(Number(used) + freeBytes)}`, folder]);
+}

@@ -1,0 +1,169 @@
+/** A site's work on the backup target, with a real store, a real vault and real recorders, but without a panel. */
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { RealClock } from '#cluster/base/clock.js';
+import { sha256Of } from '#cluster/base/sha256.js';
+import type { VaultStatus } from '#cluster/contracts/key-vault.js';
+import { Store } from '#cluster/store/store.js';
+import { backupPlan } from '#ops/backup/backup-plans.js';
+import type { Retention } from '#ops/backup/decide-kept.js';
+import { kitKeysOf } from '#ops/backup/recovery-kit.js';
+import { continueHistory } from '#ops/backup/target/history.js';
+import type { ImmutableFile, ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
+import { rebuildPlan } from '#ops/backup/target/target-plans.js';
+import type { TargetServices } from '#ops/backup/target/target-services.js';
+import { saveLocation, type TargetLocation } from '#ops/backup/target/target-setting.js';
+import { findProgress, type HistoryStatus, type TargetStatus } from '#ops/backup/target/target-status.js';
+import { TargetSync } from '#ops/backup/target/target-sync.js';
+import { connector } from '../loopback-connector.js';
+import { ArchiveSite, type TestPart as ArchivedPart } from '../recording/archive-site.js';
+import { assert, type TestContext } from '../spec.js';
+import type { TestVault } from '../vault/test-vault.js';
+import { DAY_MS, VaultScene, type TestPart } from '../vault/vault-scene.js';
+import { openBackupNode, runPlan } from './backup-node.js';
+
+export const CUSTODIANS = ['Li', 'Wang'];
+
+export interface Recording extends TestPart {
+  readonly stored: ArchivedPart;
+}
+
+class JumpingClock extends RealClock {
+  offsetMs = 0;
+
+  override wallMs(): number {
+    return super.wallMs() + this.offsetMs;
+  }
+
+  override monotonicMs(): number {
+    return super.monotonicMs() + this.offsetMs;
+  }
+}
+
+/** Stands for a feature's files. `rows` is what its table would say. */
+class MemoryFiles implements ImmutableFiles {
+  readonly kind = 'attachments';
+  readonly contents = new Map<string, Buffer>();
+  rows: ImmutableFile[] = [];
+
+  create(content: Buffer = randomBytes(5000)): string {
+    const sha256 = sha256Of(content);
+    this.contents.set(sha256, content);
+    this.rows.push({ sha256, bytes: content.length, addedWallMs: Date.now(), removedWallMs: null });
+    return sha256;
+  }
+
+  async list(firstDigit: string): Promise<readonly ImmutableFile[]> {
+    return this.rows.filter(({ sha256 }) => sha256.startsWith(firstDigit));
+  }
+
+  async open(sha256: string): Promise<readonly Buffer[] | undefined> {
+    const content = this.contents.get(sha256);
+    return content && [content];
+  }
+
+  async has(sha256: string): Promise<boolean> {
+    return this.contents.has(sha256);
+  }
+
+  async add(sha256: string, path: string): Promise<void> {
+    this.contents.set(sha256, await readFile(path));
+  }
+}
+
+export class TargetSite {
+  readonly clock = new JumpingClock();
+  readonly files = new MemoryFiles();
+  scene!: VaultScene;
+  vault!: TestVault;
+  archives!: ArchiveSite;
+  services!: TargetServices;
+  retention: Pick<Retention, 'keepDays' | 'keepMonths'> = { keepDays: 7, keepMonths: 0 };
+  #status: VaultStatus | undefined;
+  #sync!: TargetSync;
+
+  /** @param lost Makes this the bare site that replaces a lost one: its vault has had no ceremony. */
+  static async open(t: TestContext, location: TargetLocation, lost?: TargetSite): Promise<TargetSite> {
+    const site = new TargetSite();
+    const node = await openBackupNode(t);
+    site.scene = lost?.scene ?? new VaultScene();
+    site.vault = await site.scene.startVault(t, { isAutoInit: lost === undefined });
+    site.archives = await ArchiveSite.open(t, ['a', 'b'], node.store);
+    site.services = {
+      ...node,
+      clock: site.clock,
+      tables: new Store(node.store, node.clock),
+      connector,
+      recorders: () => site.archives.nodes,
+      vaults: () => [{ id: 'v', ask: site.vault.panel, status: site.#status }],
+      collections: [site.files],
+      findRetention: async () => ({ ...site.retention, keyId: (await node.keyring.findOwnState())?.keyId }),
+    };
+    site.#sync = new TargetSync(site.services);
+    await saveLocation(site.services, location);
+    return site;
+  }
+
+  /** Copies everything, as the next comparison would. */
+  async sync(): Promise<TargetStatus> {
+    this.#status = await this.vault.panel('status');
+    this.clock.offsetMs += 601_000;
+    while (await this.#sync.run());
+    return (await findProgress(this.services.tables, 'status'))!;
+  }
+
+  /** Asserts that the target lacks nothing. */
+  async syncAll(): Promise<TargetStatus> {
+    const status = await this.sync();
+    assert.equal([status.failure, status.kinds.filter(({ pending }) => pending > 0)], [null, []]);
+    return status;
+  }
+
+  /** @returns The backup's ID. */
+  async backUp(): Promise<string> {
+    return String((await runPlan(backupPlan(this.services)))['makeBackup']?.['backupId']);
+  }
+
+  async record(): Promise<Recording> {
+    const sealed = await this.scene.record([this.vault], 'call-1', 'inpatient');
+    const stored = this.archives.node('a').record({ keyPackets: sealed.keyPackets });
+    for (const text of sealed.segments) stored.append(1, () => Buffer.from(text, 'base64'));
+    await this.archives.node('b').waitForPart(stored.end());
+    return { ...sealed, stored };
+  }
+
+  /** Lets three years pass for the vault, and destroys its first emergency key. @returns The fingerprint. */
+  async destroyOldKey(): Promise<string> {
+    this.scene.clock.jumpWall(3 * 365 * DAY_MS);
+    await this.vault.maintain();
+    const { keys } = await this.vault.panel('status');
+    const { fingerprint } = keys.find(({ retentionClass }) => retentionClass === 'emergency')!;
+    await this.vault.panel('destroyKey', { fingerprint, recordings: { count: 0, sha256: sha256Of('') } });
+    return fingerprint;
+  }
+
+  /** Does what the administrator and the custodians do, with nothing but the lost site's kit, code and PIN. */
+  async rebuild(lost: TargetSite, backupId: string): Promise<HistoryStatus> {
+    await this.services.keyring.importKit(kitKeysOf(await lost.services.keyring.readKitFiles()));
+    const findings = await runPlan(rebuildPlan(this.services), { backupId });
+    assert.equal(findings['offerKeys'], { waitingVaults: 'V' });
+    const code = await readFile(`${lost.vault.folder}/recovery-code`, 'utf8');
+    await this.vault.console('restore', { custodians: CUSTODIANS, code, isGivingUpKeys: false });
+    await this.vault.console('unseal', { pin: await readFile(`${lost.vault.folder}/pin`, 'utf8') });
+    this.files.rows = lost.files.rows;
+    return this.restoreHistory();
+  }
+
+  async restoreHistory(): Promise<HistoryStatus> {
+    await continueHistory(this.services, () => true);
+    return (await findProgress(this.services.tables, 'history'))!;
+  }
+
+  /** Plays a recording from the node that has not received it from the target itself. */
+  async assertPlays(recording: Recording): Promise<void> {
+    const node = this.archives.node('b');
+    const { keyPackets } = await node.waitForPart(recording.stored);
+    const { segments } = await node.ask('segments', { ...recording.stored.ids, fromSeq: 0, count: 60 });
+    await this.scene.assertPlays(this.vault, { ...recording, segments }, keyPackets[0]!);
+  }
+}
