@@ -193,7 +193,7 @@ export class AuditStore {
     const sql = `SELECT ${COLUMNS}, wall_ms FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
       ORDER BY wall_ms DESC, log_id DESC, idx DESC LIMIT ?`;
     const lookup = filter.patient ?? filter.candidate ?? filter.subject ?? filter.actor ?? filter.action;
-    const rows = await readHistory<Row>(
+    const rows = await readHistory(
       this.#store,
       [sql, ...given.flatMap(([, ...values]) => values), filter.limit],
       {

@@ -1,12 +1,9 @@
 /** The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields. */
+import { IS_UNDER_DESTROYED_KEY } from '../archive/obsolete-rows.js';
 import { withCall } from '../archive/series.js';
 import { defineTables } from '../table-rules.js';
 
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
-
-/** A restore can bring such a row back, and it must not hide the key to which the part has since been rewrapped. */
-export const IS_UNDER_DESTROYED_KEY =
-  'fingerprint IN (SELECT fingerprint FROM key_destructions WHERE certificate IS NOT NULL)';
 
 export const RECORDINGS_TABLES = defineTables({
   migrations: {

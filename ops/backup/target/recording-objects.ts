@@ -89,6 +89,7 @@ export class RecordingFolder {
    * Reads the authentic versions of the parts, longest first.
    * @returns Also whether the folder has a part of which no version is authentic.
    */
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it stored in the folder
   async readParts<P extends Part = ClosedPart>(
     keys: readonly BackupKey[],
   ): Promise<{ readonly parts: readonly P[]; readonly isIncomplete: boolean }> {

@@ -356,7 +356,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
     site = await openSite(t, nodes.node('b').store, newKeys);
     const readAll = async (): Promise<readonly unknown[]> => {
-      const answers = [];
+      const answers: unknown[] = [];
       for (const read of Object.values(READS).filter(({ path }) => HISTORY.test(path)))
         answers.push((await request(read)).json());
       return answers;

@@ -6,7 +6,7 @@ import type { DestructionCertificate, VaultKey } from '#cluster/contracts/key-va
 import { UNMERGED_NODES } from '#cluster/dr/held-work.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { addArchived } from '#cluster/store/archive/history.js';
-import { IS_UNDER_DESTROYED_KEY } from '#cluster/store/tables/recordings.js';
+import { IS_UNDER_DESTROYED_KEY } from '#cluster/store/archive/obsolete-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { DestructionView, ErasureView } from './api.js';
