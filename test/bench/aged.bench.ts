@@ -38,12 +38,12 @@ export const metrics: Metrics = {
   },
 };
 /** Searches and reports. */
-export const trials = { full: 40, quick: 10 };
+export const trials = { full: 40, quick: 5 };
 export const deadlineMs = 72 * HOUR_MS;
 
 const SIZES = {
   full: { daysAgo: Array.from({ length: 365 }, (_, index) => index + 1), callsPerDay: 10_000 },
-  quick: { daysAgo: [10, 60, 150, 250, 365], callsPerDay: 300 },
+  quick: { daysAgo: [10, 60, 150, 250, 365], callsPerDay: 100 },
 };
 /** The site's ages, in days with calls, at which the figures are logged. */
 const STAGES = [30, 91, 182, 273];

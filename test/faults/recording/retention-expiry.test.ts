@@ -389,4 +389,22 @@ spec('the key packet job', { deadlineMs: 120_000 }, (it) => {
     assert.equal(await backlog(), [0, 0]);
     await site.assertPlays(part);
   });
+
+  it('adds the packet for a recording whose index has been archived', async (t) => {
+    const site = await CustodySite.open(t);
+    const part = await site.record('outpatient', { vaults: [site.vault('v')] });
+    await site.archiveRecords();
+    assert.equal(await site.store.query(['SELECT 1 FROM recording_parts'], 'weak', 10_000), []);
+    await site.runTask('key-packets');
+    await waitFor('every node has the new packet', () => site.assertPlays(part).then(() => true, notYet), {
+      deadlineMs: 30_000,
+      intervalMs: 500,
+    });
+    await site.archiveRecords();
+    const backlog = await (await site.logIn('auditor')).ask('GET /api/vaults/backlog');
+    assert.equal(
+      backlog.map(({ parts }) => parts),
+      [0, 0],
+    );
+  });
 });

@@ -55,6 +55,7 @@ export class CustodySite {
   archives!: ArchiveSite;
   panel!: OpenedPanel;
   intercept = PASS;
+  #archiveDays = 60;
   store!: StorePort;
   /** The panel reads the archive of closed records through their node `a`. */
   records!: ArchiveNodes;
@@ -116,7 +117,10 @@ export class CustodySite {
 
   /** Moves what is old enough to the archive. The recorders' IDs have the real date, so that must have passed too. */
   async archiveRecords(): Promise<void> {
-    await this.records.travelTo(Math.max(this.scene.clock.wallMs(), Date.now() + 60 * DAY_MS));
+    // The archiver rests for an hour after a pass, so each one needs a later time.
+    this.#archiveDays += 1;
+    const wallMs = Math.max(this.scene.clock.wallMs(), Date.now());
+    await this.records.travelTo(wallMs + this.#archiveDays * DAY_MS);
     await this.records.settle();
     await this.records.travelTo(this.scene.clock.wallMs());
   }
