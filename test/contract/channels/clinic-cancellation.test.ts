@@ -24,7 +24,7 @@ async function open(t: TestContext, hour = 10) {
   await store.execute([['DELETE FROM tickets']], 5000);
   scene.skipTo(hour);
   const nineWallMs = Math.floor(scene.nowWallMs / HOUR_MS + 33 - hour) * HOUR_MS;
-  const visit = (index: number, more: Partial<Appointment> = {}): HisEvent => {
+  const visit = (index: number, more: Partial<Appointment> = {}): HisEvent & { kind: 'appointment' } => {
     const usual = {
       id: `A${index}`,
       startWallMs: nineWallMs + index * MINUTE_MS,
@@ -207,6 +207,32 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
     scene.skipTo(13);
     await scene.until(id, { 'delivered reached': 1, 'failed expired': 1 }, 'finished');
     await assertRejects(a.panel('cancelClinic', options), /not a coming day/);
+  });
+
+  it('notifies a patient once, although the HIS merges the record and repeats the appointment', async (t) => {
+    const { scene, visit, patient, options, list } = await open(t);
+    await scene.feed(patient(0), visit(0), patient(1, [numberOf(0)]));
+    const { id } = await scene.site.a.panel('cancelClinic', options);
+    await scene.untilSms(numberOf(0), /停诊/);
+    await scene.feed({ kind: 'merge', patientId: 'P1', mergedId: 'P0' });
+    // Another patient's appointment may have the same ID.
+    await scene.feed({ ...visit(0), patientId: 'P1' }, patient(2), visit(2, { id: 'A0' }));
+    scene.skip(2 * MINUTE_MS);
+    await scene.untilSms(numberOf(2), /停诊/);
+    assert.equal([(await list(id)).length, scene.readSms(numberOf(0)).length], [2, 1]);
+  });
+
+  it('does not send away a patient who has already been given another doctor at the same time', async (t) => {
+    const { scene, nineWallMs, visit, patient, options } = await open(t);
+    await scene.feed(
+      ...[0, 1].flatMap((index) => [patient(index), visit(index, { status: 'cancelled' })]),
+      visit(0, { id: 'substitute', doctor: '林华' }),
+      visit(1, { id: 'unrelated', doctor: '林华', startWallMs: nineWallMs + 6 * HOUR_MS }),
+    );
+    const { id } = await scene.site.a.panel('cancelClinic', options);
+    await scene.untilSms(numberOf(1), /停诊/);
+    assert.equal(scene.readSms(numberOf(0)), []);
+    await scene.until(id, { 'waiting unacknowledged': 1, 'cancelled appointmentChanged': 1 });
   });
 
   it('calls at once if SMS is disabled and the HIS is down, and lets reminders go out again when it is withdrawn', async (t) => {

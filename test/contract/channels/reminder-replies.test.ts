@@ -111,6 +111,28 @@ spec('replies to reminders', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal([await count('reminder_answers'), his.count('cancel')], [0, 0]);
   });
 
+  it('asks before it cancels if a later SMS may have been about another appointment', async (t) => {
+    const { scene, his } = await remind(t, 0);
+    const values = [{ name: 'text', value: '您3月15日 09:30的门诊已预约。' }];
+    const messages = [{ key: 'booked', number: numberOf(0), values }];
+    await scene.site.a.panel('queueSms', { purpose: 'reply', validMs: HOUR_MS, messages });
+    await scene.untilSms(numberOf(0), /已预约/);
+    await scene.reply(numberOf(0), '帮我取消这个预约');
+    await scene.untilSms(numberOf(0), /取消（|哪个预约/);
+    assert.is(his.count('cancel'), 0);
+    await scene.reply(numberOf(0), 'A');
+    await scene.untilSms(numberOf(0), /已取消（\d+月\d+日 08:00）/);
+  });
+
+  it('passes a 2 to an agent if the reminder that it answers is not known', async (t) => {
+    const { scene } = await remind(t, 0, 1);
+    // As on a promoted DR site that the reminder had not reached.
+    await store.execute([['DELETE FROM sms_messages']], 5000);
+    await scene.reply(numberOf(0), '2，谢谢');
+    await scene.reply(numberOf(1), '1');
+    assert.is(await count('conversations'), 1);
+  });
+
   it('passes a reply to an agent, and still answers an emergency, if its reminder cannot be read', async (t) => {
     const { scene, his } = await remind(t, 0);
     await store.execute([["UPDATE campaign_recipients SET sealed = 'enc:damaged'"]], 5000);

@@ -26,7 +26,7 @@ interface Content {
   readonly number: string;
   readonly values: Values;
   readonly link?: AppointmentLink | undefined;
-  /** In a clinic cancellation, the appointments that the patient already had. None of them replaces the cancelled one. */
+  /** In a clinic cancellation, the appointments that the patient already had (see `needsNotice`). */
   readonly knownIds?: readonly string[];
 }
 

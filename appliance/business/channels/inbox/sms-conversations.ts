@@ -52,8 +52,9 @@ const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
   zh: '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。',
   en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',
 };
-/** Such a reply to a reminder or a broadcast needs no agent. */
-const ACKNOWLEDGEMENT = /^\d?(?:好的?|收到了?|知道了|谢谢您?|确认|ok|thanks|thank you|[\s,.!，。！])*$/iu;
+/** Such a reply to a reminder or a broadcast needs no agent. A 2 does, because it may ask to cancel or to rebook. */
+const ACKNOWLEDGEMENT =
+  /^[013-9]?(?:好的?|收到了?|知道了|谢谢您?|确认|ok|thanks|thank you|[\s,.!，。！])*$/iu;
 const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
 
 const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages

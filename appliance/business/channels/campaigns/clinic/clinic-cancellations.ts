@@ -12,6 +12,7 @@ import type {
   SessionChoice,
 } from '#cluster/contracts/clinic-cancellations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
+import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import { businessErrors } from '../../../errors.js';
 import { scanAppointments } from '../../../patients/his/patients/scan-appointments.js';
@@ -33,6 +34,7 @@ import {
 interface Affected extends Omit<Contact, 'key'> {
   readonly appointment: Appointment;
   readonly patientId: string;
+  readonly mergedRefs: readonly string[];
 }
 
 const ENROL_INTERVAL_MS = MINUTE_MS;
@@ -80,7 +82,17 @@ export class ClinicCancellations {
     if (session === undefined || Math.abs(now - lastWallMs) < ENROL_INTERVAL_MS || !(await his.isReady()))
       return;
     const affected = await this.#listAffected(session, lastWallMs - CHANGE_MARGIN_MS);
-    const open = affected.filter(({ appointment }) => isOpen(appointment));
+    // A merge changes the patient's ID, and with it the key of a patient who is listed already.
+    const merged = await recipients.list(
+      `patient_ref IN ${LISTED} AND campaign_id = ?`,
+      JSON.stringify(affected.flatMap(({ mergedRefs }) => mergedRefs)),
+      id,
+    );
+    const isListed = ({ mergedRefs, appointment }: Affected): boolean =>
+      merged.some(
+        (one) => mergedRefs.includes(one.patientRef ?? '') && one.content.link?.id === appointment.id,
+      );
+    const open = affected.filter((one) => isOpen(one.appointment) && !isListed(one));
     const added = await recipients.filterNew(ID_CHANNELS, this.#contactsOf(id, open));
     if (added.length > 0) await store.write([recipients.planAdd(id, ID_CHANNELS, added)]);
     this.#enrolledWallMs.set(id, now);
@@ -130,7 +142,7 @@ export class ClinicCancellations {
     for (const patientRef of new Set(candidates.map((one) => one.patientRef))) {
       const schedule = await his.findSchedule(patientRef);
       if (schedule === undefined) continue;
-      const { ref, patient, appointments } = schedule;
+      const { ref, mergedRefs, patient, appointments } = schedule;
       const number = findPatientNumber(patient, plan) ?? '';
       for (const appointment of appointments) {
         const { id, startWallMs, status } = appointment;
@@ -138,6 +150,7 @@ export class ClinicCancellations {
         affected.set(JSON.stringify([ref, id]), {
           appointment,
           patientId: patient.id,
+          mergedRefs,
           content: {
             number,
             values: valuesOf(patient, appointment, timestamps),

@@ -40,7 +40,8 @@ export function isInSession(
 
 /**
  * A hospital often cancels the appointments in the HIS before the patients know, so a cancellation alone does not end
- * the notice. A move does, which some systems report as a cancellation and a new appointment.
+ * the notice. A move does, which some systems report as a cancellation and a new appointment. An appointment at the
+ * same time counts even if it came first, because the notice names only the time and would keep the patient from it.
  */
 export function needsNotice(
   session: CancelledSession,
@@ -52,7 +53,7 @@ export function needsNotice(
   if (!isInSession(session, own) || own.status === 'fulfilled') return false;
   const isReplacement = (other: Appointment): boolean =>
     isOpen(other) &&
-    !knownIds.includes(other.id) &&
+    (!knownIds.includes(other.id) || other.startWallMs === own.startWallMs) &&
     (other.department?.code ?? '') === session.departmentCode &&
     !isInSession(session, other);
   return isOpen(own) || !appointments.some(isReplacement);

@@ -54,10 +54,10 @@ const AGENT: Decision = { action: 'agent' };
 
 function decideChoice(
   { letters, answer }: Extract<Reply, { intent: 'choose' }>,
-  { visits, subject, question }: Thread,
+  { visits, subject, lastAnswer, question }: Thread,
 ): Decision {
-  if (question === undefined || subject === undefined || (answer ?? question.answer) !== question.answer)
-    return AGENT;
+  const isMeant = subject !== undefined || lastAnswer === 'question';
+  if (question === undefined || !isMeant || (answer ?? question.answer) !== question.answer) return AGENT;
   const { choices } = question;
   const ids =
     letters === 'all'
@@ -81,7 +81,7 @@ function decideNotice(reply: Reply, { visits }: Thread): Decision {
   return open.length === 0 ? { action: 'ignore' } : { action: 'acknowledge', visits: open };
 }
 
-function decideAnswer(answer: Answer, { visits, hasOtherVisit }: Thread): Decision {
+function decideAnswer(answer: Answer, { visits, hasOtherVisit, subject }: Thread): Decision {
   const open = visits.filter(({ isNotice, isAnswerable }) => isAnswerable && !isNotice);
   if (open.length === 0) return AGENT;
   // Only a cancellation does harm if it hits the wrong appointment, so it is never inferred.
@@ -91,7 +91,8 @@ function decideAnswer(answer: Answer, { visits, hasOtherVisit }: Thread): Decisi
     if (unconfirmed.length === 0) return { action: 'ignore' };
     if (unconfirmed.length === 1) return { action: answer, visits: unconfirmed };
   }
-  if (visits.length === 1 && !hasOtherVisit) return { action: answer, visits: open };
+  // A later SMS, such as that of a booking, may have named another appointment.
+  if (visits.length === 1 && !hasOtherVisit && subject !== undefined) return { action: answer, visits: open };
   const labels = new Set(visits.map(({ label }) => label));
   if (labels.size < visits.length || labels.has('') || visits.length > CHOICE_LETTERS.length) return AGENT;
   // A cancelled visit keeps its letter, so that a patient who repeats the answer cannot cancel a relative's visit.
