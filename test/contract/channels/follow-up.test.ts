@@ -239,6 +239,46 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     await scene.until('the second discharge starts the plan again', () => scene.tokensOf(WANG)[1]);
   });
 
+  it('end on a readmission under the number of the earlier stay, and start again after it', async (t) => {
+    const scene = await open(t, {});
+    await scene.sendAdt('A03', WANG);
+    await scene.untilToken(WANG);
+    scene.nodes.skip(2 * DAY_MS);
+    await scene.sendAdt('A01', WANG);
+    assert.equal(await scene.readStatuses(), ['王珅 readmitted']);
+    scene.nodes.skip(DAY_MS);
+    await scene.sendAdt('A03', WANG);
+    await scene.until('the second discharge starts the plan again', () => scene.tokensOf(WANG)[1]);
+  });
+
+  it('tell a patient whose answer was not saved, and accept a date of birth as people write it', async (t) => {
+    const scene = await open(t, { channels: ['link'] });
+    await scene.sendAdt('A03', WANG);
+    const submit = scene.browse(await scene.untilToken(WANG));
+    assert.not.match(await submit({ birth: '1950.5.17' }), /does not match|not saved/);
+    scene.nodes.skip(HOUR_MS);
+    assert.match(await submit({ value: '4' }), /not saved.*date of birth/s);
+    assert.match(await submit({ birth: '1950年5月17日' }), 'short of breath');
+    await scene.sendAdt('A13', WANG);
+    assert.match(await submit({ value: '4' }), /not saved.*no longer open/s);
+  });
+
+  it('pass a complaint in free text to a nurse, even if triage finds no emergency', async (t) => {
+    const scene = await open(t, {});
+    const texts = new Map([
+      [WANG, '伤口流脓，脚也肿了'],
+      [LI, '没有了，都挺好的，谢谢！'],
+    ]);
+    for (const [person, value] of texts) {
+      await scene.sendAdt('A03', person);
+      const submit = scene.browse(await scene.untilToken(person));
+      await submit({ birth: person.birth });
+      for (const option of ['1', '1', '1', '1']) await submit({ value: option });
+      assert.match(await submit({ value }), person === WANG ? 'A nurse will' : 'have been submitted');
+    }
+    assert.is((await readTickets()).length, 1);
+  });
+
   it('drop a waiting call after a readmission, and continue if the HIS cancels the admission', async (t) => {
     const scene = await open(t, { channels: ['call'] });
     await scene.sendAdt('A03', WANG);

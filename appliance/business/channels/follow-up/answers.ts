@@ -16,6 +16,7 @@ import { findTicket, planEvent } from '../../patients/tickets/ticket-store.js';
 import { planEnd, type Contact } from './contact-store.js';
 import { updateEnrolments } from './enrol.js';
 import type { AnswerLevel, FollowUpChannel } from './model/codes.js';
+import { reportsNothing } from './model/free-text.js';
 import {
   findOption,
   progressOf,
@@ -40,7 +41,6 @@ export type Step =
 const SESSION_MS = 30 * MINUTE_MS;
 /** For the patient, and again for the agents, so that a stranger who locks the link does not end the follow-up. */
 const FAILURES_MAX = 5;
-const LEVELS = { routine: 'normal', unsure: 'worrying', emergency: 'emergency' } as const;
 const MARKS: Readonly<Record<AnswerLevel, string>> = { normal: '', worrying: '⚠ ', emergency: '‼ ' };
 
 const hashOf = ({ channel, secret }: Respondent): string => sha256Of(`${channel} ${secret}`);
@@ -170,9 +170,11 @@ async function findAnswer(
     .trim()
     .slice(0, 2 * TEXT_LENGTH_MAX)
     .replaceAll(/\p{Cs}/gu, '');
-  return value === ''
-    ? { questionId, value }
-    : { questionId, value, level: LEVELS[await inbox.judge(value)] };
+  if (value === '') return { questionId, value };
+  const verdict = await inbox.judge(value);
+  if (verdict === 'emergency') return { questionId, value, level: 'emergency' };
+  // Triage finds only emergencies. Without a ticket, no nurse would read of an infected wound.
+  return { questionId, value, level: verdict === 'routine' && reportsNothing(value) ? 'normal' : 'worrying' };
 }
 
 /**

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import { findDate } from '#cluster/base/written-text.js';
 import type { FormResponse } from '#cluster/surveys/form.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged } from './contact-store.js';
@@ -62,11 +63,11 @@ function messagePage(message: keyof typeof STATUSES, language: Language, notice 
   );
 }
 
-function identifyPage(name: string, isWrong: boolean, language: Language): FormResponse {
+function identifyPage(name: string, isWrong: boolean, language: Language, notice: string): FormResponse {
   const words = PAGE_TEXTS[language];
-  const content = `<p>${words.identify.split('{name}').join(escapeHtml(name))}</p>
+  const content = `${notice}<p>${words.identify.split('{name}').join(escapeHtml(name))}</p>
 ${isWrong ? `<p role="alert">${words.wrong}</p>` : ''}<form method="post" autocomplete="off">
-<label>${words.birthDate}<input name="birth" required inputmode="numeric" maxlength="10"></label>
+<label>${words.birthDate}<input name="birth" required inputmode="numeric" maxlength="20"></label>
 <button>${words.next}</button></form>`;
   return pageOf(isWrong ? 400 : 200, language, content, true);
 }
@@ -90,6 +91,9 @@ function questionPage(
   return pageOf(200, language, content);
 }
 
+/** Turns a date such as `1950.5.17` into `19500517`. */
+const digitsOf = (date: string): string => (findDate(date) ?? date.normalize('NFKC')).replaceAll(/\D/g, '');
+
 async function visit(
   parts: FollowUpParts,
   token: string,
@@ -101,16 +105,17 @@ async function visit(
   if (contact === undefined) return messagePage('closed', language);
   const [birth, questionId] = [form.get('birth'), form.get('question')];
   const isRepeated = contact.answers.some((one) => one.questionId === questionId);
-  if (birth !== null)
-    contact = await verify(parts, contact, respondent, birth.normalize('NFKC').replaceAll(/\D/g, ''));
+  if (birth !== null) contact = await verify(parts, contact, respondent, digitsOf(birth));
   else if (questionId !== null)
     contact = await answer(parts, contact, respondent, { questionId, value: form.get('value') ?? '' });
   const step = stepOf(contact, respondent, nowOf(parts.clock));
+  // The session may have expired, or the plan ended, while the patient was choosing an alarming answer.
+  const unsaved = questionId === null ? '' : `<p role="alert">${PAGE_TEXTS[language].unsaved}</p>`;
   if (step.kind === 'identify') {
     const followed = await parts.patients.find(contact.patientRef);
-    return identifyPage(shortName(followed?.patient.name), birth !== null, language);
+    return identifyPage(shortName(followed?.patient.name), birth !== null, language, unsaved);
   }
-  if (step.kind === 'locked' || step.kind === 'closed') return messagePage(step.kind, language);
+  if (step.kind === 'locked' || step.kind === 'closed') return messagePage(step.kind, language, unsaved);
   // A patient who goes back to report a symptom must not believe that the hospital has been told.
   const notice = isRepeated ? `<p role="alert">${PAGE_TEXTS[language].repeated}</p>` : '';
   if (step.kind !== 'question') return messagePage(step.kind, language, notice);

@@ -20,6 +20,7 @@ export const PAGE_TEXTS = {
     birthDate: '出生日期（8 位数字，如 19650308）',
     wrong: '出生日期不符。请确认填写的是短信中这位患者的出生日期。',
     repeated: '该题此前已提交，不能修改。如答错了或情况有变，请致电医院；紧急时请拨打 120。',
+    unsaved: '刚才的回答没有保存，医院尚未收到。如感到不适，请致电医院；紧急时请拨打 120。',
     next: '继续',
     optional: '没有可不填。',
     decline: '不再接受这项随访',
@@ -42,6 +43,7 @@ export const PAGE_TEXTS = {
     wrong: 'The date does not match. Please enter that of the patient whom the message names.',
     repeated:
       'That question was already answered, and cannot be changed. To correct it, call the hospital, or 120 in an emergency.',
+    unsaved: 'Your last answer was not saved. If you feel unwell, call the hospital, or 120 in an emergency.',
     next: 'Continue',
     optional: 'You can leave this empty.',
     decline: 'Stop this follow-up',

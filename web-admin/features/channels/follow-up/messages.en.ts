@@ -38,7 +38,7 @@ export const en: Record<keyof typeof zh, string> = {
   'followUp.then': 'Then',
   'followUp.nextQuestion': 'Next',
   'followUp.end': 'End',
-  'followUp.freeText': 'Free text: triage reads it, and the keypad skips it.',
+  'followUp.freeText': 'Free text: a complaint opens a ticket. The keypad skips it.',
   'followUp.review': 'Review',
   'followUp.approve': 'Approve',
   'followUp.approveHelp': 'Patients who are enrolled from now on get this version. The others keep theirs.',

@@ -35,7 +35,7 @@ export const zh = {
   'followUp.then': '跳转',
   'followUp.nextQuestion': '下一题',
   'followUp.end': '结束问卷',
-  'followUp.freeText': '填空题：答复经分诊判断，按键随访时跳过。',
+  'followUp.freeText': '填空题：写明不适即生成工单，按键随访时跳过。',
   'followUp.review': '查看',
   'followUp.approve': '审核通过',
   'followUp.approveHelp': '审核后，新入组的患者使用此版本；已入组的患者仍使用原版本。',

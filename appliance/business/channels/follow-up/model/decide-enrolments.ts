@@ -102,7 +102,8 @@ function isReadmitted(
     if (isInpatient !== true || status === 'cancelled') return false;
     const dischargedWallMs = findAnchor(encounter, 'discharge');
     if (dischargedWallMs === undefined) return (startWallMs ?? 0) > anchorWallMs;
-    return dayOf(dischargedWallMs, zone) > enrolment.day;
+    // A HIS that keeps one number for all stays of a patient moves the start of the stay that has ended.
+    return dayOf(Math.max(dischargedWallMs, startWallMs ?? 0), zone) > enrolment.day;
   });
 }
 

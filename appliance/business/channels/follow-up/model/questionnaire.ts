@@ -10,7 +10,7 @@ export interface Answer {
   readonly questionId: string;
   /** The position of the option from 1, or free text. Empty if the question was skipped. */
   readonly value: string;
-  /** What triage has made of free text. */
+  /** Only for free text. */
   readonly level?: AnswerLevel;
 }
 
