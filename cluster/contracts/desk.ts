@@ -68,7 +68,7 @@ export interface DeskSchedule {
 }
 
 /**
- * - `exists`: the ID number belongs to a patient with another name or phone number.
+ * - `exists`: the ID number belongs to a patient whom this contact has not registered with these details.
  * - `unknown`: the HIS has not answered, or does not list the patient yet. Repeating the request only looks again.
  */
 export type Registration =
@@ -111,7 +111,7 @@ export const DESK_CONTRACT = {
    */
   dismissChange: method({ patientRef, id: text(64) }).returns<Done>(),
   /**
-   * Registers a patient, unless the HIS has one with this name, ID number and phone number.
+   * Registers a patient, unless one with this ID number is known.
    * @throws PANEL_BAD_REQUEST
    */
   registerPatient: method({

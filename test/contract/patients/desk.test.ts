@@ -370,5 +370,15 @@ spec('appointment desk', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal([patient.name, patient.method, patient.appointments], ['欧阳珅', 'registration', []]);
     assert.is(await agent.change(patient, (await agent.slots())[0]), 'done');
     assert.equal(changes(), [`ADT^A28 ${idNumber}`, 'SRM^S01 N9000001']);
+
+    // Otherwise a caller who has used up the identity checks could open the record this way.
+    const { agent: later } = await serveDeskCall(t, store, nodes.b, 'c2', '13700000001');
+    const known = { name: FIRST.family + FIRST.given, idNumber: FIRST.idNumber, phone: FIRST.phones[0] };
+    for (const fields of [known, { name: '欧阳珅', idNumber }])
+      assert.is(
+        await later.request('desk/registration', { ...fields, requestKey: 'k', isRelative: false }),
+        'exists',
+      );
+    assert.is((await later.request<DeskView>('desk')).patient, null);
   });
 });

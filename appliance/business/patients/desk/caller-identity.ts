@@ -36,19 +36,19 @@ export class CallerIdentity {
 
   /** A check counts only for the agent who has made it, so it is repeated after a transfer. */
   async find(call: AgentCall): Promise<ConfirmedPatient | undefined> {
-    const { cards, selected: card } = await this.#patients.find(call);
+    const { selected: card, isSoleCandidate } = await this.#patients.find(call);
     if (card === undefined) return undefined;
-    if (card.isVerified) return { card, method: 'smsCode', isRelative: false, showsDetails: true };
     const [row] = await this.#context.store.readLatest<{ method: IdentityMethod; is_relative: number }>([
       LAST_PASSED,
       call.callId,
       call.account.accountId,
       JSON.stringify([card.ref, ...card.mergedRefs]),
     ]);
+    const isRelative = row?.is_relative === 1;
+    if (card.isVerified) return { card, method: 'smsCode', isRelative, showsDetails: !isRelative };
     if (row === undefined) return undefined;
-    const isRelative = row.is_relative === 1;
-    // People who share a phone know each other's dates of birth.
-    return { card, method: row.method, isRelative, showsDetails: !isRelative && cards.length === 1 };
+    // Many people know a date of birth, so the caller must also be using a number that only this patient has.
+    return { card, method: row.method, isRelative, showsDetails: !isRelative && isSoleCandidate };
   }
 
   /** @throws DESK_NOT_CONFIRMED, also if the card has changed to another patient since the page was drawn. */

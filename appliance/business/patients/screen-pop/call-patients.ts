@@ -20,6 +20,8 @@ export interface Candidates {
   readonly cards: readonly PatientCard[];
   /** The chosen patient, else the one verified in the IVR, else the only candidate. */
   readonly selected: PatientCard | undefined;
+  /** True if the contact itself has led to the selected patient, rather than an agent's search, and to no other. */
+  readonly isSoleCandidate: boolean;
   readonly isStale: boolean;
 }
 
@@ -63,7 +65,8 @@ export class CallPatients {
     const selected =
       chosen ??
       cards.find(({ isVerified, isMatched = false }) => isVerified || isMatched || cards.length === 1);
-    return { cards, selected, isStale: found.isStale || selected?.isStale === true };
+    const isSoleCandidate = found.cards.length === 1 && found.cards[0] === selected;
+    return { cards, selected, isSoleCandidate, isStale: found.isStale || selected?.isStale === true };
   }
 
   /** @throws PATIENT_NOT_SERVED unless the patient is a candidate of the call. */

@@ -174,9 +174,11 @@ export function addDeskRoutes(routes: RouteRegistry, parts: RouteParts): void {
     // A caller who cannot be told the doctor keeps the same one.
     const doctor = showsDetails ? clinic.doctor : appointment.doctor;
     const departmentCode = appointment.department?.code;
+    // The slots of the whole hospital reveal nothing, and their times alone would lead to any department.
+    const isUnfiltered = departmentCode === undefined && doctor === undefined;
     return find(
       { ...(departmentCode !== undefined && { departmentCode }), ...(doctor !== undefined && { doctor }) },
-      showsDetails,
+      showsDetails || isUnfiltered,
     );
   });
   routes.add('GET /api/outcomes/bookings', ({ query }) => countBookings(context, [query.from, query.to]));

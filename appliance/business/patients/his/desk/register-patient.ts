@@ -42,6 +42,8 @@ export async function registerPatient(
 ): Promise<Registration> {
   const newPatient = parsePatient(keys, request);
   const { name, idNumber, phone } = newPatient;
+  const { callId, requestKey } = request;
+  const target = keys.hash('target', 'register', idNumber);
   /** Returns undefined if the HIS has answered, and no known patient has the ID number. */
   const lookUp = async (): Promise<Registration | undefined> => {
     const { isStale } = await directory.findByNumber(phone, deadline);
@@ -54,15 +56,15 @@ export async function registerPatient(
       others.length === 0 &&
       foldKeyword(holder.patient.name ?? '') === foldKeyword(name) &&
       keys.isRegistered(phone, holder.patient.phones);
-    return isSame ? { outcome: 'done', patientRef: holder.ref } : { outcome: 'exists' };
+    // A registration counts as an identity check, so it must not open a record that another contact has created.
+    const isOwn = isSame && (await table.wasSentIn(callId, target));
+    return isOwn ? { outcome: 'done', patientRef: holder.ref } : { outcome: 'exists' };
   };
   const known = await lookUp();
   const link = links.findFor('registration');
   if (known !== undefined || link === undefined) return known ?? { outcome: 'unavailable' };
-  const target = keys.hash('target', 'register', idNumber);
   // A HIS may take a while to list a patient whom it has accepted.
   if (await table.wasDone(target)) return { outcome: 'unknown' };
-  const { callId, requestKey } = request;
   const id = outbox.idOf(JSON.stringify(['register', callId, requestKey, newPatient]));
   const write = { kind: 'register', newPatient } as const;
   const { outcome } = await outbox.sendNow(link, { id, callId, target, write }, deadline);

@@ -200,6 +200,12 @@ export class OutboxStore {
     return (await this.#context.store.read([sql, target])).length > 0;
   }
 
+  /** Whether a write of this call may have changed the target. */
+  async wasSentIn(callId: string, target: string): Promise<boolean> {
+    const sql = "SELECT 1 FROM his_outbox WHERE target = ? AND +call_id = ? AND +state <> 'failed' LIMIT 1";
+    return (await this.#context.store.read([sql, target, callId])).length > 0;
+  }
+
   /** @returns Undefined if another process was faster. */
   async claim(waiting: StoredWrite, interfaceId: string, leaseMs: number): Promise<StoredWrite | undefined> {
     const now = this.#nowWallMs();

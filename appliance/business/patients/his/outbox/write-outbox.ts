@@ -84,8 +84,13 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
     events: [{ kind: 'appointment', patientId: patient.id, appointment }],
   });
   switch (write.kind) {
-    case 'book':
-      return changed(await supported(adapter.book?.(patient, write.slot, exchange)));
+    case 'book': {
+      const booked = await supported(adapter.book?.(patient, write.slot, exchange));
+      // Completing this move would cancel the patient's only appointment.
+      if (booked.id === write.replaces?.id)
+        throw new HisError('unknown', 'the HIS answered with the appointment that is being moved');
+      return changed(booked);
+    }
     case 'confirm':
       await supported(adapter.confirm?.(patient, write.appointment, exchange));
       return changed({ ...write.appointment, status: 'confirmed' });
@@ -304,6 +309,8 @@ export class WriteOutbox {
       return patients.some(({ patient }) => patient.idNumber === write.newPatient.idNumber);
     }
     if (!isAppointmentWrite(write)) return false;
+    // The patient was never told of a slot that has begun meanwhile, and still needs the old appointment.
+    if ('replaces' in write && write.slot.startWallMs <= this.#context.clock.wallMs()) return false;
     const patient = await directory.latest.find(keys.patientRef(write.patient.id));
     if (patient === undefined) return false;
     const items = await (deadline === undefined
@@ -319,6 +326,8 @@ export class WriteOutbox {
       const { entry, failure, values }: StoredWrite = stored;
       const outcome = findOutcome(entry.state, failure, values);
       if (outcome !== undefined) return outcome;
+      // A later booking of the same slot must not complete a move that was given up.
+      if (entry.state === 'discarded' && 'replaces' in stored.write) break;
       if (await this.reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS))) return { outcome: 'done', values };
       if (entry.state !== 'sending' || deadline.leftMs < FOLLOW_INTERVAL_MS) break;
       await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
