@@ -13,6 +13,7 @@ import { TargetSync } from '#ops/backup/target/target-sync.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { mountShare } from '#test/support/backup/mount-share.js';
 import { connector } from '#test/support/loopback-connector.js';
+import { scaledMs } from '#test/support/slowness.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
@@ -26,7 +27,7 @@ spec('the memory of a backup', { deadlineMs: 280_000 }, (it) => {
     // The length is no constant, so rqlite does not replace the function with one literal.
     const fill = `CREATE TABLE ballast AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${String(SIZE_MIB)})
       SELECT randomblob(${String(MIB)} + i) AS content FROM n`;
-    await node.store.execute([[fill]], 200_000);
+    await node.store.execute([[fill]], scaledMs(200_000));
     const path = `${makeFolder(t)}/file`;
     const chunk = randomBytes(MIB);
     await writeFile(

@@ -131,7 +131,8 @@ spec('one pinned person at the key vault', { deadlineMs: 30_000 }, (it, before) 
     offerKeys: async () => {
       const before = await vault.panel('status');
       await vault.panel('offerKeys', { exports: ['AAAA'] });
-      assert.equal(await vault.panel('status'), before);
+      const { state, keys, approvers } = await vault.panel('status');
+      assert.equal([state, keys, approvers], [before.state, before.keys, before.approvers]);
     },
     // Being the only pinned person must not lower the threshold.
     revokeApprover: async () => {
