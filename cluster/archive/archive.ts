@@ -50,7 +50,10 @@ export class Archive {
   constructor(options: ArchiveOptions) {
     const { workers, clock } = options;
     const store = new Store(options.store, clock, DEADLINE_MS);
-    const register = new Register(new Store(options.store, clock));
+    const register = new Register(new Store(options.store, clock), {
+      readNotes: () => this.copies.readNotes(),
+      findVerified: (sha256) => this.copies.findVerified(sha256),
+    });
     const worker = workers.writer;
     const copies = new LocalCopies({ ...options, register, worker });
     this.#options = options;

@@ -20,7 +20,7 @@ import { findExpiryWallMs } from '../store/clock-guard.js';
 import type { DataKey } from '../store/data-key.js';
 import type { Row } from '../store/store-port.js';
 import { LISTED, type Store } from '../store/store.js';
-import { findFileHash } from './archive-folder.js';
+import { findFileHash, unavailable } from './archive-folder.js';
 import type { ArchivePeers } from './copies-port.js';
 import type { FileWorker } from './file-worker.js';
 import type { LocalCopies } from './local-copies.js';
@@ -195,14 +195,17 @@ export class Archiver implements Job {
     return [...new Map(all.map((hold) => [JSON.stringify(hold, Object.keys(hold).sort()), hold])).values()];
   }
 
-  /** Returns this node's drafts. One is `outdated` if a hold was placed after it had dropped expired records. */
+  /** Returns this node's drafts. One is `outdated` if it has dropped expired records, and a hold has or may have been placed since. */
   async #listDrafts(): Promise<Readonly<Record<'valid' | 'outdated', readonly ArchiveFile[]>>> {
-    const { register, copies } = this.#options;
+    const { store, register, copies, clock } = this.#options;
     const notes = await copies.readNotes();
     const drafts = (await register.read('weak')).drafts.filter(({ sha256 }) => notes.has(sha256));
-    const holds = drafts.some(({ holdIds }) => holdIds !== undefined) ? await this.#readActiveHolds() : [];
+    if (drafts.every(({ holdIds }) => holdIds === undefined)) return { valid: drafts, outdated: [] };
+    const mayLackHolds = (await store.read([MAY_LACK_HOLDS, nowOf(clock)])).length > 0;
+    const holds = await this.#readActiveHolds();
     const isValid = ({ holdIds }: ArchiveFile): boolean =>
-      holdIds === undefined || holds.every((hold) => holdIds.includes(String(hold['hold_id'])));
+      holdIds === undefined ||
+      (!mayLackHolds && holds.every((hold) => holdIds.includes(String(hold['hold_id']))));
     return { valid: drafts.filter(isValid), outdated: drafts.filter((draft) => !isValid(draft)) };
   }
 
@@ -244,7 +247,15 @@ export class Archiver implements Job {
       .sort((a, b) => a.writtenWallMs - b.writtenWallMs);
     if (!valid.some(isOfDay(series, day))) {
       const paths: string[] = [];
-      for (const source of sources) paths.push(await copies.open(source, true));
+      const replaces = new Set<string>();
+      for (const source of sources) {
+        paths.push(await copies.open(source, true));
+        // Every node deletes what the new manifest names, so nothing from the register may get into it unverified.
+        const verified = (await copies.findVerified(source.sha256))?.manifest;
+        if (verified === undefined || !isOfDay(series, day)(verified))
+          throw unavailable(source, 'the register names the file of another day');
+        for (const sha256 of [...verified.replaces, verified.sha256]) replaces.add(sha256);
+      }
       const sourceBytes = sources.reduce((sum, { bytes }) => sum + bytes, 0);
       await copies.withTemporary(sourceBytes, async (path) => {
         await worker.run('startDraft', path, tables, paths);
@@ -258,7 +269,7 @@ export class Archiver implements Job {
           series,
           day,
           writtenWallMs: nowOf(clock),
-          replaces: [...new Set(sources.flatMap(({ sha256, replaces }) => [...replaces, sha256]))],
+          replaces: [...replaces],
           ...(expiry && { holdIds: expiry.holdIds }),
         };
         const credentials = await getCredentials();

@@ -76,6 +76,20 @@ export class LocalCopies extends ArchiveFolder {
     return this.#loadNotes();
   }
 
+  /** Returns a file's manifest if a panel of this site has signed it. */
+  async findVerified(sha256: string): Promise<SignedManifest | undefined> {
+    const { register, dataKey, getCredentials } = this.#options;
+    const known = (await this.readNotes()).get(sha256);
+    if (known !== undefined) return known;
+    const [signed, { ca }] = await Promise.all([register.findSigned(sha256), getCredentials()]);
+    if (signed?.manifest.sha256 !== sha256) return undefined;
+    const isSignedUnder = (one: string): boolean =>
+      findSigner(one, MANIFEST_PURPOSE, signed.manifest, signed.signature)?.service === 'admin';
+    return isSignedUnder(ca) || (await register.readKeptCas(dataKey)).some(isSignedUnder)
+      ? signed
+      : undefined;
+  }
+
   /** Fetches the file first if this node has no intact copy. */
   override async open(file: ArchiveManifest, isSuspect = false): Promise<string> {
     const { sha256 } = file;
@@ -99,6 +113,12 @@ export class LocalCopies extends ArchiveFolder {
     // The keeper reports a repair that fails.
     this.open(note.manifest, true).catch(() => undefined);
     return false;
+  }
+
+  /** Like `hasIntact`, but also reads back a file that this node has moved to S3. */
+  async isRetrievable(sha256: string): Promise<boolean> {
+    const note = (await this.readNotes()).get(sha256);
+    return note?.isInS3 === true ? this.#isIntactInS3(note.manifest) : this.hasIntact(sha256);
   }
 
   /** Returns a piece of this node's copy, which the receiver verifies. It is empty if there is none. */
@@ -240,16 +260,9 @@ export class LocalCopies extends ArchiveFolder {
   }
 
   async #getSigned(file: ArchiveManifest): Promise<SignedManifest> {
-    const { register, dataKey, getCredentials } = this.#options;
-    const known = (await this.readNotes()).get(file.sha256);
-    if (known !== undefined) return known;
-    const [signed, { ca }] = await Promise.all([register.findSigned(file.sha256), getCredentials()]);
-    if (signed?.manifest.sha256 === file.sha256) {
-      const isSignedUnder = (one: string): boolean =>
-        findSigner(one, MANIFEST_PURPOSE, signed.manifest, signed.signature)?.service === 'admin';
-      if (isSignedUnder(ca) || (await register.readKeptCas(dataKey)).some(isSignedUnder)) return signed;
-    }
-    throw unavailable(file, 'no panel of this site has signed its file');
+    const signed = await this.findVerified(file.sha256);
+    if (signed === undefined) throw unavailable(file, 'no panel of this site has signed its file');
+    return signed;
   }
 
   /** Writes the index and the note of a file that has just been verified. */

@@ -32,6 +32,14 @@ export interface Listing {
   readonly successors: ReadonlyMap<string, ArchiveFile>;
 }
 
+/** Any writer of the store can change the register, so a panel checks it against the signatures. */
+export interface Verifier {
+  /** Returns the manifests of this node's files, by SHA-256. */
+  readNotes(): Promise<ReadonlyMap<string, SignedManifest>>;
+  /** Returns undefined unless a panel of the site has signed the file. */
+  findVerified(sha256: string): Promise<SignedManifest | undefined>;
+}
+
 const SUMMARY = 'SELECT COUNT(*) AS files, TOTAL(stored_wall_ms) AS times FROM archive_files';
 const PAGE = `SELECT sha256, stored_wall_ms AS storedWallMs, manifest FROM archive_files WHERE sha256 > ?
   ORDER BY sha256 LIMIT ?`;
@@ -63,12 +71,11 @@ export function planKeepCa(dataKey: Pick<DataKeyPort, 'encrypt'>, ca: string): S
 }
 
 /** Omits a row that is not a manifest, and the series of a later release. */
-function filesOf(row: {
-  sha256: string;
-  storedWallMs: number | null;
-  manifest: string;
-}): readonly ArchiveFile[] {
-  const manifest = findJson(row.manifest) as ArchiveManifest | null | undefined;
+function filesOf(
+  row: { sha256: string; storedWallMs: number | null; manifest: string },
+  verified: ArchiveManifest | undefined,
+): readonly ArchiveFile[] {
+  const manifest = verified ?? (findJson(row.manifest) as ArchiveManifest | null | undefined);
   const isValid =
     manifest?.sha256 === row.sha256 &&
     /^[0-9a-f]{64}$/.test(row.sha256) &&
@@ -94,10 +101,12 @@ function listingOf(files: readonly ArchiveFile[]): Listing {
 
 export class Register {
   readonly #store: Store;
+  readonly #verifier: Verifier | undefined;
   #known: { readonly summary: string; readonly listing: Listing } | undefined;
 
-  constructor(store: Store) {
+  constructor(store: Store, verifier?: Verifier) {
     this.#store = store;
+    this.#verifier = verifier;
   }
 
   /**
@@ -107,14 +116,21 @@ export class Register {
   async read(level: ReadLevel = 'none'): Promise<Listing> {
     const summary = JSON.stringify(await this.#store.readOnce([SUMMARY], level));
     if (this.#known?.summary === summary) return this.#known.listing;
+    const notes = (await this.#verifier?.readNotes()) ?? new Map<string, SignedManifest>();
     const files: ArchiveFile[] = [];
     for (let after: string | undefined = ''; after !== undefined;) {
       const rows: readonly Parameters<typeof filesOf>[0][] = await this.#store.readOnce(
         [PAGE, after, PAGE_ROWS],
         level,
       );
-      files.push(...rows.flatMap(filesOf));
+      files.push(...rows.flatMap((row) => filesOf(row, notes.get(row.sha256)?.manifest)));
       after = rows[PAGE_ROWS - 1]?.sha256;
+    }
+    // Verifying every signature would take minutes, so only those are checked that would hide one of this node's files.
+    for (const [index, file] of files.entries()) {
+      if (notes.has(file.sha256) || !file.replaces.some((sha256) => notes.has(sha256))) continue;
+      const verified = await this.#verifier?.findVerified(file.sha256);
+      files[index] = { ...file, replaces: [], ...verified?.manifest };
     }
     const listing = listingOf(files);
     this.#known = { summary, listing };

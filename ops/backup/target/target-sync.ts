@@ -26,6 +26,11 @@ const NO_STATUS: TargetStatus = {
   destroyedKeysWallMs: null,
 };
 
+interface RemovedFile {
+  readonly objects: readonly TargetObject[];
+  readonly removedWallMs: number;
+}
+
 /** One comparison of everything but the recordings. */
 class Comparison {
   isUnfinished = false;
@@ -34,8 +39,7 @@ class Comparison {
   /** What the reader of the status must know about a vault whose export is on the target. */
   readonly #notes: string[] = [];
   readonly #replacedExports: { readonly object: TargetObject; readonly holdsDestroyedKey: boolean }[] = [];
-  readonly #removedFiles: { readonly objects: readonly TargetObject[]; readonly removedWallMs: number }[] =
-    [];
+  readonly #removedFiles: RemovedFile[] = [];
 
   constructor(services: TargetServices, target: Target) {
     this.#services = services;
@@ -55,31 +59,33 @@ class Comparison {
 
   async copyFiles(collection: ImmutableFiles, hasTime: () => boolean): Promise<Coverage> {
     const waiting: ImmutableFile[] = [];
+    const removed: RemovedFile[] = [];
+    const backupWallMs = findLatestBackup(this.#services)?.createdWallMs ?? -Infinity;
     let problem: string | null = null;
     for (const digit of DIGITS) {
       const files = await collection.list(digit);
       if (files.length === 0) continue;
       const present = await listFileObjects(this.#target, fileFolderOf(collection, digit));
       for (const file of files) {
-        const { sha256, removedWallMs } = file;
+        const { sha256, addedWallMs, removedWallMs } = file;
         const objects = present.get(sha256);
-        if (objects !== undefined && removedWallMs !== null)
-          this.#removedFiles.push({ objects, removedWallMs });
-        if (objects !== undefined || removedWallMs !== null) continue;
-        if (hasTime()) {
-          const key = await this.#services.keyring.getOwn();
-          try {
-            if (await uploadFile(this.#services, this.#target, { collection, key }, file)) continue;
-            problem = `no node has an intact copy of ${sha256}`;
-          } catch (error) {
-            // One unreadable file must not hold up the others, or the backup of the store.
-            if (isTargetError(error)) throw error;
-            problem = describeErrorChain(error);
-          }
-        } else this.isUnfinished = true;
-        waiting.push(file);
+        if (objects !== undefined) {
+          if (removedWallMs !== null) removed.push({ objects, removedWallMs });
+        } else if (!hasTime() && removedWallMs === null) {
+          this.isUnfinished = true;
+          waiting.push(file);
+        } else if (removedWallMs === null) {
+          const failure = await this.#copyFile(collection, file);
+          if (failure !== undefined) waiting.push(file);
+          problem = failure ?? problem;
+        } else if (addedWallMs <= backupWallMs && backupWallMs < removedWallMs) {
+          // A rebuild from the latest backup needs this file, and knows nothing of its successor.
+          await this.#copyFile(collection, file);
+        }
       }
     }
+    // A file that is waiting may be the successor of a removed one.
+    if (waiting.length === 0) for (const file of removed) this.#removedFiles.push(file);
     return coverageOf(collection.kind, waiting, problem);
   }
 
@@ -106,6 +112,18 @@ class Comparison {
     for (const { objects, removedWallMs } of this.#removedFiles)
       if (removedWallMs < oldestWallMs) await removeAll(this.#target, objects);
     return destroyedKeysWallMs;
+  }
+
+  /** @returns Why the file cannot be copied. It must not hold up the others, or the backup of the store. */
+  async #copyFile(collection: ImmutableFiles, file: ImmutableFile): Promise<string | undefined> {
+    const key = await this.#services.keyring.getOwn();
+    try {
+      const isCopied = await uploadFile(this.#services, this.#target, { collection, key }, file);
+      return isCopied ? undefined : `no node has an intact copy of ${file.sha256}`;
+    } catch (error) {
+      if (isTargetError(error)) throw error;
+      return describeErrorChain(error);
+    }
   }
 
   /** @returns Why the target lacks the vault's keys, or the vault those of the target. */

@@ -1,8 +1,9 @@
 /** The archive of closed records, with three nodes on a real store. test/faults/platform has its crashes and its 31 years. */
-import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { RollUp } from '#appliance/business/workforce/reports/index.js';
 import { findContactIds } from '#appliance/business/governance/sharing/index.js';
 import type { ServiceContext } from '#appliance/business/base/context.js';
+import type { ArchiveTier } from '#cluster/archive/copies-port.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
@@ -11,11 +12,13 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
+import { archiveForBackup } from '#web-admin/features/platform/archive/backup-files.js';
 import { findRecordings } from '#web-admin/features/recording/recordings/recording-index.js';
 import { REPORT_DIRECTORY } from '#test/support/reports/report-site.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { callIdAt, planAgedCalls } from '#test/support/store/aged-calls.js';
 import { ArchiveNodes, emptyStore } from '#test/support/store/archive-nodes.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
@@ -191,6 +194,91 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     await write(["UPDATE archive_files SET manifest = json_set(manifest, '$.records', 1000)"]);
     for (let turn = 0; turn < 3; turn += 1) await nodes.turn();
     assert.equal([nodes.filesOf('b'), await count('calls')], [[], 9]);
+  });
+
+  it('neither hides nor deletes a file for a writer of the store who changes the register', async (t) => {
+    const { nodes, write, listIds } = await openSite(t, client);
+    await nodes.settle();
+    const [third, second, first] = await nodes.node('a').store.archive!.list({ series: 'calls' });
+    const forge = (sha256: string, change: object): Statement => [
+      'UPDATE archive_files SET manifest = json_patch(manifest, ?) WHERE sha256 = ?',
+      JSON.stringify(change),
+      sha256,
+    ];
+    // A late row makes the archiver sign the next version of the first day.
+    await write(forge(first!.sha256, { replaces: [second!.sha256] }), forge(third!.sha256, { series: 'x' }), [
+      "INSERT INTO call_patients (call_id, patient_ref, wall_ms) VALUES (?, 'p2', ?)",
+      IDS[1]!,
+      START,
+    ]);
+    for (const id of ['a', 'b', 'd']) nodes.restart(id);
+    for (let pass = 0; pass < 2; pass += 1) {
+      await nodes.passDays(2);
+      await nodes.settle();
+    }
+    assert.ok(nodes.filesOf('d').includes(second!.sha256), 'the file of the second day was deleted');
+    assert.equal(await listIds(), IDS);
+
+    const unsigned = { ...second!, sha256: 'f'.repeat(64), records: 0, replaces: [second!.sha256] };
+    await write([
+      "INSERT INTO archive_files VALUES (?, 1, ?, '{}')",
+      unsigned.sha256,
+      JSON.stringify(unsigned),
+    ]);
+    assert.equal(await listIds(), IDS);
+    // A rebuilt node has no files yet, so the backup target has the only copies.
+    for (const node of [nodes.node('a'), new ArchiveNodes(t, client, ['a']).node('a')]) {
+      const listed = await archiveForBackup(node).list(second!.sha256.charAt(0));
+      assert.is(listed.find(({ sha256 }) => sha256 === second!.sha256)?.removedWallMs ?? null, null);
+    }
+  });
+
+  it('completes no expiry at a promoted site before the holds of the old one have arrived', async (t) => {
+    const { nodes, write, listIds } = await openSite(t, client);
+    t.defer(() => write(['DELETE FROM site_merges']));
+    await nodes.settle();
+    await nodes.passDays(31 * 365);
+    assert.ok(await nodes.turn());
+    await write(["INSERT INTO site_merges (epoch, node_id, promoted_wall_ms) VALUES (2, 'a', 0)"]);
+    await nodes.settle('d');
+    await write(
+      ["INSERT INTO legal_holds VALUES ('h', ?, NULL, NULL, '', '', '', 0, NULL)", IDS[1]!],
+      ["UPDATE site_merges SET state = 'merged'"],
+    );
+    await nodes.settle('d');
+    // The others have a recording.
+    assert.equal(await listIds('d'), [IDS[0], IDS[1], IDS[3], IDS[6]]);
+  });
+
+  it('offers the backup target a file that has just been replaced, and takes back one that S3 has lost', async (t) => {
+    const { nodes, write, listIds } = await openSite(t, client);
+    await nodes.settle();
+    const [file, , replaced] = await nodes.node('a').store.archive!.list({ series: 'calls' });
+    const { sha256 } = file!;
+    await write(["INSERT INTO call_patients (call_id, patient_ref, wall_ms) VALUES (?, 'p2', 1)", IDS[1]!]);
+    await nodes.settle();
+    assert.ok(await archiveForBackup(nodes.node('a')).open(replaced!.sha256), 'the replaced file is offered');
+
+    const bucket = new Map<string, Buffer>();
+    const tier: ArchiveTier = {
+      findAgeDays: async () => 30,
+      read: async (name) => bucket.get(name) ?? Buffer.alloc(0),
+      write: async (name, _chunk, bytes) => void bucket.set(name, bytes),
+      remove: async (name) => void bucket.delete(name),
+    };
+    const backedUp = `${makeFolder(t)}/file`;
+    copyFileSync(nodes.node('a').copies.pathOf(sha256), backedUp);
+    for (const id of ['a', 'b', 'd']) nodes.restart(id, { tier });
+    await nodes.passDays(400);
+    await nodes.settle();
+    const backup = archiveForBackup(nodes.node('a'));
+    assert.equal([await backup.has(sha256), nodes.filesOf('a')], [true, []]);
+    bucket.delete(sha256);
+    assert.is(await backup.has(sha256), false);
+    await backup.add(sha256, backedUp);
+    await nodes.passDays(2);
+    await nodes.settle();
+    assert.equal([bucket.has(sha256), await listIds('b')], [true, IDS]);
   });
 
   it('is read and searched after a key rotation', async (t) => {

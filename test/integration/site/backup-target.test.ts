@@ -126,6 +126,31 @@ spec('a backup target in a folder', { deadlineMs: 120_000 }, (it) => {
     assert.equal([list('keys').length, list('recordings').length], [1, 2]);
   });
 
+  it('has the replaced file that its backup refers to, and keeps it until it has the successor', async (t) => {
+    const { site, list } = await open(t);
+    const has = (sha256: string): boolean => list('files').some((path) => path.includes(sha256));
+    site.retention = { keepDays: 1, keepMonths: 0 };
+    const replaced = site.files.create();
+    await site.backUp();
+    site.files.rows = site.files.rows.map((row) => ({ ...row, removedWallMs: site.clock.wallMs() + 1 }));
+    await site.syncAll();
+    const isCopied = has(replaced);
+    site.files.rows = site.files.rows.map((row) => ({ ...row, removedWallMs: null }));
+    await site.syncAll();
+
+    site.files.rows = site.files.rows.map((row) => ({ ...row, removedWallMs: site.clock.wallMs() }));
+    const successor = site.files.create();
+    const content = site.files.contents.get(successor)!;
+    site.files.contents.delete(successor);
+    site.clock.offsetMs += 2 * DAY_MS;
+    await site.backUp();
+    await site.sync();
+    assert.equal({ isCopied, isKept: has(replaced) }, { isCopied: true, isKept: true });
+    site.files.contents.set(successor, content);
+    await site.syncAll();
+    assert.equal([has(replaced), has(successor)], [false, true]);
+  });
+
   it('copies the other recordings past a damaged one, and that one after its repair', async (t) => {
     const { site, list } = await open(t);
     const [damaged, intact] = [await site.record(), await site.record()];

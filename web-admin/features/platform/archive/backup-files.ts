@@ -17,20 +17,23 @@ export function archiveForBackup({ register, copies }: Archive): ImmutableFiles 
         addedWallMs: storedWallMs ?? 0,
         removedWallMs: null,
       }));
-      const removed = [...successors].map(([sha256, { storedWallMs }]) => ({
-        sha256,
-        bytes: 0,
-        addedWallMs: 0,
-        removedWallMs: storedWallMs,
-      }));
+      const notes = await copies.readNotes();
+      // Any writer of the store can change the register, so the successor's own note must name the file.
+      const removed = [...successors].flatMap(([sha256, successor]) => {
+        const verified = notes.get(successor.sha256)?.manifest;
+        if (verified?.replaces.includes(sha256) !== true) return [];
+        const { bytes = 0, writtenWallMs = 0 } = notes.get(sha256)?.manifest ?? {};
+        const removedWallMs = Math.max(successor.storedWallMs ?? 0, verified.writtenWallMs);
+        return { sha256, bytes, addedWallMs: writtenWallMs, removedWallMs };
+      });
       return [...listed, ...removed].filter(({ sha256 }) => sha256.startsWith(firstDigit));
     },
     open: async (sha256) => {
-      const file = await findFile(sha256);
+      const file = (await findFile(sha256)) ?? (await copies.readNotes()).get(sha256)?.manifest;
       const path = file && (await copies.open(file, true).catch(() => undefined));
       return path === undefined ? undefined : createReadStream(path);
     },
-    has: (sha256) => copies.hasIntact(sha256),
+    has: (sha256) => copies.isRetrievable(sha256),
     add: async (sha256, path) => {
       const file = await findFile(sha256);
       if (file !== undefined) await copies.import(file, path);
