@@ -23,6 +23,16 @@ interface Schema {
 const HOST = '127.0.0.9';
 /** Patients, phones or browsers open these addresses. Wardline does not. */
 const NEVER_DIALLED = ['publicUrl', 'phoneCaUrl', 'reportPortal.url', 'allowedOrigins'];
+/** Fields that a route needs beside an address, although its schema does not require them. */
+const COMPANIONS: Readonly<Record<string, object>> = {
+  'PUT /api/backup-target': {
+    kind: 's3',
+    bucket: 'abc',
+    region: 'a',
+    accessKeyId: 'a',
+    secretAccessKey: 'a',
+  },
+};
 
 function listAddressFields(schema: Schema, path: readonly string[] = []): string[] {
   const { type, pattern = '', anyOf = [], items = [], properties = {} } = schema;
@@ -88,7 +98,8 @@ spec('a form with a forbidden address', (it, before) => {
 
   for (const [route, { body = {}, access }] of Object.entries<Endpoint>(CONTRACT))
     for (const field of access === 'peer' ? [] : listAddressFields(body))
-      if (!NEVER_DIALLED.includes(field)) refuses(route, field, sampleOf(body, field.split('.')));
+      if (!NEVER_DIALLED.includes(field))
+        refuses(route, field, { ...(sampleOf(body, field.split('.')) as object), ...COMPANIONS[route] });
 
   // The contract does not describe the content of these bodies.
   for (const field of new Set(listAddressFields(InterfaceSchema as object))) {

@@ -10,7 +10,7 @@ import { callParams } from '../../telephony/calls/api.js';
 const reference = text(64, 'Enter a reference from the patient card.');
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
 const requestKey = text(64, 'Use a new UUID for each request, and the same one to repeat it.');
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Enter a day as YYYY-MM-DD.' });
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Enter a date as YYYY-MM-DD.' });
 const clinicName = Type.Optional(text(200, 'Choose a department or a doctor from the list.'));
 const fromWallMs = Type.Optional(
   Type.Integer({ minimum: 0, maximum: 2 ** 45, description: 'Enter a time in milliseconds since 1970.' }),
@@ -75,7 +75,12 @@ export const DESK_API = {
         doctor: clinicName,
         fromWallMs,
         /** Replaces `departmentCode` with the department of an appointment that is to be moved. */
-        moved: Type.Optional(Type.Object({ patientRef: reference, appointmentRef: reference }, strict)),
+        moved: Type.Optional(
+          Type.Object(
+            { patientRef: reference, appointmentRef: reference },
+            { ...strict, description: 'Choose a slot or an appointment.' },
+          ),
+        ),
       },
       strict,
     ),
