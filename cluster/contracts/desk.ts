@@ -54,7 +54,7 @@ export interface OpenChange {
   readonly kind: 'book' | 'move' | 'cancel';
   /** `refused` is the cancellation of a moved appointment, which the patient therefore still has. */
   readonly state: 'sending' | 'unknown' | 'refused';
-  /** Of the new slot, or of the appointment to cancel. */
+  /** The start of the new slot, or of the appointment to cancel. */
   readonly startWallMs: number;
   /** True if the HIS has had time to carry it out, and has just answered that it has not. */
   readonly canDismiss: boolean;

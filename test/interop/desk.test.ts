@@ -22,7 +22,7 @@ const NEWCOMER = { name: '欧阳珅', idNumber: withCheckCharacter('990000199003
 const REGISTERED = `register ${NEWCOMER.name} ${NEWCOMER.idNumber} 19900307 ${NEWCOMER.phone}`;
 
 interface Peer {
-  /** Of the interface. */
+  /** The configuration of the interface. */
   readonly config: object;
   /** Lists the changes that the peer has stored, such as `book P1 S1`, in any order. */
   readonly changes: () => Promise<readonly string[]> | readonly string[];

@@ -69,7 +69,7 @@ export class FolderTarget implements Target {
     return this.#attempt(async () => {
       const first = (await mkdir(path, { recursive: true })) ?? `${path}/`;
       try {
-        // Whoever can write to the share could have put a link to one of this node's files in its place.
+        // Anyone who can write to the share could have put a link to one of this node's files in its place.
         await rm(temporary, { force: true });
         const file = createWriteStream(temporary, { flags: 'wx', flush: true });
         await pipeline('path' in source ? createReadStream(source.path) : [source], file);

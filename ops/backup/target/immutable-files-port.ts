@@ -4,7 +4,7 @@
  */
 
 export interface ImmutableFile {
-  /** Of the content, in lower-case hexadecimal. */
+  /** The hash of the content, in lower-case hexadecimal. */
   readonly sha256: string;
   readonly bytes: number;
   readonly addedWallMs: number;

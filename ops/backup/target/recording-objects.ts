@@ -5,7 +5,7 @@
  *     <part ID>.<number of segments>.rec    the segments, back to back
  *     <part ID>.<HMAC>.json                 a version of the manifest and key packets, written after its segments
  *
- * No signature covers the key packets, so the HMAC keeps whoever can write to the target from replacing them.
+ * No signature covers the key packets, so the HMAC keeps anyone who can write to the target from replacing them.
  */
 import { createHmac } from 'node:crypto';
 import { createWriteStream } from 'node:fs';

@@ -6,7 +6,7 @@ import { seededRng } from '#cluster/base/rng.js';
 import type { DemoContext } from './context.js';
 
 const DAYS = 90;
-/** Of a working day. */
+/** The appointments of a working day. */
 const GROUPS = [
   { isReminded: true, usual: 420, noShowShare: 0.05 },
   { isReminded: false, usual: 160, noShowShare: 0.13 },

@@ -52,7 +52,7 @@ spec('the archive at a DR site', { deadlineMs: 280_000 }, (it) => {
       deadlineMs: 120_000,
     });
     await archived;
-    assert.ok(hears(await site.lab.trunk.report(call.id), SEAT_HZ), 'the call goes on');
+    assert.ok(hears(await site.lab.trunk.report(call.id), SEAT_HZ), 'the call continues');
     await site.lab.trunk.command({ do: 'hangUp', call: call.id });
 
     await site.cutPower();

@@ -82,7 +82,7 @@ export class AgedSite {
     }
   }
 
-  /** Waits until the calls have been rolled up and their audit entries signed, and lets the archiver go on. */
+  /** Waits until the calls have been rolled up and their audit entries signed, and resumes the archiver. */
   async resume(): Promise<void> {
     const old = String(this.wallMsOf(0));
     await this.#untilNone(`SELECT (SELECT COUNT(*) FROM audit_inbox),

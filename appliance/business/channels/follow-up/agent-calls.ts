@@ -102,7 +102,7 @@ async function take(parts: FollowUpParts, request: Agent): Promise<string | null
   return null;
 }
 
-/** Ends the agent's verification too, so that whoever answers the next call is asked again. */
+/** Ends the agent's verification too, so that the person who answers the next call is asked again. */
 function decideFinish(
   contact: Contact,
   { result }: ParamsOf<FollowUpContract['finishFollowUpCall']>,

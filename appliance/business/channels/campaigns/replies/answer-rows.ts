@@ -20,7 +20,7 @@ export interface StoredAnswer extends AnswerContent {
   readonly id: string;
   /** A question is `asked`. A cancellation is `writing` until the patient has been told `delayed`, `failed` or `done`. */
   readonly state: 'new' | 'asked' | 'writing' | 'delayed' | 'failed' | 'done';
-  /** Of the cancellation in the HIS outbox. Null if it has none. */
+  /** The state of the cancellation in the HIS outbox. Null if it has none. */
   readonly writeState: WriteState | null;
   readonly wallMs: number;
 }

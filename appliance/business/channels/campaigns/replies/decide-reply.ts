@@ -67,7 +67,7 @@ function decideChoice(
   return chosen.length === ids.length ? { action: question.answer, visits: chosen } : AGENT;
 }
 
-/** Whoever holds a shared phone answers for the household. A wish to cancel or to attend needs an agent. */
+/** Anyone with a shared phone answers for the household. A wish to cancel or to attend needs an agent. */
 function decideNotice(reply: Reply, { visits }: Thread): Decision {
   const notices = visits.filter(({ isNotice, isAnswerable }) => isNotice && isAnswerable);
   if (reply.intent === 'thanks') return { action: 'ignore' };

@@ -19,7 +19,7 @@ export const ALARM_DAYS = 60;
 export interface DiskSample {
   readonly day: string;
   readonly wallMs: number;
-  /** Of the data disk, without the blocks that are reserved for root. */
+  /** The size of the data disk, without the blocks that are reserved for root. */
   readonly totalBytes: number;
   readonly freeBytes: number;
   readonly bytes: Readonly<Record<Kind, number>>;
