@@ -5,6 +5,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { backupErrors } from '../errors.js';
@@ -20,6 +21,9 @@ const RETRIES_PER_RUN = 50;
 const START = { logId: '', position: 0 };
 const ADD_RETRY = `INSERT INTO backup_retries (call_id, state, since_wall_ms, due_wall_ms) VALUES (?, ?, ?, ?)
   ON CONFLICT DO UPDATE SET state = excluded.state, due_wall_ms = excluded.due_wall_ms`;
+
+/** The copy job and the expiry job must not write the same object at once. */
+const inTurn = createSerialQueue();
 
 /** These errors concern every call of a recorder, so its log waits. */
 const isRecorderDown = (error: unknown): boolean =>
@@ -69,6 +73,16 @@ export class RecordingSync {
       }
     }
     return this.#retry(target);
+  }
+
+  /**
+   * Copies one call ahead of the backlog. When this resolves, the target has every recorder's version of it.
+   * @throws The errors of the target, of the recorders and of the store.
+   */
+  async copyNow(callId: string): Promise<void> {
+    const target = await openTarget(this.#services, this.#setting);
+    for (const recorder of this.#services.recorders()) await this.#copyCall(target, recorder, callId);
+    await openTarget(this.#services, this.#setting);
   }
 
   /** Counts what waits, according to the nearest recorder. It does not need the target. */
@@ -127,7 +141,11 @@ export class RecordingSync {
   }
 
   /** @returns False if the recorder does not know the call, or if the call has to be removed later. */
-  async #copyCall(target: Target, recorder: Recorder, callId: string): Promise<boolean> {
+  #copyCall(target: Target, recorder: Recorder, callId: string): Promise<boolean> {
+    return inTurn(() => this.#copyRecord(target, recorder, callId));
+  }
+
+  async #copyRecord(target: Target, recorder: Recorder, callId: string): Promise<boolean> {
     const { keyring } = this.#services;
     const { parts, erased } = await recorder.ask('callRecord', { callId });
     if (erased !== undefined) return this.#remove(target, callId);

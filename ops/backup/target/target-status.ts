@@ -17,6 +17,9 @@ export interface Coverage {
   readonly problem: string | null;
 }
 
+/** The end of the only `problem` that nobody on the site can remove. */
+export const HARDWARE_TOKEN_REMARK = "the keys in its hardware token need the vendor's backup";
+
 /** @param waiting The size of each item that waits, and since when. */
 export function coverageOf(
   kind: string,

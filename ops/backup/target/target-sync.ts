@@ -11,7 +11,14 @@ import { findLatestBackup, listTargetBackups, pruneBackups, uploadBackup } from 
 import { isTargetError, removeAll, type Target, type TargetObject } from './target-port.js';
 import type { TargetServices, Vault } from './target-services.js';
 import { findSetting, openTarget, type TargetSetting } from './target-setting.js';
-import { coverageOf, findProgress, saveProgress, type Coverage, type TargetStatus } from './target-status.js';
+import {
+  coverageOf,
+  findProgress,
+  HARDWARE_TOKEN_REMARK,
+  saveProgress,
+  type Coverage,
+  type TargetStatus,
+} from './target-status.js';
 
 /** The keys, the files and the store are compared this often, and when a key or a backup is new. */
 const COMPARE_INTERVAL_MS = 10 * MINUTE_MS;
@@ -54,7 +61,9 @@ class Comparison {
       if (problem !== undefined) problems.push(`vault ${vault.id.toUpperCase()}: ${problem}`);
     }
     const waiting = problems.map(() => ({ bytes: 0, addedWallMs: sinceWallMs }));
-    return coverageOf('keys', waiting, problems[0] ?? this.#notes[0]);
+    // The remark about a hardware token is permanent, so it must not hide another one.
+    const note = this.#notes.find((one) => !one.endsWith(HARDWARE_TOKEN_REMARK)) ?? this.#notes[0];
+    return coverageOf('keys', waiting, problems[0] ?? note);
   }
 
   async copyFiles(collection: ImmutableFiles, hasTime: () => boolean): Promise<Coverage> {
@@ -133,7 +142,7 @@ class Comparison {
     const stored = await readExports(this.#target, vault.id);
     if (status.state === 'uninitialised' && stored.length === 0) return undefined;
     const note = (text: string): number => this.#notes.push(`vault ${vault.id.toUpperCase()}: ${text}`);
-    if (status.token?.isSoftware === false) note("the keys in its hardware token need the vendor's backup");
+    if (status.token?.isSoftware === false) note(HARDWARE_TOKEN_REMARK);
     try {
       const isOffered = await offerExports(vault, stored);
       if (isOffered && status.state !== 'unsealed') return 'its custodians must run "wardline vault restore"';

@@ -8,7 +8,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import type { TargetView } from '#web-admin/features/site/backups/api.js';
+import type { BackupsView, TargetView } from '#web-admin/features/site/backups/api.js';
 
 async function open(t: TestContext) {
   const { client } = await startRqlited(t);
@@ -23,10 +23,10 @@ async function open(t: TestContext) {
   await panel.server.ready();
   for (const node of ['b', 'd']) panel.answers.set(`${node} nodeBackups`, { backups: [] });
   const [operator, manager] = [await panel.logIn(['operations']), await panel.logIn(['dutyManager'])];
-  const send = (method: 'GET' | 'PUT' | 'DELETE', payload?: object) =>
+  const send = (method: 'GET' | 'PUT' | 'DELETE', payload?: object, url = '/api/backup-target') =>
     panel.server.inject({
       method,
-      url: '/api/backup-target',
+      url,
       headers: panel.headers(operator),
       ...(payload && { payload }),
     });
@@ -80,6 +80,23 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     await approve();
     assert.is((await send('DELETE')).statusCode, 200);
     assert.is((await send('GET')).json<TargetView>().location, null);
+  });
+
+  it('keeps fewer backups only with a second person, and exactly as many as were approved', async (t) => {
+    const { send, approve } = await open(t);
+    const save = async (keepDays: number, keepMonths: number, time = '01:30'): Promise<number> =>
+      (await send('PUT', { every: 'day', time, keepDays, keepMonths }, '/api/backups/schedule')).statusCode;
+    const readKept = async (): Promise<unknown> => {
+      const { schedule } = (await send('GET', undefined, '/api/backups')).json<BackupsView>();
+      return [schedule?.keepDays, schedule?.keepMonths];
+    };
+    assert.is(await save(6, 3), 409, 'the default schedule counts too');
+    await approve();
+    assert.equal([await save(14, 3), await save(14, 3, '02:00')], [200, 200]);
+    assert.equal([await save(13, 36), await save(90, 2), await save(1, 0)], [409, 409, 409]);
+    assert.equal(await readKept(), [14, 3]);
+    assert.is(await save(6, 3), 200);
+    assert.equal(await readKept(), [6, 3]);
   });
 
   it('raises its alarms, and starts a trial restore after the scheduled backup', async (t) => {

@@ -4,6 +4,7 @@ import { baseErrors } from '#cluster/base/base-errors.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { backupErrors } from '#ops/backup/errors.js';
+import { coverageOf } from '#ops/backup/target/target-status.js';
 import type { GoLiveLine } from '#ops/drill/go-live-contract.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import { goLiveErrors } from '#web-admin/features/console/go-live/errors.js';
@@ -449,6 +450,17 @@ const FAULTS: readonly Fault[] = [
       }),
   },
   {
+    line: 'backup',
+    code: 'BACKUP_TARGET_BEHIND',
+    page: 'backups',
+    advice: /out of date: .*keys/i,
+    cause: (site) =>
+      (site.target = {
+        ...site.target!,
+        kinds: [coverageOf('keys', [], 'vault V: the target has older keys that the vault lacks')],
+      }),
+  },
+  {
     line: 'custodians',
     code: 'NO_VAULT',
     page: 'nodes',
@@ -624,6 +636,13 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
       ['NOT_TESTED', 'TRUNK_SILENT', 'TRUNK_SILENT'],
     );
     assert.is(describeStep(operation.steps[1]!, textsOf(en, 'UTC')).failure.split('\n').length, 3);
+  });
+
+  it('accepts that the keys in a hardware token are not on the backup target', async () => {
+    const site = new Site(vault);
+    const remark = "vault V: the keys in its hardware token need the vendor's backup";
+    site.target = { ...site.target!, kinds: [coverageOf('keys', [], remark)] };
+    assert.is((await site.run()).state, 'passed');
   });
 
   it('gives way to a DR promotion', () => {

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { callFolderOf } from '#ops/backup/target/recording-objects.js';
 import { targetCheckPlan } from '#ops/backup/target/target-plans.js';
@@ -149,6 +150,21 @@ spec('a backup target in a folder', { deadlineMs: 120_000 }, (it) => {
     site.files.contents.set(successor, content);
     await site.syncAll();
     assert.equal([has(replaced), has(successor)], [false, true]);
+  });
+
+  it('reports keys that a vault lacks in preference to the remark about its hardware token', async (t) => {
+    const { site, root } = await open(t);
+    const status = await site.vault.panel('status');
+    const token = { ...status.token, isSoftware: false };
+    Object.assign(site.services, {
+      vaults: () => [{ id: 'v', ask: site.vault.panel, status: { ...status, token } }],
+    });
+    const readRemark = async (): Promise<string> =>
+      (await site.sync()).kinds.find(({ kind }) => kind === 'keys')!.problem!;
+    assert.match(await readRemark(), 'hardware token');
+    const older = JSON.stringify({ sequence: 1, liveKeys: ['lost'], destroyedKeys: [], sealed: 'AAAA' });
+    writeFileSync(`${root}/keys/v/${sha256Of(older)}.json`, older);
+    assert.match(await readRemark(), 'older keys that the vault lacks');
   });
 
   it('copies the other recordings past a damaged one, and that one after its repair', async (t) => {

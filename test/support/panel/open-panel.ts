@@ -163,6 +163,7 @@ export interface PanelSetup {
   /** Answers the requests to the processes of all nodes, in place of `answers`. */
   readonly serve?: Parameters<typeof commandsOver>[0];
   readonly attachmentFolder?: string;
+  readonly archiveFolder?: string;
   /** The partner API also needs `tls`. */
   readonly partnerPort?: number;
   readonly dataFolder?: string;
@@ -425,7 +426,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     log,
     dataKey: setup.dataKey ?? dataKey,
     records: setup.cdrs ?? makeRecords(records, filters),
-    recordArchive: new Archive(archiveOptionsOf(database, NO_FOLDER)),
+    recordArchive: new Archive(archiveOptionsOf(database, setup.archiveFolder ?? NO_FOLDER)),
     prompts,
     promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
     backupHost: backupHostOf({

@@ -11,7 +11,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { findSchemaMismatches } from '../panel/find-schema-mismatches.js';
-import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
+import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { assert, type TestContext } from '../spec.js';
 import { ArchiveNodes } from '../store/archive-nodes.js';
 import { startRqlited } from '../store/rqlited-group.js';
@@ -61,7 +61,11 @@ export class CustodySite {
   records!: ArchiveNodes;
 
   /** @param isDemoLogin Makes the vaults pin every key at once. */
-  static async open(t: TestContext, isDemoLogin = true): Promise<CustodySite> {
+  static async open(
+    t: TestContext,
+    isDemoLogin = true,
+    setup: Pick<PanelSetup, 'dataFolder' | 'archiveFolder'> = {},
+  ): Promise<CustodySite> {
     const site = new CustodySite();
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
@@ -76,6 +80,7 @@ export class CustodySite {
       site.vaults.push(await site.scene.startVault(t, { vaultId, siteId: 'box', peerVault, isDemoLogin }));
     }
     site.panel = await openPanel({
+      ...setup,
       clock: site.scene.clock,
       database: {
         archive: site.records.node('a').store.archive!,

@@ -3,7 +3,8 @@
  * its progress in the store, so a run that was interrupted anywhere is completed by the next one:
  *
  *     1. check     every vault is unsealed and has the same periods, and every recorder responds
- *     2. rewrap    move the recordings that must be kept to other keys, and read them back from every node
+ *     2. rewrap    move the recordings that must be kept to other keys, read them back from every node, and copy
+ *                  them to the backup target
  *     3. plan      condemn the remaining recordings; from here on, a hold on them is refused
  *     4. destroy   destroy the keys, and store the certificates
  *     5. erase     delete the condemned recordings on every node
@@ -56,11 +57,14 @@ export function formatCallIds(callIds: readonly string[]): string {
 export class ExpiryJob {
   readonly #deps: Deps;
   readonly #ledger: ExpiryLedger;
+  readonly #backUp: (callId: string) => Promise<void>;
   #isRunning = false;
   #failure: { readonly detail: string; readonly sinceWallMs: number } | undefined;
 
-  constructor(deps: Deps) {
+  /** @param backUp Resolves once the backup target, if there is one, has the call's present key packets. */
+  constructor(deps: Deps, backUp: (callId: string) => Promise<void>) {
     this.#deps = deps;
+    this.#backUp = backUp;
     this.#ledger = new ExpiryLedger(deps.store);
   }
 
@@ -210,6 +214,13 @@ export class ExpiryJob {
     for (const { archive, part } of await this.#readCopies(callId))
       if (part.keyPackets.some(({ fingerprint }) => due.has(fingerprint)))
         throw blocked(`on node ${archive.id}, call ${callId} is still encrypted to a key that is due`);
+    // The old key also leaves the backups, so a rebuild could not open the call without its new packets.
+    await this.#backUp(callId).catch((error: unknown) => {
+      const cause = describeErrorChain(error);
+      throw blocked(
+        `the backup target lacks the new key packets of call ${callId}, which must be kept: ${cause}`,
+      );
+    });
     await this.#ledger.confirm(callId, indexUpdates);
     this.#deps.identity.audit('', 'recordingRewrapped', callId, 'done', { retentionClass });
   }

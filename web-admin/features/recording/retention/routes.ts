@@ -2,6 +2,7 @@
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { backUpRecording } from '../../site/backups/routes.js';
 import { addClockRoutes } from './clock-watch.js';
 import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
 import { ExpiryLedger } from './expiry-ledger.js';
@@ -51,7 +52,7 @@ function addHoldRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
 function addExpiryRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { schedule, live, vaults, store } = parts;
-  const job = new ExpiryJob(parts);
+  const job = new ExpiryJob(parts, (callId) => backUpRecording(parts, callId));
   schedule({
     name: 'expiry',
     scope: 'site',

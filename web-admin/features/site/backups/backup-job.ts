@@ -29,6 +29,7 @@ const CLOCK_TOLERANCE_MS = 3_600_000;
 const DEFAULT_SCHEDULE: BackupSchedule = { every: 'day', time: '01:30', keepDays: 7, keepMonths: 3 };
 /** The default schedule starts a day after the installation, when the site is complete. */
 const FIRST_DELAY_MS = 86_400_000;
+const SELECT_SCHEDULE = "SELECT value FROM backup_settings WHERE name = 'schedule'";
 
 export class BackupJob implements Job {
   readonly name = 'backup';
@@ -76,6 +77,17 @@ export class BackupJob implements Job {
     const nowWallMs = clock.wallMs();
     if (state === undefined || (await findTimeBeforeJump(store, clock)) !== undefined) return undefined;
     return { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds, nowWallMs };
+  }
+
+  /**
+   * Returns whether a schedule keeps fewer daily or fewer monthly backups than the present one.
+   * @throws STORE_...
+   */
+  async keepsFewer({ keepDays, keepMonths }: BackupSchedule): Promise<boolean> {
+    const [row] = await this.#parts.store.readLatest<{ value: string }>([SELECT_SCHEDULE]);
+    const present =
+      row === undefined ? DEFAULT_SCHEDULE : (JSON.parse(row.value) as Pick<State, 'schedule'>).schedule;
+    return keepDays < present.keepDays || keepMonths < present.keepMonths;
   }
 
   /** @throws STORE_... */
@@ -139,8 +151,7 @@ export class BackupJob implements Job {
 
   async #read(): Promise<State> {
     const { store, operations, clock } = this.#parts;
-    const sql = "SELECT value FROM backup_settings WHERE name = 'schedule'";
-    const [row] = await store.readReplica([sql]);
+    const [row] = await store.readReplica([SELECT_SCHEDULE]);
     const stored =
       row === undefined
         ? { schedule: DEFAULT_SCHEDULE, sinceWallMs: clock.wallMs() + FIRST_DELAY_MS }

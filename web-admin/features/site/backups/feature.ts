@@ -14,6 +14,7 @@ export const backups: Feature = {
     rebuild: { ...BACKUP_APPROVALS.rebuild, isKnown: hasTargetBackup, execute: startApproved('rebuild') },
     backupTarget: BACKUP_APPROVALS.backupTarget,
     removeBackupTarget: BACKUP_APPROVALS.removeBackupTarget,
+    keepFewerBackups: BACKUP_APPROVALS.keepFewerBackups,
     downloadBackup: { ...BACKUP_APPROVALS.downloadBackup, isKnown: hasBackup },
     saveKit: BACKUP_APPROVALS.saveKit,
   },

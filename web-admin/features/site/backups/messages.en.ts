@@ -118,6 +118,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'backups.askDownload': 'Request download',
   'backups.askKit': 'Request the kit',
+  'approvalAction.keepFewerBackups': 'Keep only {subject} daily/monthly backups, and delete the older ones',
   'approvalAction.downloadBackup': 'Download backup {subject}',
   'approvalAction.saveKit': 'Save the recovery kit of site {subject}, which decrypts all its backups',
 

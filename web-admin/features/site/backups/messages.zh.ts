@@ -117,6 +117,7 @@ export const zh = {
 
   'backups.askDownload': '申请下载',
   'backups.askKit': '申请保存',
+  'approvalAction.keepFewerBackups': '每日/每月备份仅保留 {subject} 份，并删除更早的备份',
   'approvalAction.downloadBackup': '下载备份 {subject}',
   'approvalAction.saveKit': '保存站点 {subject} 的恢复包（可解密其全部备份）',
 

@@ -13,6 +13,9 @@ import {
 import { BACKUP_CONTRACT, type BackupContract } from '#ops/backup/contract.js';
 import { Keyring } from '#ops/backup/keyring.js';
 import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
+import { RecordingSync } from '#ops/backup/target/recording-sync.js';
+import type { TargetServices } from '#ops/backup/target/target-services.js';
+import { findSetting } from '#ops/backup/target/target-setting.js';
 import type { Findings, Params } from '#ops/runner/plan.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { ApprovalAction } from '#web-admin/feature.js';
@@ -24,7 +27,7 @@ import { overrideAtConsole } from '../../platform/accounts/console-overrides.js'
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 
-function openServices(parts: RouteParts): [BackupServices, BackupJob] {
+function openServices(parts: RouteParts): [TargetServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
   const folder = new BackupFolder(host.folder, host.nodeId);
   const keyring = new Keyring({ host, store: store.port, dataKey, clock });
@@ -40,7 +43,7 @@ function openServices(parts: RouteParts): [BackupServices, BackupJob] {
     log,
   });
   const job = new BackupJob(parts, keyring, copies);
-  const services: BackupServices = {
+  const services: TargetServices = {
     host,
     folder,
     keyring,
@@ -57,6 +60,12 @@ function openServices(parts: RouteParts): [BackupServices, BackupJob] {
     readConfig: (kind) => commands.ask('calls', kind),
     // The audit page reports a failure.
     verifyAudit: () => void audit.verify().catch(() => undefined),
+    tables: store,
+    connector: parts.connector,
+    recorders: () => parts.archives.preferred,
+    vaults: () => parts.vaults.all,
+    collections: parts.features.flatMap((feature) => feature.backedUpFiles?.(parts) ?? []),
+    findRetention: () => job.findRetention(),
   };
   return [services, job];
 }
@@ -91,6 +100,16 @@ export function backupsOf(parts: RouteParts): Backups {
     },
     verify: (backupId, signal) => checkBackup(services, { backupId }, signal),
   };
+}
+
+/**
+ * Copies a call's recording and its present key packets to the backup target. Does nothing if the site has no target.
+ * @throws The errors of the target, of the recorders and of the store.
+ */
+export async function backUpRecording(parts: RouteParts, callId: string): Promise<void> {
+  const [services] = servicesOf(parts);
+  const setting = await findSetting(services, 'latest');
+  if (setting !== undefined) await new RecordingSync(services, setting).copyNow(callId);
 }
 
 /** Returns whether a responding node has the backup. */
@@ -196,7 +215,7 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
   operations.register('restore', restorePlan(services));
   addCommands(parts, services);
   addKitRoutes(routes, parts, keyring);
-  addTargetRoutes(routes, parts, services, job);
+  addTargetRoutes(routes, parts, services);
   live.addAlarms(() => job.alarms());
   schedule(job);
   schedule({ name: 'backup-copies', cron: '* * * * *', run: () => copies.sync() });
@@ -209,7 +228,11 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add('POST /api/backups', ({ session }) => start('backup', {}, session));
   routes.add('PUT /api/backups/schedule', async ({ body, session }) => {
     const { every, time, keepDays, keepMonths } = body;
-    await job.save(body);
+    const save = (): Promise<void> => job.save(body);
+    const subject = `${String(keepDays)}/${String(keepMonths)}`;
+    if (await job.keepsFewer(body))
+      await withApproval(identity, session.account, { kind: 'keepFewerBackups', subject }, save);
+    else await save();
     identity.audit(session.account.accountId, 'backupScheduled', '', 'done', {
       backupSchedule: [every, time, keepDays, keepMonths].join(' '),
     });

@@ -1,6 +1,5 @@
 /** Routes and local commands for the backup target and the rebuild from it. */
 import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
-import type { BackupServices } from '#ops/backup/backup-plans.js';
 import { TARGET_CONTRACT, type OfferedBackup } from '#ops/backup/contract.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { listTargetBackups } from '#ops/backup/target/store-objects.js';
@@ -20,7 +19,6 @@ import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
-import type { BackupJob } from './backup-job.js';
 import { addTargetJobs, readTargetState, TRIAL } from './target-jobs.js';
 
 function withoutSecret(location: TargetLocation) {
@@ -60,22 +58,8 @@ function addCommands({ operations, identity }: RouteParts, services: TargetServi
   });
 }
 
-export function addTargetRoutes(
-  routes: RouteRegistry,
-  parts: RouteParts,
-  backups: BackupServices,
-  job: BackupJob,
-): void {
-  const { operations, identity, store, connector, archives, vaults, features } = parts;
-  const services: TargetServices = {
-    ...backups,
-    tables: store,
-    connector,
-    recorders: () => archives.preferred,
-    vaults: () => vaults.all,
-    collections: features.flatMap((feature) => feature.backedUpFiles?.(parts) ?? []),
-    findRetention: () => job.findRetention(),
-  };
+export function addTargetRoutes(routes: RouteRegistry, parts: RouteParts, services: TargetServices): void {
+  const { operations, identity } = parts;
   operations.register(TRIAL, targetCheckPlan(services));
   operations.register('rebuild', rebuildPlan(services));
   addCommands(parts, services);

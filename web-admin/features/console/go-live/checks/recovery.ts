@@ -1,7 +1,7 @@
 /** The lines for what the hospital needs after a failure: backups, keys, alerts and a rehearsed failover. */
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { findProgress } from '#ops/backup/target/target-status.js';
+import { findProgress, HARDWARE_TOKEN_REMARK } from '#ops/backup/target/target-status.js';
 import { canDecrypt } from '#ops/drill/test-token.js';
 import type { Findings } from '#ops/runner/plan.js';
 import { DRILL_AGE_MS_MAX, failoverKindsOf } from '../../../site/drills/drills.js';
@@ -31,7 +31,7 @@ async function checkTarget({ store, clock }: GoLiveSite, problems: Problems): Pr
   const isOld = (wallMs: number): boolean => nowWallMs - wallMs > BACKUP_AGE_MS_MAX;
   const behind = status.kinds
     // A hardware token always has a remark, because only its vendor can back it up.
-    .filter((one) => one.kind !== 'keys' || one.pending > 0)
+    .filter((one) => one.problem?.endsWith(HARDWARE_TOKEN_REMARK) !== true)
     .filter((one) => one.problem !== null || isOld(one.oldestWallMs ?? nowWallMs))
     .map(({ kind }) => kind);
   for (const kind of isOld(status.storeWallMs ?? 0) ? ['store', ...behind] : behind)

@@ -17,6 +17,13 @@ export const BACKUP_APPROVALS = {
   },
   backupTarget: destinationRule((destination) => `send all backups and recordings to ${destination}`),
   removeBackupTarget: destinationRule((destination) => `stop sending backups to ${destination}`),
+  keepFewerBackups: {
+    requesters: OPERATOR_ROLES,
+    approvers: DECIDERS,
+    summary: (counts) => `keep only ${counts} daily/monthly backups, and delete the older ones`,
+    isRepeated: true,
+    isAllowedInSetUp: true,
+  },
   downloadBackup: {
     requesters: OPERATOR_ROLES,
     approvers: DECIDERS,

@@ -32,6 +32,7 @@ const APPROVED_KINDS = [
   'saveKit',
   'backupTarget',
   'removeBackupTarget',
+  'keepFewerBackups',
 ];
 const KINDS = ['backup', 'backupCheck', 'restore', 'targetCheck', 'rebuild'];
 
