@@ -18,7 +18,7 @@ async function open(t: TestContext) {
   // The target must be on another file system than the data.
   const folder = mkdtempSync('/dev/shm/wardline-');
   t.defer(() => rmSync(folder, { recursive: true, force: true }));
-  const panel = await openPanel({ database: client, dataFolder });
+  const panel = await openPanel({ database: client, dataFolder, archiveFolder: makeFolder(t) });
   t.defer(() => panel.server.close());
   await panel.server.ready();
   for (const node of ['b', 'd']) panel.answers.set(`${node} nodeBackups`, { backups: [] });
