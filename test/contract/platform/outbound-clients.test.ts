@@ -25,6 +25,7 @@ import { policyOf } from '#cluster/outbound/policy.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
+import { S3Target } from '#ops/backup/target/s3-target.js';
 import {
   createContext,
   createExchange,
@@ -112,6 +113,10 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     return exchange(connector, active as ActiveSurveySettings, [], []);
   },
   'appliance/recorder/archive/s3-bucket.ts': ({ connector, url }) => writeToS3(connector, url),
+  'ops/backup/target/s3-target.ts': ({ connector, url }) => {
+    const access = { endpoint: url, bucket: 'b', region: 'r', accessKeyId: 'k', secretAccessKey: 's' };
+    return new S3Target({ access, siteId: 'site', connector, clock }).probe();
+  },
   'web-admin/auth/oidc-sign-in.ts': ({ connector, url }) => {
     const issuer = url.replace('http', 'https');
     const settings = { issuer, clientId: 'id', clientSecretFile: `${projectRoot}/LICENSE` } as OidcSettings;
@@ -180,14 +185,14 @@ async function openTrap(t: TestContext) {
 
 spec('the clients of the outbound connector', { deadlineMs: 30_000 }, (it) => {
   const sources = [...readProjectFiles()].filter(([path]) =>
-    /^(appliance|web-admin|cluster(?!\/outbound))\/.*\.ts$/.test(path),
+    /^(appliance|web-admin|ops\/backup|cluster(?!\/outbound))\/.*\.ts$/.test(path),
   );
   const filesWith = (pattern: RegExp): string[] =>
     sources.filter(([, text]) => pattern.test(text)).map(([path]) => path);
 
   it('are all tested here', () => {
     assert.equal(
-      filesWith(/\b(sendHttp|streamHttp|sendMail|sendToHis|connector\s*\.connect)\b/),
+      filesWith(/\b(sendHttp|streamHttp|sendS3|sendMail|sendToHis|connector\s*\.connect)\b/),
       Object.keys(CLIENTS).toSorted(),
     );
   });
