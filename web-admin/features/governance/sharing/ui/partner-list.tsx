@@ -18,6 +18,8 @@ import { SHARING_MANAGERS } from '../model/roles.ts';
 
 const KEY_LENGTH_MAX = 20_000;
 const EXPIRY_WARNING_MS = 30 * 86_400_000;
+/** A certificate that never expires ends with the year 9999 in UTC (RFC 5280 4.1.2.5), which is 10000 east of it. */
+const LAST_DAY_WALL_MS = Date.UTC(9999, 11, 31);
 const KEY_FIELDS = {
   certificate: 'CERTIFICATE',
   signingKey: 'PUBLIC KEY',
@@ -118,7 +120,7 @@ export function PartnerList(props: {
             ),
             column(t('sharing.certificateExpires'), ({ certificateExpiresWallMs: wallMs }) => (
               <Tag color={wallMs - nodeNowMs() < EXPIRY_WARNING_MS ? 'red' : 'default'}>
-                {dayOf(wallMs, settings.zone)}
+                {dayOf(Math.min(wallMs, LAST_DAY_WALL_MS), settings.zone)}
               </Tag>
             )),
             column(t('sharing.witnessed'), ({ witnessed }) =>

@@ -221,13 +221,16 @@ export default function TrunksPage(): ReactNode {
     }),
     column(t('trunk.callerId'), (one) => phone(one.callerId)),
     column(t('trunk.drWay'), ({ drWay }) => codeText(t, 'drWay', drWay)),
-    column('', ({ id }) =>
-      mayChange ? (
-        <span className="row-acts">
-          <EditButton trunkId={id} />
-          <TestButton id={id} />
-        </span>
-      ) : null,
+    column(
+      '',
+      ({ id }) =>
+        mayChange ? (
+          <span className="row-acts">
+            <EditButton trunkId={id} />
+            <TestButton id={id} />
+          </span>
+        ) : null,
+      { fixed: 'right' },
     ),
   ];
   return (

@@ -98,7 +98,7 @@ function SuggestionCard({
             size="small"
             status="normal"
             aria-label={t('suggestions.evidence')}
-            percent={Math.round((100 * helped) / calls)}
+            percent={Math.floor((100 * helped) / calls)}
           />
           {t(`suggestionEvidence.${kind}`, values)}
         </section>
