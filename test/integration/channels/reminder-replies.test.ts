@@ -106,6 +106,9 @@ spec('replies to reminders', { deadlineMs: 60_000 }, (it, before) => {
     await scene.reply(numberOf(0), '2');
     for (const node of [scene.site.a, scene.site.b]) node.isServing = false;
     for (const text of ['取消', '发错了，不取消']) await scene.centre.smsReply({ from: numberOf(1), text });
+    // A request is acted on at once, so only a retraction that is already stored can stop it.
+    const unread = "sms_messages WHERE state = 'received' AND claim IS NULL";
+    await scene.untilTrue('both are stored', async () => (await count(unread)) === 2);
     for (const node of [scene.site.a, scene.site.b]) node.isServing = true;
     await scene.untilTrue('agents have both', async () => (await count('conversations')) === 2);
     assert.equal([await count('reminder_answers'), his.count('cancel')], [0, 0]);
