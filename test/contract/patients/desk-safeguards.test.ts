@@ -38,7 +38,8 @@ spec('safeguards of the appointment desk', { deadlineMs: 60_000 }, (it, before) 
       a,
       his,
       patientRef,
-      book: async () => (await a.panel('changeAppointment', { ...booking, requestKey: 'book' })).outcome,
+      book: async (node = a, requestKey = 'book') =>
+        (await node.panel('changeAppointment', { ...booking, requestKey })).outcome,
       move: async (node = a) => (await node.panel('changeAppointment', request)).outcome,
       readSchedule: () => a.panel('deskSchedule', { patientRef }),
     };
@@ -117,5 +118,29 @@ spec('safeguards of the appointment desk', { deadlineMs: 60_000 }, (it, before) 
     await a.panel('dismissChange', { patientRef, id: (await readSchedule()).openChanges[0]!.id });
     assert.is(await book(), 'done');
     assert.equal([await move(), await listCancellations()], ['unknown', []]);
+  });
+
+  it('books once if another booking of the slot ends between the check and the claim', async (t) => {
+    const { a, his, book } = await open(t);
+    const overtaken: StorePort = {
+      query: (...request) => store.query(...request),
+      execute: async (statements, deadlineMs) => {
+        if (statements.some(([sql]) => sql.startsWith('INSERT INTO his_outbox'))) await book(a, 'faster');
+        await store.execute(statements, deadlineMs);
+      },
+    };
+    const node = new BusinessNode(t, overtaken, async () => his.createAdapter(false));
+    await node.tick();
+    assert.equal([await book(node), his.appointments.length], ['refused', 2]);
+  });
+
+  it('does not let the IVR book a slot that the patient has already', async (t) => {
+    const { scene, a, his, book } = await open(t);
+    assert.is(await book(), 'done');
+    await scene.verifyFully('c2');
+    const free = await a.call('freeSlots', { callId: 'c2' });
+    const ref = free.outcome === 'ok' ? free.slots[0]!.ref : '';
+    const { outcome } = await a.call('bookSlot', { callId: 'c2', requestKey: 'again', ref });
+    assert.equal([outcome, his.appointments.length], ['refused', 2]);
   });
 });

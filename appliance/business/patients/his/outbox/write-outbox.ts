@@ -229,10 +229,9 @@ export class WriteOutbox {
   async #attempt(link: InterfaceLink, claimed: StoredWrite, deadline: Deadline | undefined): Promise<Ending> {
     const { clock, log } = this.#context;
     const { entry, write } = claimed;
-    const sent =
-      deadline !== undefined && deadline.leftMs < SEND_MS_MIN
-        ? Promise.reject(new HisError('notSent', 'the store was too slow to send the request in time'))
-        : link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id }));
+    const sent = this.#checkBeforeSending(write, deadline).then(() =>
+      link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id })),
+    );
     const ended = sent.then(
       ({ events, values = {} }): [Ending, readonly HisEvent[]] => [{ state: 'done', values }, events],
       (error: unknown): [Ending, readonly HisEvent[]] => [
@@ -249,6 +248,22 @@ export class WriteOutbox {
     // The caller learns what the HIS has answered even if the store is slow to record it.
     await (deadline?.less(SEND_MS_MIN).race(recorded, undefined) ?? recorded);
     return ending;
+  }
+
+  /**
+   * Runs under the claim, which excludes the patient's other bookings. An earlier check could miss one that was about to end.
+   * @throws HisError if a caller's write must not be sent.
+   */
+  async #checkBeforeSending(write: Write, deadline: Deadline | undefined): Promise<void> {
+    if (deadline === undefined) return;
+    if (write.kind === 'book') {
+      const isBooked = await this.#hasTakenEffect(write, undefined).catch((error: unknown) => {
+        throw new HisError('notSent', `cannot read the appointments: ${describeErrorChain(error)}`);
+      });
+      if (isBooked) throw new HisError('refused', 'the patient has this appointment already');
+    }
+    if (deadline.leftMs < SEND_MS_MIN)
+      throw new HisError('notSent', 'the store was too slow to send the request in time');
   }
 
   /** Never rejects. If the outcome cannot be recorded, the claim expires and the write becomes a dead letter. */
