@@ -175,7 +175,7 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
     for (const user of ['calls', 'business', 'recorder'] as const)
       assert.is(await allowed(user), 'query execute request');
     assert.is(await allowed('admin'), 'query execute request backup');
-    assert.is(await allowed('node'), 'query execute request status nodes readyz vars cmdline');
+    assert.is(await allowed('node'), 'query execute request remove status nodes readyz vars cmdline');
     assert.is(await allowed('operator'), 'query backup status nodes readyz vars cmdline');
   });
 

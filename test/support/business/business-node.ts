@@ -182,7 +182,7 @@ export class BusinessNode {
         if (scope === 'site' && !this.isServing) continue;
         if (!this.#isDue(name, isRetention ? RETENTION_INTERVAL_MS : pauseMs)) continue;
         // A shifted clock stands for time that has really passed.
-        if (isRetention) await confirmClock(this.#healthyStore, this.clock);
+        if (isRetention) await confirmClock(this.#healthyStore, this.clock).catch(ignoreOutage);
         await run().catch(ignoreOutage);
       }
       feature.checkConnections?.();
