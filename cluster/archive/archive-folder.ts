@@ -1,10 +1,21 @@
 /** Where a node keeps the archive: for each file `<SHA-256>.sqlite`, its lookup `.index`, and a `.json` note. */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { access } from 'node:fs/promises';
+import { access, readdir, stat } from 'node:fs/promises';
+import { findJsonFile, ifMissing } from '../base/durable-file.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import { archiveErrors } from './errors.js';
-import { dateOf } from './register.js';
+import { dateOf, type KnownFile, type SignedManifest, type Verifier } from './register.js';
+
+export interface Note extends KnownFile {
+  readonly checkedWallMs: number;
+  /** The file's modification time then. */
+  readonly modifiedMs: number;
+  readonly indexSha256: string;
+  readonly isInS3: boolean;
+}
+
+type Notes = ReadonlyMap<string, Note>;
 
 /** Returns undefined if the file cannot be read. */
 export async function findFileHash(path: string): Promise<string | undefined> {
@@ -22,9 +33,11 @@ export function unavailable(file: ArchiveManifest, problem: string, cause?: unkn
   return archiveErrors.ARCHIVE_UNAVAILABLE({ day: dateOf(file), problem }, cause);
 }
 
-/** Only reads. The panel keeps the folder complete and intact (local-copies.ts). */
-export class ArchiveFolder {
+/** Only reads. The panel keeps the folder complete and intact (local-copies.ts), and no other process can write to it. */
+export class ArchiveFolder implements Verifier {
   readonly path: string;
+  /** The notes as they were at a modification time of the folder. */
+  #seen: { readonly modifiedMs: number | undefined; readonly notes: Notes } | undefined;
 
   constructor(path: string) {
     this.path = path;
@@ -41,6 +54,18 @@ export class ArchiveFolder {
     );
   }
 
+  async readNotes(): Promise<Notes> {
+    const modifiedMs = (await stat(this.path).catch(ifMissing))?.mtimeMs;
+    if (this.#seen === undefined || this.#seen.modifiedMs !== modifiedMs)
+      this.#seen = { modifiedMs, notes: await this.readFolder(this.#seen?.notes) };
+    return this.#seen.notes;
+  }
+
+  /** The panel writes a note only after it has verified the signature. */
+  async findVerified(sha256: string): Promise<SignedManifest | undefined> {
+    return (await this.readNotes()).get(sha256);
+  }
+
   /**
    * Returns the path of a copy that can be queried.
    * @param isSuspect A query has failed, so the copy must be verified again.
@@ -48,8 +73,28 @@ export class ArchiveFolder {
    */
   async open(file: ArchiveManifest, isSuspect = false): Promise<string> {
     const path = this.pathOf(file.sha256);
-    const isUsable = isSuspect ? (await findFileHash(path)) === file.sha256 : await this.isOnDisk(file);
-    if (!isUsable) throw unavailable(file, 'its file is missing or damaged');
+    const [note, stats] = await Promise.all([this.#findNote(file.sha256), stat(path).catch(ifMissing)]);
+    const isUnchanged = !isSuspect && note !== undefined && note.modifiedMs === stats?.mtimeMs;
+    if (!isUnchanged && (await findFileHash(path)) !== file.sha256)
+      throw unavailable(file, 'its file is missing or damaged');
     return path;
+  }
+
+  /** @param known Notes that were read earlier. What the register needs of a stored file's note never changes. */
+  protected async readFolder(known?: Notes): Promise<Map<string, Note>> {
+    const notes = new Map<string, Note>();
+    for (const name of (await readdir(this.path).catch(ifMissing)) ?? []) {
+      if (!name.endsWith('.json')) continue;
+      const sha256 = name.slice(0, -'.json'.length);
+      const earlier = known?.get(sha256);
+      const note = typeof earlier?.storedWallMs === 'number' ? earlier : await this.#findNote(sha256);
+      if (note !== undefined) notes.set(sha256, note);
+    }
+    return notes;
+  }
+
+  async #findNote(sha256: string): Promise<Note | undefined> {
+    const note = (await findJsonFile(this.pathOf(sha256, 'json'))) as Partial<Note> | undefined;
+    return note?.manifest?.sha256 === sha256 ? (note as Note) : undefined;
   }
 }

@@ -131,12 +131,13 @@ export function withArchive(store: StorePort, archive: ArchivePort): StorePort {
 }
 
 /** Returns the store with the archive, for a process that only reads the files that its node's panel keeps. */
-export function withArchiveFolder(port: StorePort, folder: string, clock: Clock): StorePort {
+export function withArchiveFolder(port: StorePort, path: string, clock: Clock): StorePort {
   const store = new Store(port, clock);
+  const folder = new ArchiveFolder(path);
   const reader = new ArchiveReader({
     store,
-    register: new Register(store),
-    folder: new ArchiveFolder(folder),
+    register: new Register(store, folder),
+    folder,
     worker: new FileWorker(clock),
     clock,
   });

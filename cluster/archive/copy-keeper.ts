@@ -21,6 +21,8 @@ export interface KeeperOptions {
 /** Searches that are under way may still use a replaced file, and the backup target may still lack its successor. */
 const REPLACED_KEPT_MS = DAY_MS;
 const SCRUB_INTERVAL_MS = 30 * DAY_MS;
+/** Thirty years of files are about 700 GB, which the DR node reads over the WAN. */
+const S3_SCRUB_INTERVAL_MS = 180 * DAY_MS;
 const SCRUBS_PER_PASS = 100;
 /** Each may wait for the timeouts of all other nodes. */
 const FAILURES_MAX = 50;
@@ -58,14 +60,9 @@ export class CopyKeeper implements Job {
   };
 
   /** A store that was restored from a backup, or promoted while it lagged, does not know the latest files. */
-  async #registerForgotten({ current, successors }: Listing): Promise<void> {
-    const { store, copies } = this.#options;
-    const notes = await copies.readNotes();
-    const listed = new Set(current.map(({ sha256 }) => sha256));
-    const forgotten = [...notes].filter(
-      ([sha256, { storedWallMs }]) => storedWallMs !== null && !listed.has(sha256) && !successors.has(sha256),
-    );
-    for (const [, note] of forgotten)
+  async #registerForgotten({ forgotten }: Listing): Promise<void> {
+    const { store } = this.#options;
+    for (const note of forgotten)
       await store.write([planRegister(note, note.storedWallMs)]).catch((error: unknown) => {
         if (!isOperatingError(error, 'STORE_CLOSED')) throw error;
       });
@@ -113,10 +110,17 @@ export class CopyKeeper implements Job {
     const notes = await copies.readNotes();
     const due = [...drafts, ...current]
       .flatMap(({ sha256 }) => notes.get(sha256) ?? [])
-      .filter(({ checkedWallMs }) => Math.abs(clock.wallMs() - checkedWallMs) >= SCRUB_INTERVAL_MS);
+      .filter(
+        ({ checkedWallMs, isInS3 }) =>
+          Math.abs(clock.wallMs() - checkedWallMs) >= (isInS3 ? S3_SCRUB_INTERVAL_MS : SCRUB_INTERVAL_MS),
+      )
+      // The files on the disk come first, because an S3 server that is down fails every attempt.
+      .toSorted((a, b) => Number(a.isInS3) - Number(b.isInS3));
     const errors: unknown[] = [];
-    for (const note of due.slice(0, SCRUBS_PER_PASS))
+    for (const note of due.slice(0, SCRUBS_PER_PASS)) {
       await copies.scrub(note).catch((error: unknown) => errors.push(error));
+      if (note.isInS3 && errors.length > 0) break;
+    }
     if (errors.length > 0) throw errors[0];
   }
 

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { chmod, mkdir, open, readdir, rename, rm, stat, statfs, writeFile } from 'node:fs/promises';
 import { nowOf, type Clock } from '../base/clock.js';
-import { findJsonFile, ifMissing, replaceFile, syncPath } from '../base/durable-file.js';
+import { ifMissing, replaceFile, syncPath } from '../base/durable-file.js';
 import { DAY_MS } from '../base/durations.js';
 import { describeErrorChain, isOperatingError } from '../base/errors.js';
 import type { Log } from '../base/log.js';
@@ -16,22 +16,11 @@ import type { Credentials } from '../pki/credentials.js';
 import { findSigner } from '../pki/signature.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
-import { ArchiveFolder, findFileHash, unavailable } from './archive-folder.js';
+import { ArchiveFolder, findFileHash, unavailable, type Note } from './archive-folder.js';
 import { CHUNK_BYTES, type ArchivePeers, type ArchiveTier } from './copies-port.js';
 import { archiveErrors } from './errors.js';
 import type { FileWorker } from './file-worker.js';
 import { dateOf, MANIFEST_PURPOSE, type Register, type SignedManifest } from './register.js';
-
-/** What this node knows about a file whose signature and content it has verified. */
-export interface Note extends SignedManifest {
-  /** Copied from the register, so that the node can put the file back into one that has lost it. */
-  readonly storedWallMs: number | null;
-  readonly checkedWallMs: number;
-  /** The file's modification time then. */
-  readonly modifiedMs: number;
-  readonly indexSha256: string;
-  readonly isInS3: boolean;
-}
 
 export interface CopiesOptions {
   readonly folder: string;
@@ -51,7 +40,7 @@ const DAMAGED = -1;
 const S3 = 's3:';
 /** The store and the journals share the disk, and calls must still be recorded. */
 const RESERVE = { share: 0.05, bytesMax: 2 * 1024 ** 3 };
-/** The business process reads the documents through the folder's group. */
+/** The business process reads the files and their notes through the folder's group. */
 const FILE_MODE = 0o640;
 
 export class LocalCopies extends ArchiveFolder {
@@ -72,12 +61,12 @@ export class LocalCopies extends ArchiveFolder {
     this.#options = options;
   }
 
-  readNotes(): Promise<ReadonlyMap<string, Note>> {
+  override readNotes(): Promise<ReadonlyMap<string, Note>> {
     return this.#loadNotes();
   }
 
   /** Returns a file's manifest if a panel of this site has signed it. */
-  async findVerified(sha256: string): Promise<SignedManifest | undefined> {
+  override async findVerified(sha256: string): Promise<SignedManifest | undefined> {
     const { register, dataKey, getCredentials } = this.#options;
     const known = (await this.readNotes()).get(sha256);
     if (known !== undefined) return known;
@@ -170,12 +159,16 @@ export class LocalCopies extends ArchiveFolder {
     if (note !== undefined) await this.#save({ ...note, ...change });
   }
 
-  /** Verifies a file and its index, and repairs them. Of a file in S3 only the index is read. */
+  /** Verifies a file and its index, and repairs them. A file that has moved to S3 is read back from there. */
   async scrub({ manifest, isInS3, indexSha256 }: Note): Promise<void> {
-    const isIndexIntact = (await findFileHash(this.pathOf(manifest.sha256, 'index'))) === indexSha256;
-    if (isInS3 && isIndexIntact)
-      await this.update(manifest.sha256, { checkedWallMs: nowOf(this.#options.clock) });
-    else await this.open(manifest, true);
+    const { sha256 } = manifest;
+    if (isInS3) {
+      // Without a good object the node needs a copy of its own again, which the keeper then sends to S3.
+      if (!(await this.#isIntactInS3(manifest))) await this.update(sha256, { isInS3: false });
+      else if ((await findFileHash(this.pathOf(sha256, 'index'))) === indexSha256)
+        return this.update(sha256, { checkedWallMs: nowOf(this.#options.clock) });
+    }
+    await this.open(manifest, true);
   }
 
   /** Deletes the local copy once the one in S3 has been read back. A copy that was used today stays. */
@@ -288,22 +281,16 @@ export class LocalCopies extends ArchiveFolder {
   }
 
   async #save(note: Note): Promise<void> {
-    await replaceFile(this.pathOf(note.manifest.sha256, 'json'), JSON.stringify(note));
+    await replaceFile(this.pathOf(note.manifest.sha256, 'json'), JSON.stringify(note), { mode: FILE_MODE });
     (await this.#loadNotes()).set(note.manifest.sha256, note);
   }
 
   /** Also deletes the temporary files of an earlier process. */
   #loadNotes(): Promise<Map<string, Note>> {
     const load = async (): Promise<Map<string, Note>> => {
-      const notes = new Map<string, Note>();
-      for (const name of (await readdir(this.path).catch(ifMissing)) ?? []) {
+      for (const name of (await readdir(this.path).catch(ifMissing)) ?? [])
         if (name.endsWith('.part')) await rm(`${this.path}/${name}`, { force: true });
-        if (!name.endsWith('.json')) continue;
-        const note = (await findJsonFile(`${this.path}/${name}`)) as Partial<Note> | undefined;
-        if (`${String(note?.manifest?.sha256)}.json` === name)
-          notes.set(name.slice(0, -'.json'.length), note as Note);
-      }
-      return notes;
+      return this.readFolder();
     };
     this.#notes ??= load().catch((error: unknown) => {
       this.#notes = undefined;

@@ -4,6 +4,7 @@
  */
 import { DAY_MS } from '../base/durations.js';
 import { findJson } from '../base/json.js';
+import { sum } from '../base/lists.js';
 import { sha256Of } from '../base/sha256.js';
 import type { Signature } from '../pki/signature.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
@@ -24,18 +25,26 @@ export interface SignedManifest {
   readonly signature: Signature;
 }
 
+/** A file whose signature and content this node's panel has verified. */
+export interface KnownFile extends SignedManifest {
+  /** Copied from the register, so that the node still lists the file if the register loses it. */
+  readonly storedWallMs: number | null;
+}
+
 export interface Listing {
   /** The stored files that have not been replaced, the one with the latest rows first. */
   readonly current: readonly ArchiveFile[];
   readonly drafts: readonly ArchiveFile[];
   /** The stored file that has replaced each of the others, by SHA-256. */
   readonly successors: ReadonlyMap<string, ArchiveFile>;
+  /** The current files that only this node's notes list as stored. */
+  readonly forgotten: readonly KnownFile[];
 }
 
-/** Any writer of the store can change the register, so a panel checks it against the signatures. */
+/** Any writer of the store can change the register, so its readers check it against the signed manifests. */
 export interface Verifier {
-  /** Returns the manifests of this node's files, by SHA-256. */
-  readNotes(): Promise<ReadonlyMap<string, SignedManifest>>;
+  /** Returns this node's files, by SHA-256. */
+  readNotes(): Promise<ReadonlyMap<string, KnownFile>>;
   /** Returns undefined unless a panel of the site has signed the file. */
   findVerified(sha256: string): Promise<SignedManifest | undefined>;
 }
@@ -84,27 +93,36 @@ function filesOf(
   return isValid ? [{ ...manifest, storedWallMs: row.storedWallMs }] : [];
 }
 
-function listingOf(files: readonly ArchiveFile[]): Listing {
-  const stored = files.filter(({ storedWallMs }) => storedWallMs !== null);
+function listingOf(registered: readonly ArchiveFile[], notes: ReadonlyMap<string, KnownFile>): Listing {
+  const isStored = ({ storedWallMs }: Pick<KnownFile, 'storedWallMs'>): boolean => storedWallMs !== null;
+  const listed = new Set(registered.filter(isStored).map(({ sha256 }) => sha256));
+  const forgotten = [...notes.values()].filter((note) => isStored(note) && !listed.has(note.manifest.sha256));
+  const stored = [
+    ...registered.filter(isStored),
+    ...forgotten.map(({ manifest, storedWallMs }) => ({ ...manifest, storedWallMs })),
+  ];
   const successors = new Map(
     stored
       .toSorted((a, b) => a.replaces.length - b.replaces.length)
       .flatMap((file) => file.replaces.map((sha256) => [sha256, file] as const)),
   );
-  const isKept = ({ sha256 }: ArchiveFile): boolean => !successors.has(sha256);
+  const isKept = ({ sha256 }: ArchiveManifest): boolean => !successors.has(sha256);
   return {
     current: stored.filter(isKept).sort((a, b) => b.toWallMs - a.toWallMs),
-    drafts: files.filter((file) => file.storedWallMs === null && isKept(file)),
+    drafts: registered.filter(
+      (file) => !isStored(file) && !isStored(notes.get(file.sha256) ?? file) && isKept(file),
+    ),
     successors,
+    forgotten: forgotten.filter(({ manifest }) => isKept(manifest)),
   };
 }
 
 export class Register {
   readonly #store: Store;
-  readonly #verifier: Verifier | undefined;
+  readonly #verifier: Verifier;
   #known: { readonly summary: string; readonly listing: Listing } | undefined;
 
-  constructor(store: Store, verifier?: Verifier) {
+  constructor(store: Store, verifier: Verifier) {
     this.#store = store;
     this.#verifier = verifier;
   }
@@ -114,9 +132,12 @@ export class Register {
    * @throws STORE_...
    */
   async read(level: ReadLevel = 'none'): Promise<Listing> {
-    const summary = JSON.stringify(await this.#store.readOnce([SUMMARY], level));
+    const totals = await this.#store.readOnce([SUMMARY], level);
+    const notes = await this.#verifier.readNotes();
+    // A writer can keep the store's totals as they are, so the notes count too.
+    const notedTimes = sum([...notes.values()].map(({ storedWallMs }) => storedWallMs ?? 0));
+    const summary = JSON.stringify([totals, notedTimes]);
     if (this.#known?.summary === summary) return this.#known.listing;
-    const notes = (await this.#verifier?.readNotes()) ?? new Map<string, SignedManifest>();
     const files: ArchiveFile[] = [];
     for (let after: string | undefined = ''; after !== undefined;) {
       const rows: readonly Parameters<typeof filesOf>[0][] = await this.#store.readOnce(
@@ -129,10 +150,10 @@ export class Register {
     // Verifying every signature would take minutes, so only those are checked that would hide one of this node's files.
     for (const [index, file] of files.entries()) {
       if (notes.has(file.sha256) || !file.replaces.some((sha256) => notes.has(sha256))) continue;
-      const verified = await this.#verifier?.findVerified(file.sha256);
+      const verified = await this.#verifier.findVerified(file.sha256);
       files[index] = { ...file, replaces: [], ...verified?.manifest };
     }
-    const listing = listingOf(files);
+    const listing = listingOf(files, notes);
     this.#known = { summary, listing };
     return listing;
   }

@@ -3,7 +3,8 @@ import { copyFileSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync
 import { RollUp } from '#appliance/business/workforce/reports/index.js';
 import { findContactIds } from '#appliance/business/governance/sharing/index.js';
 import type { ServiceContext } from '#appliance/business/base/context.js';
-import type { ArchiveTier } from '#cluster/archive/copies-port.js';
+import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
+import { FakeClock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
@@ -17,7 +18,7 @@ import { findRecordings } from '#web-admin/features/recording/recordings/recordi
 import { REPORT_DIRECTORY } from '#test/support/reports/report-site.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { callIdAt, planAgedCalls } from '#test/support/store/aged-calls.js';
-import { ArchiveNodes, emptyStore } from '#test/support/store/archive-nodes.js';
+import { ArchiveNodes, emptyStore, openBucket } from '#test/support/store/archive-nodes.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -33,11 +34,11 @@ const CALLS = Array.from({ length: 9 }, (_, index) => ({
 const IDS = CALLS.map(({ wallMs }) => callIdAt(wallMs));
 const ALWAYS = { fromWallMs: 0, toWallMs: Number.MAX_SAFE_INTEGER, limit: 100 };
 
-async function openSite(t: TestContext, client: StorePort) {
+async function openSite(t: TestContext, client: StorePort, nodeIds?: string[]) {
   await emptyStore(client);
   const write = (...statements: readonly Statement[]) => client.execute(statements, deadlineMs);
   await write(...planAgedCalls(dataKey, CALLS));
-  const nodes = new ArchiveNodes(t, client);
+  const nodes = new ArchiveNodes(t, client, nodeIds);
   await nodes.travelTo(START + 60 * DAY_MS);
   const count = async (table: string): Promise<unknown> =>
     (await client.query([`SELECT COUNT(*) AS count FROM ${table}`], 'weak', deadlineMs))[0]?.['count'];
@@ -164,6 +165,19 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     const intact = readFileSync(pathOf('a'));
     const forged = Buffer.from(intact.toString('latin1').replaceAll('reception', 'pharmacy!'), 'latin1');
 
+    const index = readFileSync(pathOf('a', 'index'));
+    const damagedIndexes = {
+      zeroed: Buffer.alloc(index.length),
+      emptied: Buffer.alloc(0),
+      cut: index.subarray(0, 8),
+      flipped: index.map((byte, at) => (at % 4 === 0 ? byte ^ 1 : byte)),
+    };
+    for (const [name, content] of Object.entries(damagedIndexes)) {
+      writeFileSync(pathOf('a', 'index'), content);
+      const found = await cdrs().findCalls({ ...ALWAYS, number: '13800138008' });
+      assert.is(found.length, 1, `a search misses a call if the index is ${name}`);
+    }
+
     writeFileSync(pathOf('a'), forged);
     assert.ok((await cdrs().findCalls(ALWAYS)).every(({ department }) => department === 'reception'));
     assert.ok(readFileSync(pathOf('a')).equals(intact));
@@ -186,6 +200,28 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     await assertRejects(nodes.node('a').jobs[1].run(), /intact copy/);
     await nodes.passDays(1);
     assert.equal(alarms('a'), ['archiveFileMissing a']);
+  });
+
+  it('hides nothing from the business process or a panel, whatever a writer does to the register', async (t) => {
+    const { nodes, write, listIds, cdrsOf } = await openSite(t, client, ['a']);
+    await nodes.settle();
+    const [third, second, first] = await nodes.node('a').store.archive!.list({ series: 'calls' });
+    const business = cdrsOf(withArchiveFolder(client, nodes.folderOf('a'), new FakeClock()));
+    const unsigned = { ...first!, sha256: 'f'.repeat(64), records: 0, replaces: [first!.sha256] };
+    const attacks: readonly Statement[] = [
+      ["INSERT INTO archive_files VALUES (?, 1, ?, '{}')", unsigned.sha256, JSON.stringify(unsigned)],
+      ["UPDATE archive_files SET manifest = json_set(manifest, '$.records', 0), stored_wall_ms = 1"],
+      ['UPDATE archive_files SET stored_wall_ms = NULL WHERE sha256 = ?', second!.sha256],
+      ['DELETE FROM archive_files WHERE sha256 = ?', third!.sha256],
+    ];
+    for (const attack of attacks) {
+      await write(attack);
+      const found = (await business.findCalls(ALWAYS)).map(({ callId }) => callId).toReversed();
+      assert.equal([found, await listIds()], [IDS, IDS], attack[0]);
+    }
+    const path = nodes.node('a').copies.pathOf(third!.sha256);
+    writeFileSync(path, readFileSync(path, 'latin1').replaceAll('reception', 'pharmacy!'), 'latin1');
+    await assertRejects(business.findCalls(ALWAYS), /missing or damaged/);
   });
 
   it('refuses a file that no panel of the site has signed', async (t) => {
@@ -259,13 +295,7 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     await nodes.settle();
     assert.ok(await archiveForBackup(nodes.node('a')).open(replaced!.sha256), 'the replaced file is offered');
 
-    const bucket = new Map<string, Buffer>();
-    const tier: ArchiveTier = {
-      findAgeDays: async () => 30,
-      read: async (name) => bucket.get(name) ?? Buffer.alloc(0),
-      write: async (name, _chunk, bytes) => void bucket.set(name, bytes),
-      remove: async (name) => void bucket.delete(name),
-    };
+    const { bucket, tier } = openBucket();
     const backedUp = `${makeFolder(t)}/file`;
     copyFileSync(nodes.node('a').copies.pathOf(sha256), backedUp);
     for (const id of ['a', 'b', 'd']) nodes.restart(id, { tier });

@@ -24,6 +24,18 @@ const NO_TIER: ArchiveTier = {
   remove: async () => undefined,
 };
 
+/** An S3 tier in memory, for files of one chunk. */
+export function openBucket(): { readonly bucket: Map<string, Buffer>; readonly tier: ArchiveTier } {
+  const bucket = new Map<string, Buffer>();
+  const tier: ArchiveTier = {
+    findAgeDays: async () => 30,
+    read: async (name) => bucket.get(name) ?? Buffer.alloc(0),
+    write: async (name, _chunk, bytes) => void bucket.set(name, bytes),
+    remove: async (name) => void bucket.delete(name),
+  };
+  return { bucket, tier };
+}
+
 /** A thread takes half a second to start, so all nodes share one. Its clock never advances, and keeps no process alive. */
 const worker = new FileWorker(new FakeClock());
 
