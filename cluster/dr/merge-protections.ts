@@ -13,7 +13,11 @@ const DROP_ERASED = [
 ];
 
 /** Removes from the index of `target` the recordings that `ledger` has erased since a time. */
-export async function dropErased(ledger: StorePort, target: StorePort, sinceWallMs: number): Promise<void> {
+export async function dropErased(
+  ledger: Pick<StorePort, 'query'>,
+  target: StorePort,
+  sinceWallMs: number,
+): Promise<void> {
   const sql =
     'SELECT call_id FROM expired_recordings WHERE erased_wall_ms >= ? AND call_id > ? ORDER BY call_id LIMIT ?';
   for (let after: string | undefined = ''; after !== undefined;) {

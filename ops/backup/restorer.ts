@@ -15,12 +15,14 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { rehash } from '#cluster/store/lookup-hashes.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
+import { Store } from '#cluster/store/store.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import { isHistory, isSealedTable, SEAL_RULES } from '#cluster/store/seals/sealed-tables.js';
 import { checkSeals } from '#cluster/store/seals/seal-upkeep.js';
 import { includes, mergeRows, type RowVersion } from '#cluster/store/seals/row-version.js';
 import type { TableRules } from '#cluster/store/table-rules.js';
 import type { Findings } from '../runner/plan.js';
+import { dropArchived } from './drop-archived.js';
 import { decideRestored } from '#cluster/store/identity/account-trust.js';
 
 export interface RestorerOptions {
@@ -197,8 +199,9 @@ export class Restorer {
 
   /** Adds the CDRs, audit entries and other records that the store lacks. */
   async restoreRecords(): Promise<Findings> {
-    const { backup, createdWallMs } = this.#options;
+    const { backup, store, createdWallMs, clock } = this.#options;
     await this.#dropUnfinished();
+    if (store.archive !== undefined) await dropArchived(store.archive, new Store(backup, clock, DEADLINE_MS));
     await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(backup, this.#store, 0);

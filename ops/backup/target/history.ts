@@ -7,6 +7,7 @@ import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { sum } from '#cluster/base/lists.js';
 import type { ClosedPart } from '#cluster/contracts/recorder-replication.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
+import { addArchived } from '#cluster/store/archive/history.js';
 import { LISTED } from '#cluster/store/store.js';
 import { DIGITS, downloadFile, fileFolderOf, listFileObjects } from './file-objects.js';
 import type { ImmutableFiles } from './immutable-files-port.js';
@@ -28,8 +29,8 @@ interface Source {
 const WRITE_SEGMENTS = 30;
 const SAVE_INTERVAL_MS = 3000;
 /** An erased recording stays on the target while it is locked. */
-const SELECT_ERASED = `SELECT call_id AS callId FROM expired_recordings WHERE erased_wall_ms IS NOT NULL AND call_id IN ${LISTED}
-  UNION SELECT call_id FROM backup_retries WHERE state = 'remove'`;
+const SELECT_ERASED = `SELECT call_id AS callId FROM expired_recordings WHERE erased_wall_ms IS NOT NULL AND call_id IN ${LISTED}`;
+const SELECT_LOCKED = "SELECT call_id FROM backup_retries WHERE state = 'remove'";
 
 /** Makes the site's task runner look for everything that the target has and the site lacks. */
 export function startHistory({ tables, clock }: TargetServices): Promise<void> {
@@ -93,7 +94,20 @@ async function restorePart(
 async function* restoreDay(source: Source, day: string): AsyncGenerator<Outcome> {
   const { services, target, keys } = source;
   const callIds = (await target.list(day)).folders.toSorted().toReversed();
-  const erased = await services.tables.read<{ callId: string }>([SELECT_ERASED, JSON.stringify(callIds)]);
+  const listed = JSON.stringify(callIds);
+  const stored = await services.tables.read<{ callId: string }>([
+    `${SELECT_ERASED} UNION ${SELECT_LOCKED}`,
+    listed,
+  ]);
+  const erased = await addArchived(services.tables.port, stored, [SELECT_ERASED, listed], {
+    series: 'calls',
+    keys: callIds,
+    idOf: ({ callId }) => callId,
+  }).catch((error: unknown) => {
+    // A lost archive file has been counted as unreadable, and must not cost the day's recordings too.
+    if (isOperatingError(error, 'ARCHIVE_UNAVAILABLE')) return stored;
+    throw error;
+  });
   const skipped = new Set(erased.map(({ callId }) => callId));
   for (const callId of callIds.filter((id) => !skipped.has(id))) {
     const folder = await RecordingFolder.open(services, target, `${day}/${callId}`);
@@ -104,7 +118,7 @@ async function* restoreDay(source: Source, day: string): AsyncGenerator<Outcome>
   }
 }
 
-/** Returns the work by folder, in order. The files come first, because searches need the archive. */
+/** Returns the work by folder, in order. The files come first, because searches and the check for erasures need the archive. */
 async function listFolders(
   source: Source,
 ): Promise<readonly (readonly [string, () => AsyncGenerator<Outcome>])[]> {

@@ -1,6 +1,6 @@
 /** The archive through crashes, merges, restores, a full disk and 31 years, on real stores. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
@@ -17,7 +17,7 @@ import { archiveForBackup } from '#web-admin/features/platform/archive/backup-fi
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { callIdAt, planAgedCalls, type AgedCall } from '#test/support/store/aged-calls.js';
-import { ArchiveNodes, emptyStore } from '#test/support/store/archive-nodes.js';
+import { ArchiveNodes, emptyStore, openBucket } from '#test/support/store/archive-nodes.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -145,6 +145,45 @@ spec('the archive under faults', { deadlineMs: 280_000 }, (it, before) => {
     assert.is((await cdrs.findCall(idsOf(CALLS)[0]!))?.call.agent, '1001');
   });
 
+  it('lets no row of an old backup replace a later one that has been archived', async (t) => {
+    const nodes = await openSite(t);
+    const [rewrapped, erased] = [LATE, { ...LATE, wallMs: LATE.wallMs + HOUR_MS }];
+    const [rewrappedId = '', erasedId = ''] = idsOf([rewrapped, erased]);
+    const recorded = planAgedCalls(
+      dataKey,
+      [rewrapped, erased].map((call) => ({ ...call, isRecorded: true })),
+    );
+    // At the time of the backup one call was still open, and another had a patient that the site has since lost.
+    await write(
+      other,
+      ...planAgedCalls(dataKey, CALLS),
+      ...recorded,
+      ['UPDATE calls SET revision = 1, ended_wall_ms = NULL WHERE call_id = ?', idsOf(CALLS)[0]!],
+      ["INSERT INTO call_patients VALUES (?, 'lost', ?)", idsOf(CALLS)[1]!, START],
+    );
+    await write(
+      store,
+      ...recorded,
+      ["UPDATE recording_keys SET fingerprint = 'key-2' WHERE part_id = ?", rewrappedId],
+      ["INSERT INTO expired_recordings VALUES (?1, ?2, ?2, 'holdReleased', ?2, ?2)", erasedId, erased.wallMs],
+    );
+    await nodes.settle();
+    const history = nodes.node('a').store;
+    await restorer(t, nodes, other, history).restoreRecords();
+    const tables = ['calls', 'recording_parts', 'recording_keys', 'recording_copies', 'call_patients'];
+    const counts = await Promise.all(tables.map((table) => count(store, table)));
+    await closePeriods();
+    await nodes.passDays(1);
+    await nodes.settle();
+    const [file] = await history.archive!.list({ series: 'calls' });
+    assert.equal(file!.tallies, { parts: 1, 'key-2': 1 });
+    assert.equal(counts, [0, 0, 0, 0, 1]);
+    assert.equal(await history.archive!.query(file!, ['SELECT patient_ref AS ref FROM call_patients']), [
+      { ref: 'lost' },
+    ]);
+    await assertFoundOnce(history, [...CALLS, rewrapped, erased]);
+  });
+
   it('joins the files that two sites wrote for one day, and registers those that a restored store has forgotten', async (t) => {
     const nodes = await openSite(t);
     await nodes.settle();
@@ -206,6 +245,33 @@ spec('the archive under faults', { deadlineMs: 280_000 }, (it, before) => {
     await nodes.turn();
     await nodes.settle();
     assert.equal([await count(store, 'calls'), nodes.node('b').alarms()], [0, []]);
+  });
+
+  it('reads the files in S3 back, reports one that has rotted, and repairs it from the backup target', async (t) => {
+    const nodes = await openSite(t, ['a']);
+    await nodes.settle();
+    const [file] = await nodes.node('a').store.archive!.list({ series: 'calls' });
+    const { sha256 } = file!;
+    const backedUp = `${makeFolder(t)}/file`;
+    copyFileSync(nodes.node('a').copies.pathOf(sha256), backedUp);
+    const { bucket, tier } = openBucket();
+    const node = nodes.restart('a', { tier });
+    await nodes.passDays(400);
+    await nodes.settle();
+    bucket.set(sha256, Buffer.from('rotten'));
+    for (const days of [181, 1]) {
+      await nodes.passDays(days);
+      await nodes.turn().catch(() => undefined);
+    }
+    assert.equal(
+      node.alarms().map(({ code }) => code),
+      ['archiveFileMissing'],
+    );
+    await archiveForBackup(node).add(sha256, backedUp);
+    await nodes.passDays(1);
+    await nodes.settle();
+    assert.equal([node.alarms(), nodes.filesOf('a')], [[], []]);
+    assert.ok(bucket.get(sha256)!.equals(readFileSync(backedUp)));
   });
 
   it('keeps a call whose hold is placed while the file without it waits for its copies', async (t) => {

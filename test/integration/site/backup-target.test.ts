@@ -3,6 +3,8 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
+import type { DataKey } from '#cluster/store/data-key.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { callFolderOf } from '#ops/backup/target/recording-objects.js';
 import { targetCheckPlan } from '#ops/backup/target/target-plans.js';
@@ -12,6 +14,7 @@ import { runPlan } from '#test/support/backup/backup-node.js';
 import { limitShare, mountShare } from '#test/support/backup/mount-share.js';
 import { TargetSite } from '#test/support/backup/target-site.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { planAgedCalls } from '#test/support/store/aged-calls.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { MARKER } from '#test/support/vault/vault-scene.js';
 
@@ -88,6 +91,46 @@ spec('a backup target in a folder', { deadlineMs: 120_000 }, (it) => {
     assert.is(bare.files.contents.get(file)?.toString(), MARKER);
     const { keys } = await bare.vault.panel('status');
     assert.type(keys.find(({ fingerprint }) => fingerprint === destroyed)?.destroyedWallMs, 'number');
+  });
+
+  it('brings the archive back, and no recording that the archive lists as erased', async (t) => {
+    const { share, site, list } = await open(t);
+    const [kept, erased] = [await site.record(), await site.record()];
+    const nowWallMs = Math.floor(site.clock.wallMs());
+    const { callId } = erased.stored.ids;
+    // The target still has the recording, as if it had been unreachable since the erasure.
+    await site.services.tables.write([
+      ...planAgedCalls(site.services.dataKey, [{ wallMs: nowWallMs, caller: '13800138000' }]),
+      ["INSERT INTO expired_recordings VALUES (?1, ?2, ?2, 'holdReleased', ?2, ?2)", callId, nowWallMs],
+    ]);
+    await site.records.passDays(60);
+    await site.records.settle();
+    assert.equal(
+      await site.services.tables.read(['SELECT 1 FROM calls UNION SELECT 1 FROM expired_recordings']),
+      [],
+    );
+    const backupId = await site.backUp();
+    await site.syncAll();
+    assert.is(list('files/archive').length, site.records.filesOf('a').length);
+
+    const bare = await TargetSite.open(t, share, site);
+    const { unreadable, problem } = await bare.rebuild(site, backupId);
+    assert.equal([unreadable, problem, bare.records.filesOf('a')], [0, null, site.records.filesOf('a')]);
+    const { store } = bare.services;
+    const dataKey = bare.services.dataKey as DataKey;
+    await dataKey.archiveKeysJob(store).run();
+    const found = await new RqliteCdrs({ store, dataKey, deadlineMs: 10_000 }).findCalls({
+      fromWallMs: 0,
+      toWallMs: 2 * nowWallMs,
+      number: '13800138000',
+      limit: 5,
+    });
+    assert.equal(
+      found.map(({ caller }) => caller),
+      ['13800138000'],
+    );
+    await bare.assertPlays(kept);
+    assert.is((await bare.archives.node('a').ask('parts', { callId })).parts.length, 0, 'it stays erased');
   });
 
   it('deletes nothing while it is full or unmounted, says which, and catches up', async (t) => {

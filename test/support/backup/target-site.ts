@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
+import type { DataKey } from '#cluster/store/data-key.js';
 import { Store } from '#cluster/store/store.js';
 import { backupPlan } from '#ops/backup/backup-plans.js';
 import type { Retention } from '#ops/backup/decide-kept.js';
@@ -15,9 +16,11 @@ import type { TargetServices } from '#ops/backup/target/target-services.js';
 import { saveLocation, type TargetLocation } from '#ops/backup/target/target-setting.js';
 import { findProgress, type HistoryStatus, type TargetStatus } from '#ops/backup/target/target-status.js';
 import { TargetSync } from '#ops/backup/target/target-sync.js';
+import { archiveForBackup } from '#web-admin/features/platform/archive/backup-files.js';
 import { connector } from '../loopback-connector.js';
 import { ArchiveSite, type TestPart as ArchivedPart } from '../recording/archive-site.js';
 import { assert, type TestContext } from '../spec.js';
+import { ArchiveNodes } from '../store/archive-nodes.js';
 import type { TestVault } from '../vault/test-vault.js';
 import { DAY_MS, VaultScene, type TestPart } from '../vault/vault-scene.js';
 import { openBackupNode, runPlan } from './backup-node.js';
@@ -77,6 +80,8 @@ export class TargetSite {
   scene!: VaultScene;
   vault!: TestVault;
   archives!: ArchiveSite;
+  /** The archive of closed records, with the node `a`. */
+  records!: ArchiveNodes;
   services!: TargetServices;
   retention: Pick<Retention, 'keepDays' | 'keepMonths'> = { keepDays: 7, keepMonths: 0 };
   #status: VaultStatus | undefined;
@@ -89,14 +94,17 @@ export class TargetSite {
     site.scene = lost?.scene ?? new VaultScene();
     site.vault = await site.scene.startVault(t, { isAutoInit: lost === undefined });
     site.archives = await ArchiveSite.open(t, ['a', 'b'], node.store);
+    site.records = new ArchiveNodes(t, node.store, ['a'], { dataKey: node.dataKey as DataKey });
+    const archive = site.records.node('a');
     site.services = {
       ...node,
       clock: site.clock,
-      tables: new Store(node.store, node.clock),
+      store: archive.store,
+      tables: new Store(archive.store, node.clock),
       connector,
       recorders: () => site.archives.nodes,
       vaults: () => [{ id: 'v', ask: site.vault.panel, status: site.#status }],
-      collections: [site.files],
+      collections: [site.files, archiveForBackup(archive)],
       findRetention: async () => ({ ...site.retention, keyId: (await node.keyring.findOwnState())?.keyId }),
     };
     site.#sync = new TargetSync(site.services);
