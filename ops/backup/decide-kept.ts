@@ -16,6 +16,7 @@ export interface Retention {
 
 const EXTRA_KEPT_MS = 30 * DAY_MS;
 const FORMER_KEPT_MS = 365 * DAY_MS;
+const MONTH_MS = 31 * DAY_MS;
 /** IDs start with the local date. */
 const DAY_DIGITS = 8;
 const MONTH_DIGITS = 6;
@@ -39,8 +40,9 @@ export function decideKept<T extends BackupInfo>(
   const newestWallMs = regular[0]?.addedWallMs ?? 0;
   const keptMsOf = (one: T): number => {
     if (isExtra(one)) return EXTRA_KEPT_MS;
-    // The backups of an empty store must not displace those from before it was lost.
-    return isOwn(one) ? DAY_MS / 2 : FORMER_KEPT_MS;
+    // The backups of an empty store must not displace those from before it was lost. Any writer of the store can make a key
+    // look like a former one, so its backups stay at least as long as the schedule says.
+    return isOwn(one) ? DAY_MS / 2 : Math.max(FORMER_KEPT_MS, keepMonths * MONTH_MS);
   };
   return backups.filter((one) => kept.has(one) || newestWallMs - one.addedWallMs < keptMsOf(one));
 }

@@ -16,6 +16,10 @@ export const BACKUPS_TABLES = defineTables({
     ],
     49: [
       'CREATE TABLE backup_target (target_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
+      'CREATE TABLE backup_schedule (name TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+      // The row of release 1.0 stays for a rollback.
+      `INSERT INTO backup_schedule SELECT name, value -> 'schedule', CAST(value ->> 'sinceWallMs' AS INTEGER)
+  FROM backup_settings WHERE name = 'schedule'`,
       'CREATE TABLE backup_progress (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
       // The recordings that cannot be copied to the target yet, or not yet be removed from it.
       `CREATE TABLE backup_retries (
@@ -25,6 +29,7 @@ export const BACKUPS_TABLES = defineTables({
   due_wall_ms INTEGER NOT NULL
 )`,
       'CREATE INDEX backup_retries_due ON backup_retries (due_wall_ms)',
+      ...trackChanges('backup_schedule'),
       ...trackChanges('backup_target'),
       ...trackChanges('backup_progress'),
     ],
@@ -38,6 +43,14 @@ export const BACKUPS_TABLES = defineTables({
       encrypted: ['backup_target.sealed'],
       // Otherwise a writer could have the whole store sent elsewhere.
       seal: { key: ['target_id'] },
+    },
+    backup_schedule: {
+      retention: 'bounded',
+      merge: 'review',
+      restore: 'settings',
+      encrypted: [],
+      // Otherwise a writer could stop the backups, or have the older ones deleted.
+      seal: { key: ['name'] },
     },
     backup_progress: { retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
     backup_retries: {
@@ -62,8 +75,7 @@ export const BACKUPS_TABLES = defineTables({
     backup_settings: {
       retention: 'bounded',
       merge: 'review',
-      restore: 'settings',
-      beforeRestore: "DELETE FROM backup_settings WHERE name <> 'schedule'",
+      restore: 'never',
       encrypted: [],
     },
   },

@@ -1,8 +1,10 @@
 /** The backup target in the panel: its approval, its alarms and the schedule of its trial restore. */
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
+import { DATA_FOLDERS } from '#firmware-config/paths/data-folders.js';
 import { findProgress } from '#ops/backup/target/target-status.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -83,7 +85,7 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('keeps fewer backups only with a second person, and exactly as many as were approved', async (t) => {
-    const { send, approve } = await open(t);
+    const { panel, send, approve } = await open(t);
     const save = async (keepDays: number, keepMonths: number, time = '01:30'): Promise<number> =>
       (await send('PUT', { every: 'day', time, keepDays, keepMonths }, '/api/backups/schedule')).statusCode;
     const readKept = async (): Promise<unknown> => {
@@ -97,6 +99,14 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     assert.equal(await readKept(), [14, 3]);
     assert.is(await save(6, 3), 200);
     assert.equal(await readKept(), [6, 3]);
+
+    const { store } = panel.parts;
+    const forge = (column: string) =>
+      `${column} = json_set(${column}, '$.schedule.keepDays', 1, '$.keepDays', 1)`;
+    await store.write([[`UPDATE backup_settings SET ${forge('value')}`]]);
+    assert.equal(await readKept(), [6, 3], "release 1.0's row has no effect");
+    await store.write([[`UPDATE backup_schedule SET ${forge('schedule')}`]]);
+    assert.equal(await readKept(), [6, 3], 'a writer of the store cannot shorten it');
   });
 
   it('raises its alarms, and starts a trial restore after the scheduled backup', async (t) => {
@@ -105,6 +115,13 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     await approve();
     await send('PUT', location);
     assert.equal(await run(), []);
+    const { kinds } = (await findProgress(panel.parts.store, 'status'))!;
+    const promised = Object.entries(DATA_FOLDERS).filter(([, { backup }]) => backup === 'target');
+    assert.equal(
+      kinds.map(({ kind }) => kind).toSorted(),
+      ['store', ...promised.map(([name]) => (name === 'vault' ? 'keys' : basename(name)))].toSorted(),
+      'the target receives exactly the folders for which the manual promises it',
+    );
     renameSync(`${location.folder}/box`, `${location.folder}/away`);
     assert.equal(await run(), ['backupTargetFailing']);
     renameSync(`${location.folder}/away`, `${location.folder}/box`);

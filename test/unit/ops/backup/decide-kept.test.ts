@@ -63,4 +63,9 @@ spec('backup retention', (it) => {
     assert.equal(keptOf(backups, 'own'), ['20260320T01', '20260301T01', '20250601T01']);
     assert.is(keptOf(backups, undefined).length, 5, 'an empty store deletes nothing');
   });
+
+  it('keeps the monthly backups of a key that a writer of the store has marked as foreign', () => {
+    const backups = [backupAt('2026-03-20T01'), backupAt('2024-06-01T01', { keyId: 'former' })];
+    assert.equal(decideKept(backups, { keepDays: 2, keepMonths: 36, keyId: 'own' }), backups);
+  });
 });

@@ -33,6 +33,8 @@ export const en: Record<keyof typeof zh, string> = {
   'sealedTable.phone_approvals': 'Phone approval',
   'sealedTable.operations': 'Operation',
   'sealedTable.drill_schedules': 'Drill schedule',
+  'sealedTable.backup_schedule': 'Backup schedule',
+  'sealedTable.backup_target': 'Backup target',
   'sealedTable.alert_channels': 'Alert channel',
   'alarm.sealBroken': 'Records that grant rights were changed directly in the store',
   'alarm.sealBroken.next':

@@ -30,6 +30,8 @@ export const zh = {
   'sealedTable.phone_approvals': '话机批准',
   'sealedTable.operations': '运维操作',
   'sealedTable.drill_schedules': '演练计划',
+  'sealedTable.backup_schedule': '备份计划',
+  'sealedTable.backup_target': '备份目标',
   'sealedTable.alert_channels': '告警通道',
   'alarm.sealBroken': '授予权限的记录在数据库中被直接修改',
   'alarm.sealBroken.next': '这些修改不会生效，通话不受影响。请安全管理员在“系统 → 数据完整性”页面核查。',

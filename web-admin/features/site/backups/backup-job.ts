@@ -1,4 +1,4 @@
-/** Keeps the backup schedule in the store, starts due backups on one node, and raises the alarms on every node. */
+/** Keeps the backup schedule in a sealed row, starts due backups on one node, and raises the alarms on every node. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, type Job } from '#cluster/jobs/job.js';
@@ -11,7 +11,10 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { decideStanding, type DrillStanding } from '../drills/model/drill-schedule.js';
 import type { BackupSchedule } from './api.js';
 
-type Parts = Pick<RouteParts, 'store' | 'operations' | 'settings' | 'isTaskRunner' | 'clock' | 'log'>;
+type Parts = Pick<
+  RouteParts,
+  'store' | 'seals' | 'operations' | 'settings' | 'isTaskRunner' | 'clock' | 'log'
+>;
 
 interface State {
   readonly schedule: BackupSchedule;
@@ -29,11 +32,10 @@ const CLOCK_TOLERANCE_MS = 3_600_000;
 const DEFAULT_SCHEDULE: BackupSchedule = { every: 'day', time: '01:30', keepDays: 7, keepMonths: 3 };
 /** The default schedule starts a day after the installation, when the site is complete. */
 const FIRST_DELAY_MS = 86_400_000;
-const SELECT_SCHEDULE = "SELECT value FROM backup_settings WHERE name = 'schedule'";
 
 export class BackupJob implements Job {
   readonly name = 'backup';
-  readonly topics = ['backup_settings', 'backup_keys', 'operations'];
+  readonly topics = ['backup_schedule', 'backup_keys', 'operations'];
   readonly #parts: Parts;
   readonly #keyring: Keyring;
   readonly #copies: BackupCopies;
@@ -84,15 +86,13 @@ export class BackupJob implements Job {
    * @throws STORE_...
    */
   async keepsFewer({ keepDays, keepMonths }: BackupSchedule): Promise<boolean> {
-    const [row] = await this.#parts.store.readLatest<{ value: string }>([SELECT_SCHEDULE]);
-    const present =
-      row === undefined ? DEFAULT_SCHEDULE : (JSON.parse(row.value) as Pick<State, 'schedule'>).schedule;
+    const present = (await this.#findStored('latest'))?.schedule ?? DEFAULT_SCHEDULE;
     return keepDays < present.keepDays || keepMonths < present.keepMonths;
   }
 
   /** @throws STORE_... */
   save(schedule: BackupSchedule): Promise<void> {
-    return this.#write('REPLACE', schedule, 0);
+    return this.#write('put', schedule, 0);
   }
 
   readonly run = async (): Promise<number> => {
@@ -115,7 +115,7 @@ export class BackupJob implements Job {
             this.#parts.log.debug({ err: error }, 'cannot start the scheduled backup now');
           });
     }
-    if (!isStored && isTaskRunner()) await this.#write('IGNORE', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
+    if (!isStored && isTaskRunner()) await this.#write('add', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
     return isOwed ? AGAIN : changesWallMs;
   };
 
@@ -149,25 +149,33 @@ export class BackupJob implements Job {
     return decideStanding({ ...schedule, day: 1, sinceWallMs }, recent, nowWallMs, settings.zone);
   }
 
+  async #findStored(level: 'none' | 'latest'): Promise<Pick<State, 'schedule' | 'sinceWallMs'> | undefined> {
+    const [row] = await this.#parts.seals.read('backup_schedule', level);
+    return (
+      row && {
+        schedule: JSON.parse(String(row['schedule'])) as BackupSchedule,
+        sinceWallMs: Number(row['since_wall_ms']),
+      }
+    );
+  }
+
   async #read(): Promise<State> {
-    const { store, operations, clock } = this.#parts;
-    const [row] = await store.readReplica([SELECT_SCHEDULE]);
-    const stored =
-      row === undefined
-        ? { schedule: DEFAULT_SCHEDULE, sinceWallMs: clock.wallMs() + FIRST_DELAY_MS }
-        : (JSON.parse(String(row['value'])) as Pick<State, 'schedule' | 'sinceWallMs'>);
+    const { operations, clock } = this.#parts;
+    const stored = await this.#findStored('none');
     return {
-      ...stored,
-      isStored: row !== undefined,
+      ...(stored ?? { schedule: DEFAULT_SCHEDULE, sinceWallMs: clock.wallMs() + FIRST_DELAY_MS }),
+      isStored: stored !== undefined,
       key: await this.#keyring.findOwnState(),
       runs: await operations.list({ kind: KIND, limit: RECENT_COUNT }),
     };
   }
 
-  #write(onConflict: 'REPLACE' | 'IGNORE', schedule: BackupSchedule, delayMs: number): Promise<void> {
-    const { store, clock } = this.#parts;
-    const sql = `INSERT OR ${onConflict} INTO backup_settings (name, value) VALUES ('schedule', ?)`;
-    const sinceWallMs = Math.floor(clock.wallMs()) + delayMs;
-    return store.writeOnce([[sql, JSON.stringify({ schedule, sinceWallMs })]]);
+  async #write(method: 'put' | 'add', schedule: BackupSchedule, delayMs: number): Promise<void> {
+    const { seals, clock } = this.#parts;
+    await seals[method]('backup_schedule', {
+      name: 'schedule',
+      schedule: JSON.stringify(schedule),
+      since_wall_ms: Math.floor(clock.wallMs()) + delayMs,
+    });
   }
 }

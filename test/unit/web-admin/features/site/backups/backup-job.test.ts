@@ -13,7 +13,7 @@ function openScheduler() {
   const site = { isStoreUp: true, isRunner: true, outcome: 'passed', own: [] as Partial<Operation>[] };
   const query = async (): Promise<object[]> => {
     if (!site.isStoreUp) throw clusterErrors.STORE_NO_LEADER({ host: 'a', port: 1 });
-    return [{ value: JSON.stringify({ schedule: SCHEDULE, sinceWallMs: MIDNIGHT }) }];
+    return [{ schedule: JSON.stringify(SCHEDULE), since_wall_ms: MIDNIGHT }];
   };
   const listeners: (() => void)[] = [];
   const onFinished = (listener: () => void) => listeners.push(listener);
@@ -24,6 +24,7 @@ function openScheduler() {
   };
   const parts = {
     store: { readReplica: query },
+    seals: { read: query },
     operations: { own: site.own, list: async () => [], start, onFinished },
     settings: { zone: 'UTC', node: 'a' },
     isTaskRunner: () => site.isRunner,
