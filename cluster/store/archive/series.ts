@@ -123,7 +123,18 @@ const DEFINITIONS = {
     isOpen: (key) =>
       anyOf(`consent_documents WHERE created_wall_ms = ${key} AND (signed_wall_ms IS NULL
         OR write_id IS NULL AND created_wall_ms > (SELECT MAX(created_wall_ms) FROM consent_documents) - ${String(7 * DAY_MS)}
-        OR EXISTS (SELECT 1 FROM his_outbox WHERE id = write_id))`),
+        OR EXISTS (SELECT 1 FROM his_outbox WHERE id = write_id AND state NOT IN ('done', 'discarded')))`),
+  },
+  /** The records of answered consent forms, each with its wording and the drawn signature. */
+  consents: {
+    afterDays: WORKING_DAYS,
+    firstKeyAt: (wallMs) => wallMs,
+    recordsPerBatch: 50,
+    staysLocal: true,
+    // Each disclosure to a partner checks the patient's form for data sharing in the store.
+    isOpen: (key) =>
+      anyOf(`consents INDEXED BY consents_time WHERE created_wall_ms = ${key}
+        AND (state IN ('sent', 'signed', 'pending') OR kind = 'dataSharing')`),
   },
   /** The signed reports of drills and other operations. */
   reports: {

@@ -75,10 +75,16 @@ export const CONSENTS_TABLES = defineTables({
     },
     consents: {
       retention: {
+        archive: {
+          series: 'consents',
+          key: 'created_wall_ms',
+          time: 'created_wall_ms',
+          lookups: ['id', 'patient_ref', 'sender', 'clinician', 'state'],
+        },
         expire: [{ days: 90, after: 'expires_wall_ms', where: "state = 'sent'" }],
         note: {
-          en: 'Only a form that was never answered, counted from the end of its link.',
-          zh: '仅删除始终未答复的表单，自链接过期起算。',
+          en: 'Only a form that was never answered, counted from the end of its link. Forms for data sharing stay in the store.',
+          zh: '仅删除始终未答复的表单，自链接过期起算。数据共享同意书留在数据库中。',
         },
       },
       merge: {

@@ -52,13 +52,14 @@ export const SURVEYS_TABLES = defineTables({
             where: 'sealed IS NOT NULL',
             erase: 'sealed = NULL, phone_hash = NULL, patient_ref = NULL',
           },
+          { days: 400, after: 'offered_wall_ms' },
           {
             where: `score IS NULL AND contact_id IN (SELECT contact_id FROM survey_links WHERE state = 'new' AND ${IS_LINK_EXPIRED})`,
           },
         ],
         note: {
-          en: 'The scores stay. A survey whose link was never sent is deleted.',
-          zh: '评分保留；链接从未发出的调查将被删除。',
+          en: 'The reports keep the scores. A survey whose link was never sent is deleted.',
+          zh: '评分仍保留在报表中；链接从未发出的调查将被删除。',
         },
       },
       merge: { order: 328, since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },

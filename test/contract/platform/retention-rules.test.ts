@@ -152,6 +152,15 @@ spec('the retention job', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await read('subject', 'session_revocations'), 'account kept');
   });
 
+  it('deletes a survey after 400 days', async () => {
+    const survey = (id: string, days: number): string =>
+      `INSERT INTO survey_responses (contact_id, channel, department, questionnaire_id, offered_wall_ms, score)
+        VALUES ('${id}', 'call', '', '', ${ago(days)}, 5)`;
+    await startWith([survey('expired', 401), survey('kept', 399)]);
+    await expire();
+    assert.is(await read('contact_id', 'survey_responses'), 'kept');
+  });
+
   it('takes the period of conversations from the active chat settings', async () => {
     await startWith([
       conversation('old', 'ended', 181),

@@ -36,6 +36,7 @@ const ARCHIVED = [
   'recording_parts',
   'audit_entries',
   'report_segments',
+  'consents',
   'consent_documents',
   'operation_reports',
 ];

@@ -1,5 +1,8 @@
 /** Consent forms through the panel's API and the public listener, with SoftHSM2 and with OpenSSL as the time-stamp service. */
+import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import type { ConsentsContract } from '#cluster/contracts/consents.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
@@ -17,6 +20,7 @@ import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { SoftwareAuthenticator } from '#test/support/panel/software-authenticator.js';
 import { BASE_SETTINGS, SigningPeers } from '#test/support/pki/signing-peers.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { ArchiveNodes } from '#test/support/store/archive-nodes.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -55,8 +59,8 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     details: '<b>胃镜</b>',
   });
 
-  async function open(t: TestContext): Promise<void> {
-    scene = await openConsentScene(t, store);
+  async function open(t: TestContext, ofBusiness = store): Promise<void> {
+    scene = await openConsentScene(t, ofBusiness);
     panel = await openPanel({
       database: store,
       passkeys: webAuthnPasskeys,
@@ -304,6 +308,50 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       ['consents', 'consent_documents'].map((table) => store.query([`SELECT * FROM ${table}`], 'weak', 5000)),
     );
     assert.ok(!/王珅|胃镜|改期|13800138000|JVBERi0/.test(JSON.stringify(rows)));
+  });
+
+  it('moves a filed PDF and then its form to the archive, where the form is found and can be withdrawn', async (t) => {
+    const nodes = new ArchiveNodes(t, store, ['a']);
+    await open(t, withArchiveFolder(store, nodes.folderOf('a'), new FakeClock()));
+    const [{ id, patient }, unanswered] = [await send(), await send()];
+    const receipt = await patient.sign();
+    await countersign(id);
+    await scene.until('it is filed', async () => (await statusOf(id)).documents[0]?.emr === 'done');
+    const { panel: ask } = scene.a.node;
+    const { patientRef } = (await ask('consent', { id })).consent;
+    const archiveAfter = async (days: number, table: string): Promise<number> => {
+      await nodes.passDays(days);
+      await nodes.settle();
+      return (await store.query([`SELECT 1 FROM ${table}`], 'weak', 5000)).length;
+    };
+    const list = async (filter: ParamsOf<ConsentsContract['consents']> = {}) =>
+      (await ask('consents', filter)).consents.map((one) => `${one.id} ${one.state}`);
+    const readAll = async () => [
+      await ask('consent', { id }),
+      await ask('consentPdf', { id, kind: 'consent' }),
+      await list(),
+      await list({ patientRef }),
+      await list({ state: 'complete' }),
+      await list({ accountId: account().accountId, state: 'complete' }),
+    ];
+    const earlier = await readAll();
+    assert.is(await archiveAfter(2, 'consent_documents'), 0, 'the PDF waits for nothing');
+    assert.is(await archiveAfter(40, 'consents'), 1, 'only the unanswered form stays');
+    assert.equal(await readAll(), earlier);
+
+    await receipt.identify();
+    assert.match(await receipt.read({ do: 'withdraw', reason: '改期' }), 'has been withdrawn');
+    const assertWithdrawn = async (): Promise<void> => {
+      assert.equal(
+        [await list(), await list({ state: 'complete' }), await list({ state: 'withdrawn' })],
+        [[`${unanswered.id} sent`, `${id} withdrawn`], [], [`${id} withdrawn`]],
+      );
+      assert.is((await statusOf(id)).state, 'withdrawn');
+    };
+    await assertWithdrawn();
+    await scene.until('the EMR has the withdrawal', () => scene.his.count('withdrawal') === 1);
+    assert.is(await archiveAfter(1, 'consents'), 1);
+    await assertWithdrawn();
   });
 
   it('refuses bad settings, a replayed time stamp and an untrusted CA, and tries a wrong PIN once', async (t) => {

@@ -10,6 +10,7 @@ import { addArchived } from '#cluster/store/archive/history.js';
 import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisFeature } from '../his/feature.js';
@@ -23,6 +24,8 @@ export interface DocumentKey {
   readonly id: string;
   readonly kind: DocumentKind;
 }
+
+type DocumentRow = Omit<ConsentDocument, 'emr'> & { readonly writeId: string | null };
 
 interface Parts {
   readonly consents: ConsentStore;
@@ -97,19 +100,26 @@ export class ConsentDocuments {
   }
 
   async list(id: string): Promise<readonly ConsentDocument[]> {
-    const select = (emr: string): Statement => [
-      `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, iif(write_id IS NULL, 'notQueued', ${emr}) AS emr
+    const { store } = this.#context;
+    const statement: Statement = [
+      `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, write_id AS writeId
         FROM consent_documents WHERE consent_id = ?`,
       id,
     ];
-    const { store } = this.#context;
-    // A document stays in the store for as long as the outbox has its write.
-    const stored = await store.readLatest<ConsentDocument>(
-      select("COALESCE((SELECT state FROM his_outbox WHERE id = write_id), 'finished')"),
-    );
-    const query = { series: 'documents', lookups: [id], idOf: ({ kind }: ConsentDocument) => kind } as const;
-    const all = await addArchived(store.port, stored, select("'finished'"), query);
-    return all.toSorted((a, b) => a.kind.localeCompare(b.kind));
+    const rows = await addArchived(store.port, await store.readLatest<DocumentRow>(statement), statement, {
+      series: 'documents',
+      lookups: [id],
+      idOf: ({ kind }) => kind,
+    });
+    const writes = await store.readLatest<Record<'id' | 'state', string>>([
+      `SELECT id, state FROM his_outbox WHERE id IN ${LISTED}`,
+      JSON.stringify(rows.map(({ writeId }) => writeId)),
+    ]);
+    const emrOf = (writeId: string | null): string =>
+      writeId === null ? 'notQueued' : (writes.find((write) => write.id === writeId)?.state ?? 'finished');
+    return rows
+      .map(({ writeId, ...document }) => ({ ...document, emr: emrOf(writeId) }))
+      .toSorted((a, b) => a.kind.localeCompare(b.kind));
   }
 
   /** @throws CONSENT_NOT_FOUND */

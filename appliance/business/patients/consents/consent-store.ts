@@ -1,8 +1,15 @@
-/** The table of consent forms. Every change is conditional on the version that was read, so any node may make it. */
+/**
+ * The table of consent forms, and its archive. Every change is conditional on the version that was read, so any node may
+ * make it. A change brings an archived form back into the store.
+ */
 import { randomUUID } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Consent, ConsentEvent, ConsentSummary } from '#cluster/contracts/consents.js';
+import { addArchived } from '#cluster/store/archive/history.js';
+import { WORKING_DAYS } from '#cluster/store/archive/series.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import { LISTED } from '#cluster/store/store.js';
 import { STATES_BEFORE, type ConsentState } from '#firmware-config/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { consentErrors } from './errors.js';
@@ -43,7 +50,8 @@ const PATIENT_ACTIONS: Readonly<Partial<Record<Change['kind'], string>>> = {
   withdrawn: 'consentWithdrawnByPatient',
 };
 
-const SUMMARY_COLUMNS = 'state, expires_wall_ms, summary';
+const SUMMARY_COLUMNS = 'id, created_wall_ms, state, expires_wall_ms, summary';
+const SELECT_ONE = 'SELECT * FROM consents WHERE id = ?';
 const IS_APPLIED = 'EXISTS (SELECT 1 FROM consents WHERE id = ? AND change_id = ?)';
 
 /** Completes a form whose PDF has been stored earlier in the same transaction, unless it has been withdrawn. */
@@ -52,6 +60,24 @@ export function planComplete(id: string, nowWallMs: number): Statement {
     WHERE id = ? AND state = 'pending' AND EXISTS (SELECT 1 FROM consent_documents
       WHERE consent_id = consents.id AND kind = 'consent' AND signed_wall_ms IS NOT NULL)`;
   return [sql, STAGES.complete, nowWallMs, id];
+}
+
+function isLater(row: Row, other: Row): boolean {
+  const differenceIn = (column: string): number => Number(row[column]) - Number(other[column]);
+  return (differenceIn('stage') || differenceIn('changed_wall_ms')) > 0;
+}
+
+/** Puts an archived row into the store, unless that has the same version or a later one. */
+function planRecall(row: Row): readonly Statement[] {
+  const [columns, values] = [Object.keys(row), Object.values(row) as readonly SqlValue[]];
+  const version = [row['id'], row['stage'], row['changed_wall_ms']] as readonly SqlValue[];
+  return [
+    ['DELETE FROM consents WHERE id = ? AND (stage, changed_wall_ms) < (?, ?)', ...version],
+    [
+      `INSERT OR IGNORE INTO consents (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`,
+      ...values,
+    ],
+  ];
 }
 
 export function summaryOf(consent: ConsentSummary): ConsentSummary {
@@ -102,10 +128,10 @@ export class ConsentStore {
     ];
   }
 
-  /** @throws CONSENT_NOT_FOUND */
+  /** @throws CONSENT_NOT_FOUND, ARCHIVE_UNAVAILABLE */
   async get(id: string): Promise<Consent> {
-    const [row] = await this.#context.store.readLatest(['SELECT * FROM consents WHERE id = ?', id]);
-    return this.#open(row);
+    const [stored] = await this.#context.store.readLatest([SELECT_ONE, id]);
+    return this.#open((await this.#findArchived(id, stored)) ?? stored);
   }
 
   async list({
@@ -124,12 +150,27 @@ export class ConsentStore {
       ['created_wall_ms < ?', beforeWallMs ?? Number.MAX_SAFE_INTEGER],
     ];
     const conditions = candidates.filter(([, value]) => value !== undefined);
-    const rows = await store.readLatest([
+    const select = (excludedIds: readonly unknown[]): Statement => [
       `SELECT ${SUMMARY_COLUMNS} FROM consents WHERE ${conditions.map(([sql]) => sql).join(' AND ')}
-        ORDER BY created_wall_ms DESC LIMIT ?`,
+        AND id NOT IN ${LISTED} ORDER BY created_wall_ms DESC LIMIT ?`,
       ...conditions.map(([, value]) => value ?? null),
+      JSON.stringify(excludedIds),
       LIST_MAX,
+    ];
+    const stored = await store.readLatest(select([]));
+    // Until its day has been written again, the archive has the earlier version of a form that was withdrawn later.
+    const withdrawn = await store.readLatest([
+      "SELECT id FROM consents WHERE state = 'withdrawn' AND kind <> 'dataSharing'",
     ]);
+    // No file has an unfinished form, so that state rules them all out.
+    const lookup = isUnanswered || state === 'signed' || state === 'pending' ? state : (accountId ?? state);
+    const rows = await addArchived(store.port, stored, select(withdrawn.map(({ id }) => id)), {
+      series: 'consents',
+      toWallMs: beforeWallMs,
+      lookups: patientRefs ?? (lookup === undefined ? undefined : [lookup]),
+      idOf: ({ id }) => String(id),
+      newest: { limit: LIST_MAX, timeOf: (row) => Number(row['created_wall_ms']) },
+    });
     return rows.map((row) => ({
       ...(JSON.parse(dataKey.decrypt('consents.summary', String(row['summary']))) as ConsentSummary),
       ...this.#currentOf(row),
@@ -148,7 +189,9 @@ export class ConsentStore {
     const { store } = this.#context;
     const event: ConsentEvent = { ...change, wallMs: this.#nowWallMs };
     for (let attempt = 0; ; attempt += 1) {
-      const [row] = await store.read(['SELECT * FROM consents WHERE id = ?', id]);
+      const [current] = await store.read([SELECT_ONE, id]);
+      const archived = await this.#findArchived(id, current);
+      const row = archived ?? current;
       const consent = this.#open(row);
       const { state, events } = consent;
       if (events.some((one) => JSON.stringify(one) === JSON.stringify(event))) return consent;
@@ -156,8 +199,21 @@ export class ConsentStore {
         throw consentErrors.CONSENT_WRONG_STATE({ state });
       const stored = STATE_AFTER[change.kind] ?? (row?.['state'] as ConsentState);
       const next = { ...consent, ...fields, state: stored, events: [...events, event] };
-      await store.write(this.#planChange(next, change, String(row?.['change_id'])));
+      await store.write([
+        ...(archived === undefined ? [] : planRecall(archived)),
+        ...this.#planChange(next, change, String(row?.['change_id'])),
+      ]);
     }
+  }
+
+  /** Returns the archive's row if it is later than the store's, which a failback may have brought back. */
+  async #findArchived(id: string, stored: Row | undefined): Promise<Row | undefined> {
+    if (Number(stored?.['created_wall_ms']) > this.#nowWallMs - WORKING_DAYS * DAY_MS) return undefined;
+    const query = { series: 'consents', lookups: [id], idOf: () => id } as const;
+    const [archived] = await addArchived<Row>(this.#context.store.port, [], [SELECT_ONE, id], query);
+    return archived !== undefined && (stored === undefined || isLater(archived, stored))
+      ? archived
+      : undefined;
   }
 
   #planChange(next: Consent, { kind, staff }: Change, readChangeId: string): readonly Statement[] {
