@@ -157,6 +157,8 @@ export interface ControlTest {
   readonly returnedMs?: number;
   readonly atWallMs?: number;
   readonly failuresInARow: number;
+  /** The caller ID with which the call last came back without its mark. */
+  readonly returnsAs?: string;
   readonly isOverdue?: boolean;
 }
 

@@ -9,6 +9,9 @@
  * The returning call is recognised by its signed mark. If the carrier has removed that, it is recognised by the tested
  * number and our own caller ID while the test runs. Neither alone ends a call: one that stays on the line without both
  * the mark and our tone is a real caller, and is routed normally (`onUnknownCaller`).
+ *
+ * A PBX or carrier may also replace the caller ID. Until a test has passed, any other call to the number therefore waits
+ * unanswered for a second, while the test is hung up. The test is then repeated, and expects that call's caller ID.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
@@ -53,6 +56,8 @@ export interface TestCallStatus {
   readonly failuresInARow: number;
   /** The earliest time for the next test. */
   readonly dueWallMs: number;
+  /** The caller ID with which the test last came back without its mark. */
+  readonly returnsAs?: string | undefined;
 }
 
 export interface ListedTest extends TestCallStatus {
@@ -68,6 +73,10 @@ export interface TestNotice {
   readonly testId: string;
   readonly number: string;
   readonly callerId: string;
+  /** Another caller ID that the returning call may have. */
+  readonly returnsAs?: string | undefined;
+  /** Whether it is unknown how the test comes back, so that any call to the number may be it. */
+  readonly isUnproven?: boolean | undefined;
   /** How long the notice is valid; 0 means that the test has ended. */
   readonly forMs: number;
 }
@@ -75,7 +84,10 @@ export interface TestNotice {
 /** The progress of the returned call. */
 export interface TestReturn {
   readonly testId: string;
-  readonly state: 'returned' | 'heard' | 'silent';
+  /** `unknown` reports an unrecognised call during an unproven test. */
+  readonly state: 'returned' | 'heard' | 'silent' | 'unknown';
+  /** The caller ID of a call without the mark. */
+  readonly callerId?: string | undefined;
 }
 
 /** An RTP endpoint that sends and detects tones (media/tone-party.ts). */
@@ -129,7 +141,13 @@ interface Candidate {
 
 type TrunkPeer = Extract<Peer, { readonly kind: 'trunk' }>;
 
-type DialResult = Pick<TestCallStatus, 'status' | 'returnedMs'> & { readonly outcome: TestOutcome };
+type Expected = Pick<TestNotice, 'returnsAs' | 'isUnproven'>;
+
+interface DialResult extends Pick<TestCallStatus, 'status' | 'returnedMs' | 'returnsAs'> {
+  readonly outcome: TestOutcome;
+  /** The caller ID of the unrecognised call for which the test was hung up. */
+  readonly unknownCaller?: string;
+}
 
 const EXTERNAL_NUMBER = /^\+\d+$/;
 const OUT_HZ = 750;
@@ -142,6 +160,8 @@ const TONE_TIMEOUT_MS = 2500;
 const HANGUP_TIMEOUT_MS = TONE_TIMEOUT_MS + 1500;
 /** A marked call is almost certainly a test, so it gets the whole time that the dialling node may take. */
 const MARKED_TIMEOUT_MS = ANSWER_TIMEOUT_MS + TONE_TIMEOUT_MS;
+/** The time for a hang-up to pass through the carrier. The SIP engine's fallback would take the call after 2 s. */
+const UNKNOWN_CALL_WAIT_MS = 1000;
 const POLL_INTERVAL_MS = 50;
 
 /** A test is overdue after this many intervals. */
@@ -153,7 +173,7 @@ export class TestCalls {
   readonly #marks: TestMarks;
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
-  readonly #returns = new Map<string, TestReturn['state']>();
+  readonly #returns = new Map<string, TestReturn>();
   #isRunning = false;
   #startedWallMs: number;
 
@@ -241,15 +261,16 @@ export class TestCalls {
   }
 
   /** Records a test that the partner has started or ended. */
-  onNotice({ testId, number, callerId, forMs }: TestNotice): void {
-    this.#keepNotice({ testId, number, callerId, forMs }, true);
+  onNotice(notice: TestNotice): void {
+    this.#keepNotice(notice, true);
   }
 
   /** Records the progress of a call that came back on the partner. */
-  onReturn({ testId, state }: TestReturn): void {
+  onReturn(report: TestReturn): void {
     // A real caller who arrives later must not undo the result.
-    const known = this.#returns.get(testId);
-    if (known !== undefined && known !== 'heard') this.#returns.set(testId, state);
+    const known = this.#returns.get(report.testId)?.state;
+    const isOutdated = known === 'heard' || (known === 'returned' && report.state === 'unknown');
+    if (known !== undefined && !isOutdated) this.#returns.set(report.testId, report);
   }
 
   /** The results from both nodes. The partner resends them to the next process after a restart. */
@@ -270,8 +291,13 @@ export class TestCalls {
   claims(incoming: IncomingCall, peer: Peer): boolean {
     if (peer.kind !== 'trunk') return false;
     const candidate = this.#identify(incoming);
-    if (candidate !== undefined) void this.#screen(candidate, incoming, peer);
-    return candidate !== undefined;
+    if (candidate !== undefined) {
+      void this.#screen(candidate, incoming, peer);
+      return true;
+    }
+    const unproven = this.#findNotice(incoming, ({ isUnproven }) => isUnproven === true);
+    if (unproven !== undefined) void this.#awaitHangUp(unproven.testId, incoming, peer);
+    return unproven !== undefined;
   }
 
   /** Whether a call carries a valid mark. Each mark is accepted only once. */
@@ -288,12 +314,28 @@ export class TestCalls {
       this.#notices.delete(testMark);
       return { testId: testMark, isMarked: true };
     }
-    const nowMs = this.#options.clock.monotonicMs();
-    // Check the newest first, because a partner that failed during a test never withdraws its notice.
-    const notice = [...this.#notices.values()].findLast(
-      (one) => one.untilMs >= nowMs && matchesNotice(one, incoming, numberPlan),
-    );
+    const notice = this.#findNotice(incoming, (one) => expectsCaller(one, incoming, numberPlan));
     return notice && { testId: notice.testId, isMarked: false };
+  }
+
+  /** Finds a running test of the dialled number. */
+  #findNotice({ dialled }: IncomingCall, fits: (notice: Notice) => boolean): Notice | undefined {
+    const { clock, routing } = this.#options;
+    const nowMs = clock.monotonicMs();
+    // Check the newest first, because a partner that failed during a test never withdraws its notice.
+    return [...this.#notices.values()].findLast(
+      (one) =>
+        one.untilMs >= nowMs && one.number === normaliseNumber(dialled, routing().numberPlan) && fits(one),
+    );
+  }
+
+  /** Has the test hung up. The call was the test if it ends too, and is otherwise routed normally. */
+  async #awaitHangUp(testId: string, incoming: IncomingCall, peer: TrunkPeer): Promise<void> {
+    const ended = this.#listen(incoming.legId);
+    this.#reportReturn({ testId, state: 'unknown', callerId: incoming.claimedNumber });
+    await this.#until(ended.isOver, UNKNOWN_CALL_WAIT_MS);
+    ended.stop();
+    if (!ended.isOver()) this.#options.onUnknownCaller(incoming, peer, false);
   }
 
   #statusOf(number: string, trunkId: string): TestCallStatus {
@@ -309,7 +351,11 @@ export class TestCalls {
   async #test(number: string, trunk: TelephonyTrunk): Promise<TestCallStatus> {
     const { clock, telephony } = this.#options;
     const before = this.#statusOf(number, trunk.id);
-    const { outcome, status, returnedMs } = await this.#dial(number, trunk);
+    const isUnproven = before.outcome !== 'ok';
+    let dialled = await this.#dial(number, trunk, { isUnproven, returnsAs: before.returnsAs });
+    if (dialled.unknownCaller !== undefined)
+      dialled = await this.#dial(number, trunk, { isUnproven, returnsAs: dialled.unknownCaller });
+    const { outcome, status, returnedMs } = dialled;
     const failuresInARow = outcome === 'ok' ? 0 : before.failuresInARow + 1;
     const atWallMs = clock.wallMs();
     const dueWallMs = atWallMs + telephony.testCallsEverySeconds * 1000;
@@ -322,6 +368,7 @@ export class TestCalls {
       atWallMs,
       failuresInARow,
       dueWallMs,
+      returnsAs: outcome === 'ok' ? dialled.returnsAs : before.returnsAs,
     };
     this.#keepResult(result);
     this.#options.sendToPartner({ kind: 'testResult', status: result });
@@ -329,7 +376,7 @@ export class TestCalls {
     return result;
   }
 
-  async #dial(number: string, trunk: TelephonyTrunk): Promise<DialResult> {
+  async #dial(number: string, trunk: TelephonyTrunk, expected: Expected = {}): Promise<DialResult> {
     const { clock, media, signalling, openParty, nextCallId, newMediaCallId, sendToPartner } = this.#options;
     const testId = this.#marks.create(number);
     const callId = nextCallId();
@@ -337,30 +384,39 @@ export class TestCalls {
     const mediaCallId = newMediaCallId(callId);
     const [own, far]: MediaLeg[] = ['tone', legId].map((legTag) => ({ mediaCallId, legTag }));
     let returnedMs: number | undefined;
-    const notice = { testId, number, callerId: trunk.callerId, forMs: NOTICE_MS };
+    const notice = { testId, number, callerId: trunk.callerId, ...expected, forMs: NOTICE_MS };
     const party = await openParty(OUT_HZ).catch(() => undefined);
     if (party === undefined || own === undefined || far === undefined)
       return { outcome: 'notSent', status: undefined, returnedMs };
     const answered = this.#listen(legId);
+    const returned = (): TestReturn => this.#returns.get(testId) ?? { testId, state: 'silent' };
+    const isUnknown = (): boolean => returned().state === 'unknown';
+    const giveUp = (): DialResult => {
+      const unknownCaller = returned().callerId ?? '';
+      return { outcome: 'notReturned', status: undefined, returnedMs: undefined, unknownCaller };
+    };
     try {
       const offer = await media.offerFrom(own, party.sdp, legId, trunk.media);
-      this.#returns.set(testId, 'silent');
+      this.#returns.set(testId, { testId, state: 'silent' });
       this.#keepNotice(notice, false);
       sendToPartner({ kind: 'testNotice', ...notice });
       // Without its mark, a call that reached the partner before the notice would ring the emergency seats.
       if (!(await this.#options.flushPartner())) return { outcome: 'notSent', status: undefined, returnedMs };
       const startMs = clock.monotonicMs();
       signalling.call({ ...this.#routeTo(number, trunk, testId), legId, sdp: offer });
-      const answer = await answered.answer(ANSWER_TIMEOUT_MS);
+      await this.#until(() => answered.isSettled() || isUnknown(), ANSWER_TIMEOUT_MS);
+      if (isUnknown()) return giveUp();
+      const answer = answered.result();
       if (typeof answer === 'number') return { outcome: 'notAnswered', status: answer, returnedMs };
       party.sendToneTo(await media.joinTo(own, party.sdp, far, answer, undefined));
       const isBack = await this.#until(() => {
-        const state = this.#returns.get(testId);
+        const { state } = returned();
         if (state !== 'silent') returnedMs ??= clock.monotonicMs() - startMs;
-        return state === 'heard' && party.hears(BACK_HZ);
+        return isUnknown() || (state === 'heard' && party.hears(BACK_HZ));
       }, TONE_TIMEOUT_MS);
-      if (isBack) return { outcome: 'ok', status: undefined, returnedMs };
-      const state = this.#returns.get(testId);
+      if (isUnknown()) return giveUp();
+      const { state, callerId: returnsAs } = returned();
+      if (isBack) return { outcome: 'ok', status: undefined, returnedMs, returnsAs };
       const outcome = state === 'silent' ? 'notReturned' : state === 'heard' ? 'silentOut' : 'silentIn';
       return { outcome, status: undefined, returnedMs };
     } catch (error) {
@@ -380,11 +436,17 @@ export class TestCalls {
   #routeTo(number: string, trunk: TelephonyTrunk, mark: string) {
     const { localAddress, routing, credentialsOf } = this.#options;
     const way = routeOverTrunk(trunk, number, trunk.callerId, routing().numberPlan);
+    const name = `test call ${mark}`;
     return {
       ...way,
-      // A PBX usually keeps the display name, and a carrier may keep User-to-User (RFC 7433) even across ISUP.
-      from: { ...way.from, name: `test call ${mark}` },
-      headers: { ...way.headers, 'User-to-User': `00${mark};encoding=hex` },
+      // A PBX usually keeps the display name. Asterisk takes it from the asserted identity if it trusts that header.
+      from: { ...way.from, name },
+      headers: {
+        ...way.headers,
+        'P-Asserted-Identity': `"${name}" ${way.headers['P-Asserted-Identity'] ?? ''}`,
+        // A carrier may keep this header (RFC 7433) even across ISUP.
+        'User-to-User': `00${mark};encoding=hex`,
+      },
       localAddress: localAddress(),
       credentials: credentialsOf(trunk.id),
       ringMs: ANSWER_TIMEOUT_MS,
@@ -403,7 +465,7 @@ export class TestCalls {
     let isGone = false;
     try {
       if (party !== undefined) {
-        this.#reportReturn(testId, 'returned');
+        this.#reportReturn({ testId, state: 'returned' });
         sdp = await this.#answer(received, peer, party, mediaCallId);
         isGone = sdp === undefined;
       }
@@ -418,7 +480,7 @@ export class TestCalls {
     if (isHeard) {
       // Until now the notice had to stay, because this call might have been a real caller ahead of the test.
       this.#notices.delete(testId);
-      this.#reportReturn(testId, 'heard');
+      this.#reportReturn({ testId, state: 'heard', callerId: isMarked ? undefined : received.claimedNumber });
     }
     if (sdp !== undefined || isMarked) await this.#until(isOver, untilMs - clock.monotonicMs());
     const isTest = isOver() || (isMarked && isHeard);
@@ -459,9 +521,9 @@ export class TestCalls {
     return answer;
   }
 
-  #reportReturn(testId: string, state: TestReturn['state']): void {
-    if (this.#returns.has(testId)) this.onReturn({ testId, state });
-    else this.#options.sendToPartner({ kind: 'testReturn', testId, state });
+  #reportReturn(report: TestReturn): void {
+    if (this.#returns.has(report.testId)) this.onReturn(report);
+    else this.#options.sendToPartner({ kind: 'testReturn', ...report });
   }
 
   #keepNotice(notice: TestNotice, isOfPartner: boolean): void {
@@ -487,14 +549,9 @@ export class TestCalls {
     legs.claim(legId, owner);
     return {
       isOver: (): boolean => over !== undefined,
-      /**
-       * Waits for the answer.
-       * @returns Its SDP, or the failure status; 408 on timeout.
-       */
-      answer: async (forMs: number): Promise<string | number> => {
-        await this.#until(() => answer !== undefined || over !== undefined, forMs);
-        return answer ?? over ?? 408;
-      },
+      isSettled: (): boolean => answer !== undefined || over !== undefined,
+      /** Returns the answer's SDP or the failure status; 408 if there is neither yet. */
+      result: (): string | number => answer ?? over ?? 408,
       stop: (): void => {
         legs.release(legId, owner);
       },
@@ -518,13 +575,11 @@ export class TestCalls {
   }
 }
 
-function matchesNotice(
-  notice: TestNotice,
-  { dialled, claimedNumber }: IncomingCall,
+function expectsCaller(
+  { callerId, returnsAs = callerId }: TestNotice,
+  { claimedNumber }: IncomingCall,
   plan: NumberPlan,
 ): boolean {
-  return (
-    normaliseNumber(dialled, plan) === notice.number &&
-    normaliseNumber(claimedNumber, plan) === normaliseNumber(notice.callerId, plan)
-  );
+  const caller = normaliseNumber(claimedNumber, plan);
+  return [callerId, returnsAs].some((one) => normaliseNumber(one, plan) === caller);
 }

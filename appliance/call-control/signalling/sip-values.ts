@@ -128,6 +128,9 @@ export function listeningPortOf(via: string): number {
   return port === undefined ? (/^tls$/i.test(protocol ?? '') ? 5061 : 5060) : Number(port);
 }
 
+/** The display name of a test call (diagnostics/test-calls.ts). */
+const MARKED_NAME = /^"?test call ([\da-f]{32})\b/i;
+
 /**
  * Reads who is calling whom.
  * @param uri The Request-URI.
@@ -147,7 +150,8 @@ export function readInviteHeaders(
     diversions: diversionsOf(header('Diversion'), header('History-Info'), header('Privacy')),
     testMark: (
       /^"?00([\da-f]{32})\b/i.exec(header('User-to-User') ?? '') ??
-      /^"?test call ([\da-f]{32})\b/i.exec(header('From') ?? '')
+      MARKED_NAME.exec(header('From') ?? '') ??
+      MARKED_NAME.exec(header('P-Asserted-Identity') ?? '')
     )?.[1]?.toLowerCase(),
   };
 }

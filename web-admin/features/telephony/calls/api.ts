@@ -146,6 +146,9 @@ const TestCallView = Type.Object({
   atWallMs: Type.Optional(Type.Number()),
   failuresInARow: Type.Integer(),
   dueWallMs: Type.Number({ description: 'Earliest time of the next test call.' }),
+  returnsAs: Type.Optional(
+    Type.String({ description: 'The caller ID with which the call came back, if its mark was removed.' }),
+  ),
 });
 
 export const CALLS_API = {

@@ -113,7 +113,7 @@ class Bench {
 }
 
 /** Places a test call on another node, and returns what arrives if the carrier keeps only the given header. */
-async function dialElsewhere(kept: 'From' | 'User-to-User' = 'From', dialler = new Bench()) {
+async function dialElsewhere(kept = 'From', dialler = new Bench()) {
   void dialler.tests.run(NUMBER, trunk!.id);
   await dialler.take(1000);
   const { from, headers } = dialler.sent!;
@@ -129,7 +129,7 @@ function openUnwarned(): Bench {
 }
 
 spec('a test call with its signed mark', (it) => {
-  for (const kept of ['From', 'User-to-User'] as const)
+  for (const kept of ['From', 'P-Asserted-Identity', 'User-to-User'])
     it(`is recognised by ${kept} without a notice or our caller ID, and is ended`, async () => {
       const bench = openUnwarned();
       bench.isHeard = true;
@@ -227,6 +227,73 @@ spec('a test call whose mark the carrier has removed', (it) => {
     assert.not.ok(bench.comesBack('anonymous'));
     bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: trunk?.callerId ?? '', forMs: 0 });
     assert.not.ok(bench.comesBack());
+  });
+});
+
+spec('a test call whose mark is removed and whose caller ID is replaced', (it) => {
+  const REPLACED = '4001234567';
+
+  /** Starts a test. The promise is wrapped, so that it is not awaited. */
+  async function dial(bench: Bench) {
+    const running = bench.tests.run(NUMBER, trunk!.id);
+    assert.is(await bench.take(100), 'testNotice, INVITE');
+    return { running };
+  }
+
+  /** Acts as a carrier that returns the pending call, connects its audio and passes on the hang-up. */
+  async function connect(bench: Bench, changes: Partial<IncomingCall> = {}): Promise<void> {
+    bench.isHeard = true;
+    assert.ok(bench.comesBack(REPLACED, changes));
+    bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
+    await bench.take(200);
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+    assert.not.match(await bench.take(5000), 'stranger');
+  }
+
+  it('rings no seat the first time, and is recognised at once from then on', async () => {
+    const bench = new Bench();
+    const first = await dial(bench);
+    assert.ok(bench.comesBack(REPLACED));
+    assert.is(await bench.take(200), 'testNotice, end, testNotice, INVITE');
+    bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+    assert.is(await bench.take(2000), '');
+    await connect(bench);
+    assert.is((await first.running).outcome, 'ok');
+
+    const second = await dial(bench);
+    assert.not.ok(bench.comesBack('13800138000'), 'a real caller is no longer delayed');
+    await connect(bench);
+    assert.is((await second.running).outcome, 'ok');
+  });
+
+  it('delays a real caller by a second without answering, and does not keep that number', async () => {
+    const bench = new Bench();
+    const { running } = await dial(bench);
+    assert.ok(bench.comesBack('13800138000'));
+    assert.is(await bench.take(1050), 'testNotice, end, testNotice, INVITE, stranger, not answered');
+    await connect(bench, { testMark: bench.sent!.from.name!.slice(-32) });
+    const result = await running;
+    assert.equal([result.outcome, JSON.stringify(result).includes('13800138000')], ['ok', false]);
+  });
+
+  it('fails without ringing a seat if the caller ID differs each time', async () => {
+    const bench = new Bench();
+    const { running } = await dial(bench);
+    for (const caller of ['4000000001', '4000000002']) {
+      assert.ok(bench.comesBack(caller));
+      await bench.take(200);
+      bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
+      assert.not.match(await bench.take(2000), 'stranger');
+    }
+    assert.is((await running).outcome, 'notReturned');
+  });
+
+  it('is reported by the partner that receives it', async () => {
+    const bench = new Bench();
+    bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: '', isUnproven: true, forMs: 5000 });
+    assert.not.ok(bench.comesBack(REPLACED, { dialled: '01065129000' }));
+    assert.ok(bench.comesBack(REPLACED));
+    assert.is(await bench.take(100), 'unknown');
   });
 });
 
