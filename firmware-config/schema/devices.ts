@@ -82,6 +82,7 @@ export const TrunkInputSchema = Type.Object(
     callsMax: trunk.callsMax,
     optionsEverySeconds: Type.Optional(trunk.optionsEverySeconds),
     isEmergencyTrunk: Type.Optional(trunk.isEmergencyTrunk),
+    isPbx: trunk.isPbx,
     backupFor: trunk.backupFor,
     callerId: trunk.callerId,
     numberFormat: Type.Optional(trunk.numberFormat),

@@ -237,6 +237,8 @@ export const TrunkSchema = Type.Object(
     /** 0 disables the probes, for a carrier that ignores OPTIONS and would otherwise count as down. */
     optionsEverySeconds: count(0, 3600, TELEPHONY_DEFAULTS.trunk.optionsEverySeconds),
     isEmergencyTrunk: flag(false),
+    /** The trunk leads to the hospital's own PBX, whose phones and the seats call each other by extension. */
+    isPbx: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
     /** The trunk whose calls this one takes when it is down or full. */
     backupFor: Type.Optional(id('the trunk')),
     /** The caller ID shown to called parties. */

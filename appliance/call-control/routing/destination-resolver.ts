@@ -6,6 +6,7 @@ import { trunkUri } from '#firmware-config/derive/trunk-uri.js';
 import type { CallState, Leg, Party, Target } from '../calls/model/call-types.js';
 import { connectedParty, isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { Credentials, Identity } from '../ports/signalling-port.js';
+import { isPublicEmergencyNumber } from './model/plan-route.js';
 import type { RoutingConfig } from './model/routing-types.js';
 import type { Route } from '../calls/call-session.js';
 
@@ -104,17 +105,31 @@ export class DestinationResolver {
     const isEmergency = number === telephony.emergencyExternal.number;
     const dialled = redirect?.number ?? (isEmergency ? (trunk.emergencyExternalNumber ?? number) : number);
     const { host, port } = redirect ?? trunk;
-    // A forwarded external caller is presented with the original number or anonymously; a seat with the hospital's
-    // caller ID.
-    const shown = caller?.kind === 'trunk' ? caller.number : trunk.callerId;
+    const isToWard = isPbxExtension(trunk, dialled);
+    const shown = this.#findPresented(caller, isToWard) ?? trunk.callerId;
+    // A carrier accepts only the hospital's number as the asserted identity, but a PBX shows that identity on its phones.
+    const callerId = (isToWard ? normaliseNumber(shown, routing().numberPlan) : undefined) ?? trunk.callerId;
     return {
-      ...routeOverTrunk({ ...trunk, host, port }, dialled, shown, routing().numberPlan),
+      ...routeOverTrunk({ ...trunk, host, port, callerId }, dialled, shown, routing().numberPlan),
       localAddress: addresses.get(homeNodeId),
       credentials: credentialsOf(trunk.id),
       ringMs: TRUNK_RING_MS,
       hasBackup: trunkIds.length > 1,
       media: trunk.media,
     };
+  }
+
+  /**
+   * Returns the caller's number for a call over a trunk, which is empty if it is withheld. Only a ward sees an extension.
+   * @returns Undefined if the hospital's caller ID is presented instead.
+   */
+  #findPresented(caller: Party | undefined, isToWard: boolean): string | undefined {
+    const { telephony, seats } = this.#options;
+    if (caller === undefined) return undefined;
+    if (caller.kind === 'seat') return isToWard ? seats.findSeat(caller.seatId)?.extension : undefined;
+    const origin = telephony.trunks.find(({ id }) => id === caller.trunkId);
+    const number = normaliseNumber(caller.number, this.#options.routing().numberPlan) ?? '';
+    return !isToWard && isPbxExtension(origin, number) ? undefined : caller.number;
   }
 
   /** Builds the display name that describes the call on the ringing phone; undefined for a direct internal call. */
@@ -140,6 +155,11 @@ export class DestinationResolver {
     if (party.kind === 'trunk') return shownNumber(party, state);
     return this.#options.seats.findSeat(party.seatId)?.extension ?? '';
   }
+}
+
+/** @param number A normalised number, which has no plus sign if it is short. */
+function isPbxExtension(trunk: TelephonyTrunk | undefined, number: string): boolean {
+  return trunk?.isPbx === true && !number.startsWith('+') && !isPublicEmergencyNumber(number);
 }
 
 /**

@@ -54,7 +54,8 @@ export class DialPlan {
     divertedFrom: readonly string[] = [],
   ): RoutePlan {
     const seat = peer.kind === 'seat' ? peer.seat : undefined;
-    return planRoute(peer.kind, { ...this.#query(dialled, callerNumber, seat), divertedFrom });
+    const isFromPbx = peer.kind === 'trunk' && peer.trunk.isPbx === true;
+    return planRoute(peer.kind, { ...this.#query(dialled, callerNumber, seat), divertedFrom, isFromPbx });
   }
 
   /** Plans a transfer or a forward by this seat. */

@@ -16,6 +16,8 @@ export interface RouteQuery {
   readonly callerNumber: string;
   /** The numbers from which the call was diverted; trusted only from a trunk. */
   readonly divertedFrom?: readonly string[];
+  /** Whether the call comes from the hospital's own PBX, which may dial seats. */
+  readonly isFromPbx?: boolean;
   /** Whether the phone may call external numbers. */
   readonly allowExternalCalls: boolean;
   readonly at: LocalTime;
@@ -50,12 +52,19 @@ const EMERGENCY_NUMBER_DIGITS_MAX = 3;
 
 export function planRoute(peer: Peer['kind'], question: RouteQuery): RoutePlan {
   const { dialled, telephony } = question;
-  if (peer === 'trunk') return planQueue(question);
+  if (peer === 'trunk') return planFromTrunk(question);
   const command = findFeatureCommand(dialled, telephony.featureCodes);
   // A phone's claimed identity must not affect routing (RFC 3325 9.1).
   return command === undefined
     ? planTransfer({ ...question, callerNumber: '', divertedFrom: [] })
     : { kind: 'command', command };
+}
+
+function planFromTrunk(question: RouteQuery): RoutePlan {
+  const queued = planQueue(question);
+  const isEmergency = queued.kind === 'queue' && queued.queuePosition.trigger !== undefined;
+  const isToSeat = question.isFromPbx === true && question.findByExtension(question.dialled) !== undefined;
+  return isToSeat && !isEmergency ? planTransfer(question) : queued;
 }
 
 /** Routes a seat's call or transfer to a seat, a department or an external number. */

@@ -23,6 +23,8 @@ export const en: Record<keyof typeof zh, string> = {
   'trunk.transport': 'Transport',
   'trunk.sources': 'Carrier’s SIP addresses',
   'trunk.sourcesHelp': 'Calls from these addresses or networks need no password, so keep the list narrow.',
+  'trunk.isPbx': 'The hospital’s own PBX',
+  'trunk.isPbxHelp': 'Its phones can dial seats, and see their extensions. Leave this off for a carrier.',
   'trunk.more': 'More settings',
   'trunk.mediaNetworks': 'Carrier’s media addresses',
   'trunk.mediaNetworksHelp': 'If empty: the SIP addresses',

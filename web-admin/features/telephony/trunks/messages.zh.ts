@@ -20,6 +20,8 @@ export const zh = {
   'trunk.transport': '传输协议',
   'trunk.sources': '运营商的 SIP 地址',
   'trunk.sourcesHelp': '来自这些地址或网段的呼叫无需密码，请尽量缩小范围。',
+  'trunk.isPbx': '院内交换机（PBX）',
+  'trunk.isPbxHelp': '其分机可直拨坐席，并显示坐席的分机号。运营商中继请勿开启。',
   'trunk.more': '更多设置',
   'trunk.mediaNetworks': '运营商的媒体地址',
   'trunk.mediaNetworksHelp': '留空则与 SIP 地址相同',

@@ -25,14 +25,9 @@ const CALLBACK = {
 
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800000000' } as const;
 
-function display(
-  more: Partial<CallState>,
-  language: 'zh' | 'en' = 'zh',
-  party: Party = PATIENT,
-): { readonly number: string | undefined; readonly name: string | undefined } {
-  const prompts = { ...telephony.prompts, languageOrder: [language] };
-  const finder = new DestinationResolver({
-    telephony: { ...telephony, prompts },
+function openResolver(config: typeof telephony): DestinationResolver {
+  return new DestinationResolver({
+    telephony: config,
     routing: () => routing,
     addresses: new Map(),
     seats: {
@@ -43,7 +38,10 @@ function display(
     },
     credentialsOf: () => undefined,
   });
-  const state = openCall(
+}
+
+function callFrom(party: Party): CallState {
+  return openCall(
     {
       callId: 'c',
       sipCallId: 's',
@@ -56,7 +54,16 @@ function display(
     },
     0,
   );
-  const from = finder.find({ kind: 'seat', seatId: 'seat-8005' }, { ...state, ...more })?.from;
+}
+
+function display(
+  more: Partial<CallState>,
+  language: 'zh' | 'en' = 'zh',
+  party: Party = PATIENT,
+): { readonly number: string | undefined; readonly name: string | undefined } {
+  const prompts = { ...telephony.prompts, languageOrder: [language] };
+  const finder = openResolver({ ...telephony, prompts });
+  const from = finder.find({ kind: 'seat', seatId: 'seat-8005' }, { ...callFrom(party), ...more })?.from;
   return { number: from?.number, name: from?.name };
 }
 
@@ -88,5 +95,37 @@ spec('caller display on a ringing phone', (it) => {
   it('shows the reason for a callback', () => {
     const callback = { ...CALLBACK, reason: 'lost' } as const;
     assert.is(shown({ departmentId: 'reception', callback }), '断线回电 总机');
+  });
+});
+
+/** Returns the number in From, the number in P-Asserted-Identity, and the Privacy header. */
+function presented(party: Party, trunkId: string, number: string): readonly (string | undefined)[] {
+  const trunks = [...telephony.trunks, { ...telephony.trunks[0]!, id: 'pbx', isPbx: true }];
+  const target = { kind: 'trunk', trunkIds: [trunkId], number } as const;
+  const { from, headers } = openResolver({ ...telephony, trunks }).find(target, callFrom(party))!;
+  return [from.number, /sip:(.*)@/.exec(headers['P-Asserted-Identity'] ?? '')?.[1], headers['Privacy']];
+}
+
+spec("caller ID on the trunk to the hospital's PBX", (it) => {
+  const SEAT = { kind: 'seat', seatId: 'seat-8005' } as const;
+  const HOSPITAL = ['+861065129000', '+861065129000', undefined];
+
+  it("shows a ward the seat's extension or the transferred patient's number in both headers", () => {
+    assert.equal(presented(SEAT, 'pbx', '6001'), ['8005', '8005', undefined]);
+    assert.equal(presented(PATIENT, 'pbx', '6001'), ['+8613800000000', '+8613800000000', undefined]);
+  });
+
+  it('does not send a withheld number', () => {
+    const party = { ...PATIENT, number: '', withheldNumber: '13800000000' };
+    assert.equal(presented(party, 'pbx', '6001'), ['anonymous', '+861065129000', 'id']);
+  });
+
+  it("shows outside numbers the hospital's number instead of an extension", () => {
+    const ward = { kind: 'trunk', trunkId: 'pbx', number: '6001' } as const;
+    for (const party of [SEAT, ward]) {
+      assert.equal(presented(party, 'pbx', '+8613900000000'), HOSPITAL);
+      assert.equal(presented(party, 'pbx', '120'), HOSPITAL);
+      assert.equal(presented(party, 'main', '95588'), HOSPITAL);
+    }
   });
 });

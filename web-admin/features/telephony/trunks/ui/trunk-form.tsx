@@ -174,6 +174,7 @@ export function TrunkForm(props: {
           options={codeOptions(t, 'drWay', ['manual', 'overflow', 'registers'])}
         />
       </div>
+      <SwitchField name="isPbx" label={t('trunk.isPbx')} extra={t('trunk.isPbxHelp')} />
       <Collapse ghost size="small" items={[more]} />
     </FormFrame>
   );

@@ -177,3 +177,22 @@ spec('mayCallBack', (it) => {
     assert.equal([mayCallBack(asked, true), mayCallBack(asked, false)], [false, false]);
   });
 });
+
+spec("routing a call from the hospital's PBX", (it) => {
+  const fromPbx = (dialled: string, more: Partial<RouteQuery> = {}): string =>
+    lead(planRoute('trunk', { ...question(dialled, example), isFromPbx: true, ...more }));
+
+  it("rings a seat's extension, which a carrier cannot", () => {
+    assert.is(fromPbx('8005'), 'seat seat-8005');
+    assert.is(fromPbx('8005', { routing: catchAll }), 'seat seat-8005');
+    assert.is(fromPbx('8005', { isFromPbx: false }), '404');
+  });
+
+  it('keeps an emergency that was diverted to a seat', () => {
+    assert.is(fromPbx('8005', { divertedFrom: ['01065129120'] }), 'queue emergency');
+  });
+
+  it('reaches neither outside numbers nor feature codes', () => {
+    assert.equal([fromPbx('13800138000'), fromPbx('*12')], ['404', '404']);
+  });
+});
