@@ -3,10 +3,11 @@
  * a queue of 110 agents, who answer after 200 ms. The two systems take turns in one lab site, because the speed of a
  * virtual machine varies. Every ratio is Wardline's figure divided by Asterisk's.
  */
+import { existsSync } from 'node:fs';
 import { getSpace } from '#ops/lab/box-plan.js';
 import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
+import { ASTERISK, installAsterisk } from '#test/support/interop/tools.js';
 import { AsteriskServer } from './asterisk/asterisk-server.js';
-import { ensureAsterisk } from './asterisk/fetch-asterisk.js';
 import {
   combine,
   findCpuRatio,
@@ -146,10 +147,13 @@ async function runTrial(context: BenchContext, meters: Pair<Meter>): Promise<voi
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  const root = await ensureAsterisk(context.log);
+  if (!existsSync(ASTERISK)) {
+    context.log('downloading Asterisk from Debian sid');
+    installAsterisk();
+  }
   await withBenchBox(comparedHospital(), async (box, _phones, trunk) => {
     const namespaceOf = (id: string): string => getSpace(box.plan, id).namespace;
-    const asterisk = new AsteriskServer(root, namespaceOf('his'));
+    const asterisk = new AsteriskServer(namespaceOf('his'));
     try {
       // The carriers answer Wardline's trunk probes.
       await openCarriers(trunk);

@@ -1,21 +1,21 @@
 /**
  * Runs one unreplicated Asterisk in a lab site: PJSIP, app_queue with `leastrecent`, media through the server, CDRs in a
- * CSV file, and MixMonitor for the recorded queue. It runs with sid's dynamic loader and libraries.
+ * CSV file, and MixMonitor for the recorded queue.
  */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { NICENESS } from '#firmware-config/services/service-defaults.js';
 import { withNiceness } from '#ops/lab/shell.js';
 import { largeSeats } from '#test/support/box/large-hospital.js';
+import { prepareAsterisk } from '#test/support/interop/asterisk.js';
 import { LineProcess } from '#test/support/sip/line-process.js';
 import { AGENTS, NUMBERS, SEATS, type Contender } from './contender.js';
 
 /** The address of the lab's HIS host, which this benchmark does not otherwise use. */
 const ADDRESS = '10.77.0.30';
 
-function renderConfig(root: string, libraries: string, folder: string): Record<string, string> {
+function renderConfig(): Record<string, string> {
   const extensions = largeSeats(SEATS).map(({ extension }) => extension);
-  const writable = ['varlib', 'db', 'key', 'spool', 'run', 'log', 'cache'];
   const seatOf = (extension: string): string => `
     [${extension}](party)
     aors = ${extension}
@@ -23,14 +23,6 @@ function renderConfig(root: string, libraries: string, folder: string): Record<s
     type = aor
     contact = sip:${extension}@${AGENTS.address}:${String(AGENTS.port)}`;
   return {
-    asterisk: `
-      [directories]
-      astetcdir => ${folder}
-      astmoddir => ${libraries}/asterisk/modules
-      astdatadir => ${root}/usr/share/asterisk
-      ${writable.map((name) => `ast${name}dir => ${folder}`).join('\n')}
-      [options]
-      maxfiles = 16384`,
     modules: '[modules]\nautoload = yes',
     logger: '[logfiles]\nconsole => error',
     cdr: '[general]\nenable = yes\n[csv]\nusegmtime = yes',
@@ -74,20 +66,13 @@ export class AsteriskServer implements Contender {
   readonly #folder = mkdtempSync(`${tmpdir()}/pbx-`);
   readonly #process: LineProcess;
 
-  /** @param root The folder of the unpacked packages. */
-  constructor(root: string, namespace: string) {
+  constructor(namespace: string) {
     this.namespaces = [namespace];
     const folder = this.#folder;
-    const triplet = readdirSync(`${root}/usr/lib`).find((name) => name.endsWith('-linux-gnu')) ?? '';
-    const libraries = `${root}/usr/lib/${triplet}`;
-    const loader = readdirSync(libraries).find((name) => name.startsWith('ld-linux')) ?? '';
     for (const name of ['monitor', 'cdr-csv']) mkdirSync(`${folder}/${name}`);
-    for (const [name, text] of Object.entries(renderConfig(root, libraries, folder)))
+    for (const [name, text] of Object.entries(renderConfig()))
       writeFileSync(`${folder}/${name}.conf`, `${text.replace(/^ +/gm, '')}\n`);
-    const command = [
-      ...[`${libraries}/${loader}`, '--library-path', `${libraries}:${root}/usr/lib`],
-      ...[`${root}/usr/sbin/asterisk`, '-f', '-n', '-C', `${folder}/asterisk.conf`],
-    ];
+    const command = [...prepareAsterisk(folder), '-f', '-n'];
     // Asterisk gets the CPU priority of Wardline's call control.
     this.#process = new LineProcess({
       namespace,

@@ -13,7 +13,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { projectRoot } from '../project-files.js';
 
 const FOLDER = join(projectRoot, 'artefacts/interop');
@@ -43,6 +43,11 @@ export const CLOUD_SDKS = join(FOLDER, 'cloud-sdks');
 const PYHANKO = join(FOLDER, 'pyhanko');
 /** Python with pyHanko and the Certomancer CSC server. */
 export const PYHANKO_PYTHON = join(PYHANKO, 'bin/python');
+const ASTERISK_CACHE = resolve(process.env['WARDLINE_ASTERISK_CACHE'] ?? `${projectRoot}/artefacts/asterisk`);
+/** Asterisk and all its libraries, unpacked. Delete the folder to get a newer version. */
+export const ASTERISK = join(ASTERISK_CACHE, 'root');
+/** Kamailio, unpacked. */
+export const KAMAILIO = join(FOLDER, 'kamailio');
 
 /** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
 const GOSOP_RELEASE = 'trixie';
@@ -70,33 +75,70 @@ function installSeaweedFs(): void {
   run('micromamba', ['create', '-y', '-p', prefix, '--override-channels', '-c', 'conda-forge', 'seaweedfs']);
 }
 
-/** Uses the machine's own Debian mirror, with package lists of its own so that releases are not mixed. */
-function installGosop(): void {
-  const [mirror = ''] = run('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian']).split(
-    '\n',
+/**
+ * Prepares apt for another Debian release, from the machine's own mirror. It keeps its state in `folder`, so the machine's
+ * package lists do not change, and it takes no package as installed.
+ * @returns The options for apt-get.
+ */
+function openRelease(release: string, folder: string): readonly string[] {
+  const targets = run('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian'], projectRoot);
+  const [mirror = ''] = targets.split('\n');
+  if (mirror === '')
+    throw new MissingToolError(`There is no mirror for Debian ${release}. Run "apt-get update" first.`);
+  for (const name of ['partial', 'lists/partial', 'empty'])
+    mkdirSync(join(folder, name), { recursive: true });
+  writeFileSync(join(folder, 'status'), '');
+  writeFileSync(join(folder, 'sources.list'), `deb [signed-by=${KEYRING}] ${mirror} ${release} main\n`);
+  writeFileSync(
+    join(folder, 'apt.conf'),
+    `Dir::Etc::SourceList "${folder}/sources.list";
+     Dir::Etc::SourceParts "${folder}/empty";
+     Dir::State::Lists "${folder}/lists";
+     Dir::State::status "${folder}/status";
+     Dir::State::extended_states "${folder}/extended_states";
+     Dir::Cache "${folder}";
+     Dir::Cache::Archives "${folder}";
+     Acquire::Languages "none";
+     Acquire::IndexTargets::deb::DEP-11::DefaultEnabled "false";
+     #clear APT::Update;
+     #clear DPkg;`,
   );
-  if (mirror === '') {
-    throw new MissingToolError(
-      'npm run test:interop found no Debian mirror for gosop. Run "apt-get update" first.',
-    );
-  }
+  const options = ['--config-file', join(folder, 'apt.conf'), '--yes'];
+  run('apt-get', [...options, '--error-on=any', 'update'], folder);
+  return options;
+}
+
+/** Unpacks the packages in `folder` into its subfolder `root`, so that none of their services starts. */
+function unpack(folder: string): string {
+  for (const name of readdirSync(folder))
+    if (name.endsWith('.deb')) run('dpkg-deb', ['--extract', name, 'root'], folder);
+  return join(folder, 'root');
+}
+
+function installGosop(): void {
   const apt = join(FOLDER, 'apt');
   rmSync(apt, { recursive: true, force: true });
-  mkdirSync(join(apt, 'lists/partial'), { recursive: true });
-  writeFileSync(join(apt, 'sources.list'), `deb [signed-by=${KEYRING}] ${mirror} ${GOSOP_RELEASE} main\n`);
-  const options = [
-    `Dir::Etc::SourceList=${apt}/sources.list`,
-    'Dir::Etc::SourceParts=-',
-    `Dir::State::Lists=${apt}/lists`,
-    `Dir::Cache=${apt}`,
-    'Acquire::Languages=none',
-    'Acquire::IndexTargets::deb::DEP-11::DefaultEnabled=false',
-  ].flatMap((option) => ['-o', option]);
-  run('apt-get', [...options, '--error-on=any', 'update']);
-  run('apt-get', [...options, 'download', `gosop/${GOSOP_RELEASE}`], apt);
-  run('dpkg-deb', ['--extract', ...readdirSync(apt).filter((name) => name.endsWith('.deb')), 'root'], apt);
-  copyFileSync(join(apt, 'root/usr/bin/gosop'), GOSOP);
+  run('apt-get', [...openRelease(GOSOP_RELEASE, apt), 'download', 'gosop'], apt);
+  copyFileSync(join(unpack(apt), 'usr/bin/gosop'), GOSOP);
   rmSync(apt, { recursive: true });
+}
+
+/** Debian 12 and 13 have no Asterisk. The download from sid is about 100 MB, and resumes if it is interrupted. */
+export function installAsterisk(): void {
+  const apt = join(ASTERISK_CACHE, 'downloads');
+  const download = ['--download-only', '--no-install-recommends', 'install', 'asterisk'];
+  run('apt-get', [...openRelease('sid', apt), ...download], apt);
+  renameSync(unpack(apt), ASTERISK);
+  rmSync(apt, { recursive: true });
+}
+
+function installKamailio(): void {
+  const download = `${KAMAILIO}.part`;
+  rmSync(download, { recursive: true, force: true });
+  mkdirSync(download);
+  run('apt-get', ['download', 'kamailio'], download);
+  renameSync(unpack(download), KAMAILIO);
+  rmSync(download, { recursive: true });
 }
 
 function installHapiHl7(): void {
@@ -235,6 +277,8 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [join(WHISPER, 'bin/pypinyin'), 'faster-whisper from PyPI', installWhisper, 'WHISPER'],
   ['/usr/bin/jq', 'jq from Debian', installJq, 'openssl'],
   [GOSOP, 'gosop from Debian 13', installGosop, 'GOSOP'],
+  [ASTERISK, 'Asterisk from Debian sid', installAsterisk, 'prepareAsterisk'],
+  [KAMAILIO, 'Kamailio from Debian', installKamailio, 'KAMAILIO'],
   [PROMTOOL, 'promtool from Debian', installMonitoringTools, 'PROMTOOL'],
   [PYTHON_PACKAGES, 'aiosmtpd from Debian', installMonitoringTools, 'PYTHON_PACKAGES'],
   [HAPI_HL7, 'HAPI HL7v2 from Maven Central', installHapiHl7, 'HAPI_HL7'],
