@@ -44,10 +44,11 @@ spec('one person who wants a recording or a transcript', { deadlineMs: 120_000 }
   const attackers = new Map<string, Held>();
 
   const accountOf = (accountId: string) => site.panel.identity.options.cache.findAccount(accountId)!;
+  /** The drill key does not count: the go-live check uses it, and it opens no real recording (drill-key.test.ts). */
   const countReleases = (): number =>
     site.vaults
       .flatMap((vault) => vault.journalEvents())
-      .filter(({ type }) => /^(accessOpened|keyUnwrapped|exportSigned|drillKeyUsed)$/.test(type)).length;
+      .filter(({ type }) => /^(accessOpened|keyUnwrapped|exportSigned)$/.test(type)).length;
 
   async function logInPinned(role: string): Promise<Held> {
     const person = Person.at(site.panel, role, { cookie: await site.panel.logIn([role], DEPARTMENTS) });
