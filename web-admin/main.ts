@@ -43,6 +43,7 @@ import type { FailoverStore } from '#cluster/store/failover-store.js';
 import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
 import { OutboxIdentity } from '#cluster/store/identity/outbox-identity.js';
 import { planPanelStatements } from '#cluster/store/identity/plan-panel-statements.js';
+import { publishNode } from '#cluster/store/identity/publish-node.js';
 import { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
 import { DiskJournalFiles } from '#cluster/store/journal-files.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
@@ -169,6 +170,7 @@ interface OpenedIdentity {
 
 async function openIdentity(
   parts: Parts,
+  store: FailoverStore,
   seals: Seals,
   auditLog: LocalLog,
   stop: AbortSignal,
@@ -207,10 +209,7 @@ async function openIdentity(
     },
   });
   const ownRecord = { nodeId: own.id, tokenKey: keys.publicKey, certificate: cert };
-  const putNode: typeof accounts.putNode = async (record) => {
-    await applyMigrations(seals.options.store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
-    await accounts.putNode(record);
-  };
+  const putNode: typeof accounts.putNode = (record) => publishNode(seals, store, record);
   const publisher = new JobRunner(parts, {
     name: 'panel-keys',
     pauseMs: PUBLISH_RETRY_MS,
@@ -469,7 +468,7 @@ async function main(): Promise<void> {
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
   const key = await SealKey.read(sealKeyFile(node));
   const seals = await openSeals(panelFiles(node), { node: own.id, store, key, dataKey, clock }, log);
-  const { identity, tls, firstCode } = await openIdentity(parts, seals, local, stop.signal);
+  const { identity, tls, firstCode } = await openIdentity(parts, store, seals, local, stop.signal);
   const { cache, tokens } = identity.options;
   const status = new FileStatusSource({ path: `${node.paths.run}/node/status.json`, clock });
   const commands = openLocalCommands({ runFolder: node.paths.run, clock });

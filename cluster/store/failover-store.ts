@@ -52,6 +52,11 @@ export class FailoverStore implements StorePort {
     return this.#attempt(this.#leader, (store) => store.execute(statements, deadlineMs));
   }
 
+  /** Returns the same stores without the check of `isClosed`. Use it only for a write that is harmless in any epoch. */
+  withoutFence(): FailoverStore {
+    return new FailoverStore({ ...this.#options, isClosed: () => Promise.resolve(false) });
+  }
+
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
     const selection = level === 'none' ? this.#replica : this.#leader;
     const isScan = level === 'none' && deadlineMs > BATCHED_DEADLINE_MS_MAX;
