@@ -60,6 +60,8 @@ export interface BoxOptions {
   readonly hasDemoLogin?: boolean;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
+  /** Enables `stepClock`. */
+  readonly hasSteppedClock?: boolean | undefined;
   /** Gives the machines a membership with pinned keys, so that the panel can rotate the site's keys. */
   readonly isManaged?: boolean | undefined;
   /** Enables speech recognition on every node. A model is read from the host's folder. */
@@ -387,6 +389,14 @@ export class Box {
     await this.#getOn(nodeId).request('signal', { service, signal });
   }
 
+  /**
+   * Sets the time of day of a node's Wardline processes to the host's plus an offset, until the node loses power. The
+   * host's clock is never changed. Needs the option `hasSteppedClock`.
+   */
+  async stepClock(nodeId: string, offsetMs: number): Promise<void> {
+    await this.#getOn(nodeId).request('stepClock', { offsetMs });
+  }
+
   /** Blocks traffic between two nodes or clients, in addition to existing partitions. */
   partition(one: string, other: string, options?: PartitionOptions): Promise<void> {
     this.#requireNamespaces('a partition');
@@ -591,6 +601,7 @@ export class Box {
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
         hasPublicListener: this.#options.hasPublicListener ?? false,
+        hasSteppedClock: this.#options.hasSteppedClock ?? false,
         speech:
           speech?.engine === 'local' ? { ...speech, folder: staging.add('speech', speech.folder) } : speech,
       },

@@ -14,7 +14,7 @@ import type { BenchContext } from '#test/bench/frame.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { waitFor } from '#test/support/wait.js';
-import { checkAudit, checkLogs } from './hospital/audit.js';
+import { checkAudit, readLogErrors } from './hospital/audit.js';
 import { Calls } from './hospital/calls.js';
 import { Campaigns } from './hospital/campaigns.js';
 import { Conversations } from './hospital/conversations.js';
@@ -116,7 +116,9 @@ async function runDay(day: Day, upgrade: LabUpgrade, cleanUps: (() => Promise<vo
   for (const one of traffic) await day.step(`check ${one.name}`, () => one.check());
   await day.step('play the recordings', () => checkRecordings(day, panel, calls));
   await day.step('verify the audit log', () => checkAudit(day));
-  await day.step('read the logs', () => checkLogs(day));
+  await day.step('read the logs', async () =>
+    day.expectNone('defects in the logs', await readLogErrors(day)),
+  );
 }
 
 export async function run(context: BenchContext): Promise<void> {

@@ -48,7 +48,7 @@ interface Answer {
   readonly refusal?: Refusal;
 }
 
-const RECEIVED_MAX = 1000;
+const RECEIVED_MAX = 10_000;
 const SLOW_MS = 2000;
 
 const createControlId = (): string => randomBytes(10).toString('hex');

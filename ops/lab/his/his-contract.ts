@@ -21,7 +21,7 @@ export interface ReceivedMessage {
 
 export const DEMO_HIS_CONTRACT = {
   setMode: method({ mode: oneOf(...HIS_MODES) }).returns<null>(),
-  /** The last 1,000 requests other than connection tests, oldest first. A request that was sent twice is listed twice. */
+  /** The last 10,000 requests other than connection tests, oldest first. A request that was sent twice is listed twice. */
   received: method({}).returns<readonly ReceivedMessage[]>(),
   /** Sends everything about the first patients to the site, and returns when it is acknowledged. */
   feed: method({ patients: integer(0) }).returns<null>(),

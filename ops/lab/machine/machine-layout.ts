@@ -23,6 +23,8 @@ export interface MachineConfigs {
   /** Whether the supervisor starts the panel and the vault in demo mode. */
   readonly hasDemoLogin?: boolean;
   readonly hasPublicListener?: boolean;
+  /** Whether the time of day of Wardline's processes can be stepped (stepped-clock.ts). */
+  readonly hasSteppedClock?: boolean;
   /** The recogniser with which a new disk starts. */
   readonly speech?: RecogniserSetting | undefined;
 }

@@ -24,6 +24,7 @@ import { findAddresses, findOpenFilesHardMax } from './inspect.js';
 import { inspectMachine } from './inspection.js';
 import { machineLayout, type MachineConfigs } from './machine-layout.js';
 import { sendSignal } from './send-signal.js';
+import { installSteppedClock, stepClock } from './stepped-clock.js';
 import { Supervisor } from './supervisor.js';
 import { openUserTable } from './user-table.js';
 
@@ -49,11 +50,14 @@ function asPlaceholder({ watchdogSeconds: _unused, ...service }: ServiceSpec): S
 
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
 const { root, site, node, calls, pki, speech, hasDemoLogin = false, hasPublicListener = false } = configs;
+const clockFolder = `${root}/var/lib/lab-clock`;
+const clockEnvironment = configs.hasSteppedClock === true ? await installSteppedClock(clockFolder) : {};
 const planned = skipKeyCeremony(planServices(site, node))
   .map((service) => (service.name === 'public' && !hasPublicListener ? asPlaceholder(service) : service))
   .map((service) =>
     service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
-  );
+  )
+  .map((service) => ({ ...service, environment: { ...service.environment, ...clockEnvironment } }));
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
 const isIsolated = root === '';
 
@@ -182,6 +186,7 @@ const server = await serveRpc(layout.socket, {
     inspectMachine({ configs: { site, node, calls }, services: () => supervisor.status(), clock }),
   fillDisk: async () => ({ bytes: await fillDisk(node.paths.data, clock) }),
   freeDisk: () => freeDisk(node.paths.data),
+  stepClock: ({ offsetMs }) => stepClock(clockFolder, Number(offsetMs)),
   signal: signalService,
   askNode: ({ method, params }) => callService('node', method, params),
   askCalls: ({ method, params }) => callService('calls', method, params),

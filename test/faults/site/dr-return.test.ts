@@ -110,7 +110,7 @@ spec('promotion and failback from the command line', { deadlineMs: 150_000 }, (i
     const { box } = site;
     const execute = (statement: readonly unknown[]): Promise<string> =>
       requestStore(box, 'd', { path: 'db/execute', user: 'calls', body: [statement] });
-    // The lab's nodes share one clock, so a record from the future stands for a clock that is behind.
+    // A record from the future stands for a clock that is behind.
     const insert =
       "INSERT INTO calls (call_id, generation, revision, opened_wall_ms) VALUES ('future', 1, 0, ?)";
     await execute([insert, Math.floor(clock.wallMs()) + 2 * HOUR_MS]);

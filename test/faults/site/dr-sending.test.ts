@@ -135,7 +135,7 @@ spec('sending across a promotion and a failback', { deadlineMs: 280_000 }, (it) 
     await untilStates('a', { delivered: 4, optedOut: 3, received: 1 });
     assert.equal(await received(), [SENT, IN_CAMPAIGN, UNSENT, NEW_AT_DR]);
 
-    // A lab site's clock cannot be moved. retention-expiry.test.ts runs the expiry job on a merged hold.
+    // retention-expiry.test.ts runs the expiry job on a merged hold.
     assert.equal(await readHolds(), ['C-7']);
     const listener = await RecordingClient.open(box, DR_ADDRESS);
     assert.ok(tonesOf((await listener.listen(callId)).caller).includes(CARRIER_HZ));

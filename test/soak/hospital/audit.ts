@@ -48,12 +48,13 @@ export async function checkAudit(day: Day): Promise<void> {
   );
 }
 
-export async function checkLogs(day: Day): Promise<void> {
+/** Lists the fatal entries, programming errors and errors that are not retryable in the logs of all nodes. */
+export async function readLogErrors(day: Day): Promise<readonly string[]> {
   const defects = new Set<string>();
   for (const node of Object.keys(NODE_ADDRESSES))
     for (const name of OWN_LOGS) {
       const text = await readFile(`${day.box.stateFolder}/${node}/log/${name}`, 'utf8').catch(() => '');
       for (const defect of findLogErrors(text)) defects.add(`${node}/${name}: ${defect}`);
     }
-  day.expectNone('defects in the logs', [...defects]);
+  return [...defects];
 }

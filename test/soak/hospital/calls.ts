@@ -4,7 +4,8 @@ import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import { countBy, SLOW, type Day, type Traffic } from './day.js';
+import { countBy } from './count.js';
+import { SLOW, type Day, type Traffic } from './day.js';
 
 interface Cdr {
   readonly callId: string;

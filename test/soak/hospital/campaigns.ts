@@ -4,7 +4,8 @@ import type { LabHis } from '#ops/lab/his/lab-his.js';
 import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import type { Calls } from './calls.js';
-import { findRepeated, SLOW, type Day, type Traffic } from './day.js';
+import { findRepeated } from './count.js';
+import { SLOW, type Day, type Traffic } from './day.js';
 
 const SMS_PER_SECOND = { day: 2, rest: 200 };
 /** The outcome of one batch is unknown if its node stops. This allows one for each stop, and for each election. */

@@ -4,7 +4,8 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
 import type { LabHis } from '#ops/lab/his/lab-his.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import { countBy, SLOW, type Day, type Traffic } from './day.js';
+import { countBy } from './count.js';
+import { SLOW, type Day, type Traffic } from './day.js';
 
 const CHAT_INTERVAL_MS = 20_000;
 const SMS_INTERVAL_MS = 30_000;

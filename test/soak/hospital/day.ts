@@ -24,16 +24,6 @@ export interface Traffic {
 export const SLOW = { deadlineMs: 90_000, intervalMs: 1000 };
 const SHOWN_MAX = 10;
 
-export function countBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const key of items.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
-}
-
-export function findRepeated(keys: readonly string[]): readonly string[] {
-  return [...countBy(keys, String)].flatMap(([key, count]) => (count > 1 ? key : []));
-}
-
 export class Day {
   readonly box: Box;
   readonly context: BenchContext;
@@ -132,8 +122,10 @@ export class Day {
     await writeFile(`${logArchive}/${name}.json`, JSON.stringify(data));
   }
 
-  assertPassed(): void {
-    if (this.#failures.length > 0) throw new Error(['these checks failed:', ...this.#failures].join('\n- '));
+  /** @param advice Follows the list of failures. */
+  assertPassed(advice = ''): void {
+    if (this.#failures.length === 0) return;
+    throw new Error(`${['these checks failed:', ...this.#failures].join('\n- ')}\n${advice}`);
   }
 
   async #attempt(name: string, work: () => Promise<unknown>): Promise<void> {

@@ -4,12 +4,11 @@ import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import type { LabHis } from '#ops/lab/his/lab-his.js';
 import { clock } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import { countBy, SLOW, type Day, type Traffic } from './day.js';
+import { countBy } from './count.js';
+import { SLOW, type Day, type Traffic } from './day.js';
 
 const REGISTRATION_INTERVAL_MS = 3000;
 const NOTE_INTERVAL_MS = 10_000;
-/** The demo HIS lists only its last 1,000 requests. */
-const READ_INTERVAL_MS = 30_000;
 /** One for each time that a site node stops. */
 const DEAD_LETTERS_MAX = 3;
 /** No caller is one of these patients. */
@@ -20,14 +19,11 @@ export class HisTraffic implements Traffic {
   readonly name = 'HIS messages';
   /** The ID of each note in the site's outbox, keyed by its text. */
   readonly #notes = new Map<string, string>();
-  /** How often the HIS has received each note. */
-  readonly #received = new Map<string, number>();
   /** The IDs of the patients whose registration the site has acknowledged. */
   readonly #registered: string[] = [];
   readonly #day: Day;
   readonly #his: LabHis;
   #running: Promise<unknown> = Promise.resolve();
-  #queries = 0;
 
   constructor(day: Day, his: LabHis) {
     this.#day = day;
@@ -43,7 +39,6 @@ export class HisTraffic implements Traffic {
         this.#registered.push(demoPatient(FIRST_PATIENT + index).id);
       }),
       day.repeat('call note', NOTE_INTERVAL_MS, (index) => this.#writeNote(index)),
-      day.repeat('reading the HIS', READ_INTERVAL_MS, () => this.#readReceived()),
     ]);
   }
 
@@ -64,10 +59,12 @@ export class HisTraffic implements Traffic {
 
   async check(): Promise<void> {
     const day = this.#day;
-    await this.#readReceived();
+    const requests = await this.#his.ask('received');
+    const documents = requests.filter(({ type }) => type === 'MDM^T02');
+    const receivedNotes = countBy(documents, ({ text }) => /note-\d+-end/.exec(text)?.[0] ?? '');
     day.expectRate('hisMessages', this.#registered.length, 15);
-    day.expectRate('callNotes', this.#received.size, 5);
-    day.expectAtLeast('patient queries', this.#queries, 1);
+    day.expectRate('callNotes', receivedNotes.size, 5);
+    day.expectAtLeast('patient queries', requests.length - documents.length, 1);
     const stored = await this.#countRegistrations();
     day.expectNone(
       'registrations that were not stored exactly once',
@@ -80,7 +77,7 @@ export class HisTraffic implements Traffic {
     const notes = [...this.#notes].map(([text, id]) => ({
       text,
       state: states.get(id),
-      received: this.#received.get(text) ?? 0,
+      received: receivedNotes.get(text) ?? 0,
     }));
     const done = notes.filter(({ state }) => state === 'done');
     day.expectAtLeast('call notes that are done', done.length, notes.length - DEAD_LETTERS_MAX);
@@ -115,13 +112,5 @@ export class HisTraffic implements Traffic {
       });
     });
     this.#notes.set(text, id);
-  }
-
-  async #readReceived(): Promise<void> {
-    const requests = await this.#his.ask('received');
-    const notes = requests.filter(({ type }) => type === 'MDM^T02');
-    this.#queries = Math.max(this.#queries, requests.length - notes.length);
-    for (const [text, count] of countBy(notes, (note) => /note-\d+-end/.exec(note.text)?.[0] ?? ''))
-      this.#received.set(text, Math.max(count, this.#received.get(text) ?? 0));
   }
 }

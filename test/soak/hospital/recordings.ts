@@ -25,7 +25,7 @@ function sample(channel: Int16Array): readonly { readonly hz: number }[] {
   }));
 }
 
-async function listRecordings(panel: RecordingClient): Promise<readonly RecordingView[]> {
+export async function listRecordings(panel: RecordingClient): Promise<readonly RecordingView[]> {
   const all = [...(await panel.search())];
   for (let last = all.at(-1); last !== undefined;) {
     const page = await panel.search({ beforeMs: last.startedWallMs, beforeId: last.callId });
@@ -35,25 +35,59 @@ async function listRecordings(panel: RecordingClient): Promise<readonly Recordin
   return all;
 }
 
+/**
+ * Plays a recording that has been granted.
+ * @returns What is wrong with it, its length, and the number of samples that have the tone of the party heard less.
+ */
+export async function play(panel: RecordingClient, callId: string) {
+  const playback = await panel.openPlayback(callId);
+  const { caller, callee } = channelsOf((await panel.readAudio(playback)).body);
+  const { gaps } = await panel.call<PlaybackView>('complianceOfficer', `playbacks/${playback.playbackId}`);
+  const damage = gaps
+    .map(({ reason }) => reason)
+    .filter((reason) => ['corrupt', 'unavailable'].includes(reason));
+  return {
+    problems: caller.length === 0 ? [...damage, 'empty'] : damage,
+    durationMs: playback.durationMs,
+    recordedCount: Math.min(
+      sample(caller).filter(({ hz }) => hz === CARRIER_HZ).length,
+      filterAgentTones(sample(callee)).length,
+    ),
+  };
+}
+
+/**
+ * Obtains a grant for each recording, and inspects it.
+ * @returns The problems or the error of each, keyed by call ID.
+ */
+export async function inspectRecordings(
+  panel: RecordingClient,
+  recordings: readonly RecordingView[],
+  inspect: (recording: RecordingView) => Promise<readonly string[]>,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  const problems = new Map<string, readonly string[]>();
+  const check = async (recording: RecordingView): Promise<void> => {
+    problems.set(recording.callId, await inspect(recording).catch((error: unknown) => [String(error)]));
+  };
+  for (let index = 0; index < recordings.length; index += PLAYED_AT_ONCE) {
+    if (index % GRANTED_AT_ONCE === 0)
+      await panel.grant({
+        callIds: recordings.slice(index, index + GRANTED_AT_ONCE).map((one) => one.callId),
+      });
+    await Promise.all(recordings.slice(index, index + PLAYED_AT_ONCE).map(check));
+  }
+  return problems;
+}
+
 /** Returns what is wrong with a recording. */
-async function play(
+async function compareWithCall(
   day: Day,
   panel: RecordingClient,
   recording: RecordingView,
   call: CallReport | undefined,
 ): Promise<readonly string[]> {
-  const playback = await panel.openPlayback(recording.callId);
-  const { caller, callee } = channelsOf((await panel.readAudio(playback)).body);
-  const { gaps } = await panel.call<PlaybackView>('complianceOfficer', `playbacks/${playback.playbackId}`);
-  const problems = gaps
-    .map(({ reason }) => reason)
-    .filter((reason) => ['corrupt', 'unavailable'].includes(reason));
-  if (call === undefined) return caller.length === 0 ? [...problems, 'empty'] : problems;
-  const [callerCount, agentCount] = [
-    sample(caller).filter(({ hz }) => hz === CARRIER_HZ).length,
-    filterAgentTones(sample(callee)).length,
-  ];
-  const recordedCount = Math.min(callerCount, agentCount);
+  const { problems, recordedCount } = await play(panel, recording.callId);
+  if (call === undefined) return problems;
   const missingMs = Math.max(0, filterAgentTones(call.audio.heard).length - recordedCount) * SAMPLE_MS;
   day.context.add('missingAudioMs', missingMs);
   const isWhole = recordedCount > 0 && missingMs <= MISSING_MS_MAX[hasMoved(recording) ? 'moved' : 'oneNode'];
@@ -94,21 +128,10 @@ export async function checkRecordings(day: Day, panel: RecordingClient, calls: C
     day.expectAtLeast(`recorded calls that changed node in the ${event}`, during.filter(hasMoved).length, 1);
   }
 
-  const problems: string[] = [];
-  const check = async (recording: RecordingView): Promise<void> => {
-    const { callId } = recording;
-    const found = await play(day, panel, recording, heard.get(callId)).catch((error: unknown) => [
-      String(error),
-    ]);
-    problems.push(...found.map((problem) => `${callId}: ${problem}`));
-  };
-  for (let index = 0; index < recordings.length; index += PLAYED_AT_ONCE) {
-    if (index % GRANTED_AT_ONCE === 0)
-      await panel.grant({
-        callIds: recordings.slice(index, index + GRANTED_AT_ONCE).map((one) => one.callId),
-      });
-    await Promise.all(recordings.slice(index, index + PLAYED_AT_ONCE).map(check));
-  }
+  const inspected = await inspectRecordings(panel, recordings, (recording) =>
+    compareWithCall(day, panel, recording, heard.get(recording.callId)),
+  );
+  const problems = [...inspected].flatMap(([callId, found]) => found.map((one) => `${callId}: ${one}`));
   day.expectRate('recordings', recordings.length, 4);
   day.expectNone('recordings that do not play in full', problems);
 }

@@ -28,6 +28,7 @@ import {
   SERVICE_ADDRESSES,
   SITE_NODES,
   type SiteNodeId,
+  type TestBoxOptions,
 } from './test-box.js';
 
 export const SLOW = { deadlineMs: 60_000, intervalMs: 400 };
@@ -47,6 +48,7 @@ export interface DrSiteOptions {
   readonly hasRecordingPolicy?: boolean;
   readonly hasRelaxedTimers?: boolean;
   readonly extensions?: readonly string[];
+  readonly box?: Pick<TestBoxOptions, 'hasSteppedClock' | 'logArchive'>;
 }
 
 export interface Call {
@@ -64,6 +66,8 @@ export const findingOf = ({ steps }: Operation, name: string): unknown =>
 
 export class DrSite {
   readonly box: Box;
+  /** What the lab site has reported, such as a service that crashed. */
+  readonly warnings: readonly string[];
   readonly #options: Required<DrSiteOptions>;
   readonly #folder: string;
   #lab: CallLab | undefined;
@@ -83,7 +87,9 @@ export class DrSite {
     const trunks = [{ ...main, ...(options.isRegistering ? registering : {}) }, backup];
     const changed = { ...example, trunks, testCallsEverySeconds: 0, wrapUpMs: 100 };
     const telephony = parseTelephony(changed, { routing, site: parseSite(site) });
-    this.box = makeTestBox({ site, calls: { routing, telephony }, hasDemoLogin: true }).box;
+    const made = makeTestBox({ ...options.box, site, calls: { routing, telephony }, hasDemoLogin: true });
+    this.box = made.box;
+    this.warnings = made.warnings;
     this.#options = options;
     this.#folder = folder;
   }
@@ -100,6 +106,7 @@ export class DrSite {
         hasRecordingPolicy: false,
         hasRelaxedTimers: false,
         extensions: ['8005'],
+        box: {},
         ...options,
       },
       folder,

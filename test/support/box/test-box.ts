@@ -62,6 +62,10 @@ export interface TestBoxOptions {
   readonly demoAgentId?: string;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
+  /** Enables `Box.stepClock`. */
+  readonly hasSteppedClock?: boolean;
+  /** Where `Box.stop` keeps the logs. Default: the runner's folder for this test file, if there is one. */
+  readonly logArchive?: string;
   /** Lets the panel rotate the site's keys. */
   readonly isManaged?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
@@ -102,6 +106,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
     hasPublicListener: options.hasPublicListener ?? false,
+    hasSteppedClock: options.hasSteppedClock,
     isManaged: options.isManaged,
     speech: options.speech,
     releaseOf: options.releaseOf,
@@ -109,7 +114,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     rqlited: rqlited ?? RQLITED,
     nodeProgram: process.execPath,
     projectRoot,
-    logArchive,
+    logArchive: options.logArchive ?? logArchive,
     report: (message) => warnings.push(message),
   });
   return { box, warnings };

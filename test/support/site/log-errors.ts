@@ -12,7 +12,7 @@ export const OWN_LOGS = [
 ];
 
 /** The runtime throws these for programming errors. */
-const BUG_TYPES = ['TypeError', 'RangeError', 'ReferenceError', 'SyntaxError'];
+export const BUG_TYPES = ['TypeError', 'RangeError', 'ReferenceError', 'SyntaxError'];
 
 interface LogEntry {
   readonly level?: string;

@@ -1,0 +1,121 @@
+/** Compares the clients' logs with what the site and its peers hold at the end of a run. Pure. */
+import { countBy } from '../hospital/count.js';
+
+export const KINDS = ['hl7', 'booking', 'ticket', 'optOut', 'hold', 'sms', 'recording'] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** `refused` promises that nothing was stored. After `unknown`, either result is correct. */
+export type Outcome = 'acknowledged' | 'refused' | 'unknown';
+
+/** Names one record, such as a ticket by its subject. */
+export interface Subject {
+  readonly kind: Kind;
+  readonly key: string;
+}
+
+/** An entry of a client's log: one request, including its retry. */
+export interface Attempt extends Subject {
+  readonly outcome: Outcome;
+  /** When the client learned the outcome, on the host's clock. */
+  readonly wallMs: number;
+  /** The nodes and their answers, for the person who reads a failure. */
+  readonly detail: string;
+}
+
+export interface Stored extends Subject {
+  readonly copies: number;
+  /** The site tells its operator that this SMS may not have been sent. It is never sent again. */
+  readonly isUncertain?: boolean;
+}
+
+/** A booking request that the HIS has received, or a message that the SMS centre has. */
+export interface Received extends Subject {
+  readonly text: string;
+}
+
+export interface SiteLoss {
+  /** When the power cut began, and when the last answer from before it can have reached a client. */
+  readonly fromWallMs: number;
+  readonly toWallMs: number;
+  /** As stated in the promotion's report. */
+  readonly rpoMs: number;
+  readonly areDisksLost: boolean;
+}
+
+export interface Evidence {
+  readonly attempts: readonly Attempt[];
+  /** A record that is not listed has no copy. */
+  readonly stored: readonly Stored[];
+  /** Includes the messages that the site has sent by itself. */
+  readonly received: readonly Received[];
+  /** One entry for each recording that the site lists. */
+  readonly playbacks: readonly { readonly callId: string; readonly problems: readonly string[] }[];
+  readonly siteLosses: readonly SiteLoss[];
+}
+
+export interface Violation extends Subject {
+  readonly problem: 'lost' | 'duplicated' | 'storedAfterRefusal' | 'notSent' | 'sentTwice' | 'doesNotPlay';
+  readonly detail: string;
+}
+
+export interface Verdict {
+  readonly violations: readonly Violation[];
+  /** The acknowledged records that were lost with the primary site's disks, as the RPO allows. */
+  readonly lostWithinRpo: readonly Attempt[];
+}
+
+const idOf = ({ kind, key }: Subject): string => `${kind} ${key}`;
+
+function isWithinRpo({ wallMs }: Attempt, { fromWallMs, toWallMs, rpoMs, areDisksLost }: SiteLoss): boolean {
+  return areDisksLost && wallMs >= fromWallMs - rpoMs && wallMs <= toWallMs;
+}
+
+function findStoreProblem({ outcome }: Attempt, copies: number): Violation['problem'] | undefined {
+  if (copies > 1) return 'duplicated';
+  if (outcome === 'acknowledged' && copies === 0) return 'lost';
+  return outcome === 'refused' && copies === 1 ? 'storedAfterRefusal' : undefined;
+}
+
+/** A booking is acknowledged after the HIS has answered, and an SMS before it is sent. */
+function mustBeReceived({ kind, outcome }: Attempt, stored: Stored | undefined): boolean {
+  if (kind === 'booking') return outcome === 'acknowledged';
+  return kind === 'sms' && stored !== undefined && stored.copies > 0 && stored.isUncertain !== true;
+}
+
+function findSentTwice(received: readonly Received[]): readonly Violation[] {
+  const messageOf = (message: Received): string => `${idOf(message)} ${message.text}`;
+  const counts = countBy(received, messageOf);
+  const distinct = new Map(received.map((message) => [messageOf(message), message]));
+  return [...distinct].flatMap(([message, { kind, key, text }]) => {
+    const count = counts.get(message) ?? 0;
+    return count > 1 ? { kind, key, problem: 'sentTwice', detail: `${String(count)} times: ${text}` } : [];
+  });
+}
+
+export function decideVerdict({ attempts, stored, received, playbacks, siteLosses }: Evidence): Verdict {
+  const storedById = new Map(stored.map((one) => [idOf(one), one]));
+  const receivedIds = new Set(received.map(idOf));
+  const violations = [...findSentTwice(received)];
+  const lostWithinRpo: Attempt[] = [];
+  for (const attempt of attempts) {
+    const { kind, key, outcome, wallMs } = attempt;
+    const found = storedById.get(idOf(attempt));
+    const copies = found?.copies ?? 0;
+    const detail = `${String(copies)} stored; ${outcome} at ${new Date(wallMs).toISOString()} (${attempt.detail})`;
+    const problem = findStoreProblem(attempt, copies);
+    if (problem === 'lost' && siteLosses.some((loss) => isWithinRpo(attempt, loss)))
+      lostWithinRpo.push(attempt);
+    else if (problem !== undefined) violations.push({ kind, key, problem, detail });
+    if (mustBeReceived(attempt, found) && !receivedIds.has(idOf(attempt)))
+      violations.push({ kind, key, problem: 'notSent', detail });
+  }
+  for (const { callId, problems } of playbacks)
+    if (problems.length > 0)
+      violations.push({
+        kind: 'recording',
+        key: callId,
+        problem: 'doesNotPlay',
+        detail: problems.join(', '),
+      });
+  return { violations, lostWithinRpo };
+}
