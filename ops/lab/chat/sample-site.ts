@@ -5,6 +5,8 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { Agent, request as forward, type RequestOptions } from 'node:https';
+import { isIPv4 } from 'node:net';
+import { LOOPBACK } from '../panel/panel-forwarder.js';
 import { renderSamplePage } from './sample-page.js';
 
 export interface SampleSiteOptions {
@@ -16,6 +18,12 @@ export interface SampleSiteOptions {
 
 /** Longer than the listener's wait. A node that has lost power sends no FIN. */
 const TIMEOUT_MS = 12_000;
+
+/** On loopback, any other host name may be a hostile one that resolves to this machine (DNS rebinding). */
+function isRebound({ headers: { host = '' }, socket }: IncomingMessage): boolean {
+  const [name = ''] = host.split(':');
+  return socket.localAddress === LOOPBACK && name !== 'localhost' && !isIPv4(name);
+}
 
 function proxy(request: IncomingMessage, response: ServerResponse, options: RequestOptions): void {
   const { method, url: path, headers, socket } = request;
@@ -47,7 +55,8 @@ export function createSampleSite({ target, readSms }: SampleSiteOptions): Server
         .writeHead(200, { 'content-type': `${type}; charset=utf-8`, 'cache-control': 'no-store' })
         .end(body);
     };
-    if (/^\/(?:chat|c|f|s)(?:\/|$)/.test(path)) proxy(request, response, { ...target(), agent });
+    if (isRebound(request)) response.writeHead(403).end('Open the address that npm start prints.\n');
+    else if (/^\/(?:chat|c|f|s)(?:\/|$)/.test(path)) proxy(request, response, { ...target(), agent });
     else if (path === '/') reply('text/html', renderSamplePage(query === 'lang=en' ? 'en' : 'zh'));
     else if (path !== '/sms') response.writeHead(404).end();
     else

@@ -41,6 +41,21 @@ spec('demo page', { deadlineMs: 90_000 }, (it, before) => {
     assert.is(await page.evaluate('document.documentElement.scrollWidth'), 390);
   });
 
+  it('does not undo a command with the second click of a double click', async (t) => {
+    const scene = await openDemoScene(t);
+    await page.goto(scene.url);
+    const doubleClick = async (selector: string, changed: string): Promise<void> => {
+      await page.locator(selector).first().click();
+      await page.locator(changed).waitFor();
+      await page.mouse.down({ clickCount: 2 });
+      await page.mouse.up({ clickCount: 2 });
+    };
+    await doubleClick('.call-buttons button', '.hang-up');
+    await doubleClick('.node button', '.node[data-state=off]');
+    await untilSound(page);
+    assert.equal([...scene.off], ['a']);
+  });
+
   it('explains in Chinese that a single node has no failover', async (t) => {
     const scene = await openDemoScene(t, 'single');
     await page.setViewportSize({ width: 1366, height: 768 });

@@ -1,7 +1,9 @@
 /** The demo page's server against real HTTP and WebSocket clients, and real softphones. */
 import { once } from 'node:events';
 import { request, type IncomingMessage, type RequestOptions } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { WebSocket, type ClientOptions } from 'ws';
+import { createSampleSite } from '#ops/lab/chat/sample-site.js';
 import { GapMeter } from '#ops/lab/demo-page/gap-meter.js';
 import type { DemoState } from '#ops/lab/demo-page/protocol.js';
 import { openDemoScene, SPEECH_HZ, type DemoScene } from '#test/support/browser/demo-scene.js';
@@ -63,6 +65,17 @@ spec('demo page server', (it, before) => {
     }
     for (const host of hosts) assert.is(await statusOf({ headers: { host } }), 403);
     assert.match(await refusalOf({}), /403/);
+  });
+
+  it("refuses other host names on the hospital's website, which shows the patient's SMS", async (t) => {
+    const site = createSampleSite({ target: () => ({}), readSms: async () => 'code 123456' });
+    await once(site.listen(0, '127.0.0.1'), 'listening');
+    t.defer(() => site.close());
+    const { port } = site.address() as AddressInfo;
+    const statuses = ['evil.example', '127.0.0.1.evil.example', 'localhost:9000', '127.0.0.1'].map((host) =>
+      statusOf({ port, path: '/sms', headers: { host } }),
+    );
+    assert.equal(await Promise.all(statuses), [403, 403, 200, 200]);
   });
 
   it('explains a bad command, disconnects after an oversized one, and keeps running', async () => {

@@ -40,6 +40,13 @@ export function send(message: DemoCommand | ArrayBuffer): void {
     socket.send(message instanceof ArrayBuffer ? message : JSON.stringify(message));
 }
 
+/** Returns the click handler of a button that turns into its opposite, which a double click would press as well. */
+export function onFirstClick(act: () => void): (event: { readonly detail: number }) => void {
+  return ({ detail }) => {
+    if (detail <= 1) act();
+  };
+}
+
 /** Returns the address of a page of the panel, logged in to a role's demo account if the site has them. */
 export function panelLink({ state, language }: Demo, role: Role, route = ''): string {
   const login = state.hasDemoLogin ? `?demo=${role}&lang=${language}` : '';

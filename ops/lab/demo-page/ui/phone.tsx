@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { EXCHANGES } from '../../traffic/demo-script.ts';
 import { Icon } from './icon.tsx';
-import { send, type Demo } from './lab.ts';
+import { onFirstClick, send, type Demo } from './lab.ts';
 import { streamMicrophone } from './microphone.ts';
 import { KEYS, openSpeaker, playKey } from './speaker.ts';
 
@@ -93,7 +93,7 @@ export function Phone({ state: { call, patient }, language, t }: Demo): ReactNod
       <div className="call-buttons">
         <button
           className={isActive ? 'hang-up' : 'primary'}
-          onClick={isActive ? () => send({ do: 'hangUp' }) : dial}
+          onClick={onFirstClick(isActive ? () => send({ do: 'hangUp' }) : dial)}
         >
           <Icon name="phone" />
           {isActive ? t.hangUp : t.call}

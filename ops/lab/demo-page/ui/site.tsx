@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { NodeView } from '../protocol.ts';
 import { Icon } from './icon.tsx';
-import { panelLink, send, type Demo } from './lab.ts';
+import { onFirstClick, panelLink, send, type Demo } from './lab.ts';
 
 const isOff = ({ state }: NodeView): boolean => state === 'off';
 
@@ -13,7 +13,7 @@ function PowerButton({ nodes, t }: Pick<Demo, 't'> & { readonly nodes: readonly 
     <button
       className={areOff ? 'primary' : 'danger'}
       disabled={nodes.some(({ state }) => state === 'starting')}
-      onClick={() => send({ do: 'power', nodes: nodes.map(({ id }) => id), isOn: areOff })}
+      onClick={onFirstClick(() => send({ do: 'power', nodes: nodes.map(({ id }) => id), isOn: areOff }))}
     >
       <Icon name="power" />
       {areOff ? on : cut}
@@ -104,7 +104,7 @@ export function Site(demo: Demo): ReactNode {
         {drNodes.length > 0 && (
           <button
             className={isWanCut ? 'primary' : 'danger'}
-            onClick={() => send({ do: 'wan', isCut: !isWanCut })}
+            onClick={onFirstClick(() => send({ do: 'wan', isCut: !isWanCut }))}
           >
             {isWanCut ? t.restoreWan : t.cutWan}
           </button>

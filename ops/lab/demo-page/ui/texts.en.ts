@@ -77,8 +77,8 @@ export const en = {
     overview: ['Watch the hospital', 'Queues, agents, nodes and alarms.'],
     seat: ['Take a call', "The patient's card opens as it rings."],
     chat: ['Chat as a patient', "On the hospital's website."],
-    recording: ['Request your recording', 'Playback takes a second person.'],
-    approval: ['Approve the request', 'Then return to the recording and play it.'],
+    recording: ['Request your recording', 'Search for the number 13800138000.'],
+    approval: ['Approve the request', 'Then find the recording again and play it.'],
     drill: ['Run a drill', 'A health check leaves a signed report.'],
   },
   reports: {
