@@ -1,5 +1,6 @@
 /** Gives the demo hospital published rosters for the previous, the current and the next week. */
 import {
+  availabilitySetting,
   readAgentStates,
   readRosterWeek,
   saveRosters,
@@ -10,13 +11,19 @@ import {
 import { addDays, periodOf } from '#cluster/base/calendar.js';
 import type { LoggedIn } from '#appliance/business/workforce/staffing/model/adherence.js';
 import { proposeShifts } from '#appliance/business/workforce/staffing/model/plan-week.js';
-import { findViolations, spanOf, type Shift } from '#appliance/business/workforce/staffing/model/shifts.js';
+import {
+  ALWAYS_AVAILABLE,
+  findViolations,
+  spanOf,
+  type Shift,
+} from '#appliance/business/workforce/staffing/model/shifts.js';
 import {
   datesOf,
   mondayOf,
   SLOT_MINUTES,
   timeOf,
 } from '#appliance/business/workforce/staffing/model/week.js';
+import { listRotaShifts, RELIEF_AGENT } from './emergency-rota.js';
 
 const SLOT_MS = SLOT_MINUTES * 60_000;
 const SHIFT_SLOTS = 16;
@@ -42,11 +49,19 @@ function deriveShifts(
   return shifts;
 }
 
+async function allowReliefHours(context: StaffingContext): Promise<void> {
+  const { agentId, weeklyHoursMax } = RELIEF_AGENT;
+  const setting = availabilitySetting(context);
+  if ((await setting.readAll()).has(agentId)) return;
+  await setting.save(agentId, { revision: 0, value: { ...ALWAYS_AVAILABLE, weeklyHoursMax } });
+}
+
 /** Fills the weeks that have no roster. */
 export async function addDemoRosters(context: StaffingContext): Promise<void> {
   const forecasts = new Forecasts(context);
   const { clock, timeZone } = context;
   const today = forecasts.today();
+  await allowReliefHours(context);
   for (const week of [-7, 0, 7].map((days) => addDays(mondayOf(today), days))) {
     const roster = await readRosterWeek(context, week);
     if (roster.members.some(({ row }) => row.revision > 0)) continue;
@@ -56,12 +71,16 @@ export async function addDemoRosters(context: StaffingContext): Promise<void> {
     const agentIds = roster.members.map(({ agentId }) => agentId);
     const states = await readAgentStates(context, { fromWallMs: from, toWallMs: to }, agentIds);
     const members = roster.members.map((member) => {
-      const draft = deriveShifts(week, member, states.get(member.agentId) ?? [], today, timeZone);
+      const rota = listRotaShifts(week, member.agentId);
+      const draft =
+        rota.length > 0
+          ? rota
+          : deriveShifts(week, member, states.get(member.agentId) ?? [], today, timeZone);
       return { ...member, row: { ...member.row, draft } };
     });
     const proposed = proposeShifts({
       roster: { ...roster, members },
-      planned: members,
+      planned: members.filter(({ agentId }) => listRotaShifts(week, agentId).length === 0),
       demands: departments,
       firstDate: today,
     });

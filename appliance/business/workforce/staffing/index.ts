@@ -3,7 +3,7 @@ export type { StaffingContext } from './context.js';
 export { Forecasts } from './forecasts.js';
 export { readAgentStates, readSuggestions } from './history.js';
 export { saveRosters } from './roster-store.js';
-export { readRosterWeek, type Member } from './roster-week.js';
+export { availabilitySetting, readRosterWeek, type Member } from './roster-week.js';
 export {
   fillRoster,
   parseWeek,
