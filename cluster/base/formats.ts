@@ -49,6 +49,17 @@ export function numberText(value: number, decimals?: number): string {
   return text.replace(/\d+/, (whole) => whole.replaceAll(/\B(?=(\d{3})+$)/g, ','));
 }
 
+/** The placeholders whose number identifies something. Any other number is a quantity. */
+const IDENTIFIERS = ['code', 'extension', 'id', 'index', 'number', 'port', 'status', 'subject', 'version'];
+
+/** Replaces each `{name}` of a UI text with its parameter, or with nothing if there is none. */
+export function fillText(text: string, params: Readonly<Record<string, string | number>>): string {
+  return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
+    const value = params[name] ?? '';
+    return typeof value === 'number' && !IDENTIFIERS.includes(name) ? numberText(value) : String(value);
+  });
+}
+
 /** Rounds down, so that a service level just below its target is not shown as meeting it. */
 export function percentText(percent: number | undefined, decimals = 1): string {
   if (percent === undefined) return NO_VALUE;

@@ -51,6 +51,7 @@ const CHECKS: readonly Check[] = [
     broken: [
       [/formats/, { 'web-admin/ui/a.tsx': 'score.toFixed(1)' }],
       [/minute/, { 'web-admin/ui/a.tsx': 'dateTime(wallMs).slice(5)' }],
+      [/date-fields/, { 'web-admin/ui/a.tsx': '<Input type="date" />' }],
       [/durationText/, { 'web-admin/ui/a.tsx': '{seconds} s`' }],
       [/phone/, { 'web-admin/ui/a.tsx': '<b>{call.caller}</b>' }],
       [/name/, { 'web-admin/ui/a.tsx': 'agent.skills.join()' }],

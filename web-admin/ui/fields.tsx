@@ -40,7 +40,7 @@ export function Field(props: With<FormItemProps>): ReactNode {
   return span === undefined ? item : <Col span={span}>{item}</Col>;
 }
 
-function fieldOf<Props>(render: (control: Omit<With<Props>, keyof FieldProps>) => ReactNode) {
+export function fieldOf<Props>(render: (control: Omit<With<Props>, keyof FieldProps>) => ReactNode) {
   return function ControlField(props: With<Props>): ReactNode {
     const { name, label, extra, rules, required, notBlank, span, ...control } = props;
     const field = { name, label, extra, rules, required, notBlank, span };

@@ -1,6 +1,6 @@
 /** UI translations: Chinese by default, and English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
-import { numberText } from '#cluster/base/formats.ts';
+import { fillText } from '#cluster/base/formats.ts';
 import type { TextKey } from './messages.ts';
 import { getInstalled } from './installed-features.ts';
 
@@ -11,16 +11,6 @@ export type Texts = (key: TextKey, params?: Readonly<Record<string, string | num
 function textOf(language: Language, key: string): string {
   const texts: Readonly<Record<string, string>> = getInstalled().messages[language];
   return texts[key] ?? key;
-}
-
-/** The placeholders that hold a quantity. Others may hold a port, a version or a ticket number. */
-const QUANTITIES = ['count', 'total', 'done', 'calls', 'rows'];
-
-function fill(text: string, params: Readonly<Record<string, string | number>>): string {
-  return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => {
-    const value = params[name] ?? '';
-    return typeof value === 'number' && QUANTITIES.includes(name) ? numberText(value) : String(value);
-  });
 }
 
 export interface I18n {
@@ -38,7 +28,7 @@ export function LanguageProvider(props: {
 }): ReactNode {
   const { language, setLanguage, children } = props;
   const i18n = useMemo<I18n>(
-    () => ({ language, setLanguage, t: (key, params = {}) => fill(textOf(language, key), params) }),
+    () => ({ language, setLanguage, t: (key, params = {}) => fillText(textOf(language, key), params) }),
     [language, setLanguage],
   );
   return <Context value={i18n}>{children}</Context>;

@@ -5,6 +5,7 @@ import type { zh } from './messages.zh.js';
 const AS_SAID = '{message}. {action}';
 
 export const en: Record<keyof typeof zh, string> = {
+  'builtInAuthor.setup': 'Initial setup',
   'common.action': 'Action',
   'common.actions': 'Actions',
   'common.slow': 'This is taking longer than usual. Still loading…',
@@ -26,6 +27,9 @@ export const en: Record<keyof typeof zh, string> = {
   'common.import': 'Import',
   'common.line': 'Line',
   'common.loadMore': 'Load more',
+  'common.minutes': '{count} min',
+  'common.hours': '{count} h',
+  'common.days': '{count} days',
   'common.name': 'Name',
   'common.node': 'Node',
   'common.nodeTitle': 'Node {node}',

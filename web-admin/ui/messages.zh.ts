@@ -1,5 +1,6 @@
 /** Chinese UI text for the application shell, shared components and API errors. */
 export const zh = {
+  'builtInAuthor.setup': '初始配置',
   'common.action': '操作',
   'common.actions': '操作',
   'common.slow': '响应比平时慢，仍在加载…',
@@ -21,6 +22,9 @@ export const zh = {
   'common.import': '导入',
   'common.line': '行号',
   'common.loadMore': '加载更多',
+  'common.minutes': '{count} 分钟',
+  'common.hours': '{count} 小时',
+  'common.days': '{count} 天',
   'common.name': '姓名',
   'common.node': '节点',
   'common.nodeTitle': '节点 {node}',

@@ -15,6 +15,8 @@ interface PageTranslator extends Translator {
   /** Formats as `2027-02-06 08:30`. */
   readonly minute: (wallMs: number) => string;
   readonly date: (wallMs: number) => string;
+  /** Formats a configured length of time in its largest whole unit: `90 min`, `24 h` or `7 days`. */
+  readonly period: (minutes: number) => string;
   readonly skill: (id: string) => string;
   readonly disposition: (code: string) => string;
 }
@@ -28,6 +30,13 @@ export function useTranslator(): PageTranslator {
     dateTime: (wallMs) => timeText(wallMs, settings.zone, true),
     minute: (wallMs) => minuteText(wallMs, settings.zone),
     date: (wallMs) => dayOf(wallMs, settings.zone),
+    period: (minutes) => {
+      const hours = minutes / 60;
+      if (hours > 24 && hours % 24 === 0) return t('common.days', { count: hours / 24 });
+      return hours > 0 && Number.isInteger(hours)
+        ? t('common.hours', { count: hours })
+        : t('common.minutes', { count: minutes });
+    },
     phone: (number) =>
       directory.seats.find(({ id }) => id === number)?.extension ?? phoneText(number, directory.numberPlan),
     // The configuration has no names for skills, so an ID without a translation is written as words.

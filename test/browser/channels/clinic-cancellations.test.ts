@@ -79,6 +79,7 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
     const { page, panel } = pages;
     await click('Cancel a clinic');
     await page.getByLabel('Day', { exact: true }).fill(day);
+    await page.keyboard.press('Tab');
     await page.getByLabel('Doctor').click();
     await page.getByTitle('心内科 陈明').click();
     await see(/目前可改约/);

@@ -85,6 +85,7 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
     });
     await page.getByLabel('Licence number').fill('N2021007');
     await page.getByLabel('Valid until').fill('2099-12-31');
+    await page.keyboard.press('Tab');
     await button('Submit for verification').click();
     await see('Choose a complete PDF, JPEG or PNG file');
     await shoot('qualifications-upload');

@@ -110,8 +110,10 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const monday = (await page.locator('.page-head b').innerText()).slice(0, 10);
     await cells.first().click();
     await button('Add leave').click();
-    await page.getByLabel('First day').fill(monday);
-    await page.getByLabel('Last day').fill(monday);
+    for (const label of ['First day', 'Last day']) {
+      await page.getByLabel(label).fill(monday);
+      await page.keyboard.press('Tab');
+    }
     await button('Add period').click();
     await capture('roster-availability');
     await save();

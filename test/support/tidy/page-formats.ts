@@ -7,6 +7,7 @@ const RULES = [
     /\b(?:dateTime|dateTimeText|timeText|minuteText|minute)\([^()]*\)\.slice\(/g,
     'use minute(), date() or axisTimeText()',
   ],
+  [/type="(?:date|time|datetime-local|month|week)"/g, 'use ui/date-fields.tsx'],
   [/\} (?:s|min|秒)`/g, 'use durationText()'],
   [
     /column\(t\('[\w.]+'\), '(?:number|phone|caller|callerId|dialled)'|(?<!=)\{[\w.?]*\b(?:caller|dialled)\}/g,

@@ -34,6 +34,9 @@ export const AUDIT_READERS = [
   'complianceOfficer',
 ] as const satisfies readonly Role[];
 
+/** Roles whose pages show who changed something, and which may therefore list the names of all accounts. */
+export const NAME_READERS = [...CONFIRMER_ROLES, 'supervisor', 'auditor'] as const satisfies readonly Role[];
+
 /** Roles that have a demo account in the lab, in display order. API clients have none, because they use a key. */
 export const DEMO_ROLES = [
   'dutyManager',

@@ -1,5 +1,6 @@
 import {
   durationText,
+  fillText,
   numberText,
   percentText,
   phoneText,
@@ -12,6 +13,11 @@ import { assert, spec } from '#test/support/spec.js';
 const phone = (number: string): string => phoneText(number, exampleRouting.numberPlan);
 
 spec('formats', (it) => {
+  it('group the digits of every quantity in a text, but not those of an identifier', () => {
+    const params = { calls: 2002, helped: 1216, port: 8443, number: 100_003, name: '1001' };
+    assert.is(fillText('{calls} {helped} {port} {number} {name}', params), '2,002 1,216 8443 100003 1001');
+  });
+
   it('show every form of a phone number alike, with or without a mask', () => {
     const numbers = [
       ['13900000006', '+8613900000006', '008613900000006', '8613900000006', '013900000006'],

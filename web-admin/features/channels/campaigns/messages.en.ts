@@ -33,6 +33,10 @@ export const en: Record<keyof typeof zh, string> = {
   'campaign.stopSure': 'The remaining recipients are never contacted. This cannot be undone.',
   'campaign.copy': 'Copy',
   'campaign.report': 'Delivery report',
+  'campaign.upToDate': 'Up to date',
+  'campaign.upToDateHelp':
+    'No patient is waiting to be contacted. It stays open for new appointments and replies.',
+  'campaign.otherResults': 'Skipped or unknown',
   'campaign.quietNow': 'Quiet hours',
   'campaign.quietHours': 'Quiet hours',
   'campaign.audience': 'Patients',

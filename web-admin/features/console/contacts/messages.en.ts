@@ -18,5 +18,8 @@ export const en: Record<keyof typeof zh, string> = {
   'contactKind.outbound': 'Outbound call',
   'contactKind.internal': 'Internal call',
   'audit.relatedContactsViewed': 'Viewed related contacts',
+  'contacts.waited': 'Total wait',
+  'contacts.waitedHelp':
+    'The total wait includes the IVR and the recording notice. Overview and Reports count only the time in a queue.',
   'contacts.duration': 'Duration',
 };

@@ -16,5 +16,7 @@ export const zh = {
   'contactKind.outbound': '呼出',
   'contactKind.internal': '内线',
   'audit.relatedContactsViewed': '查看相关联络',
+  'contacts.waited': '总等待时长',
+  'contacts.waitedHelp': '总等待时长包含 IVR 和录音提示。总览和报表只计算排队时间。',
   'contacts.duration': '服务时长',
 };

@@ -31,7 +31,7 @@ export const en: Record<keyof typeof zh, string> = {
   'patient.noMedication': 'The HIS has sent no medication for this patient.',
   'patient.several': '{count} patients match. Ask the caller whom the call is about.',
   'patient.asking': 'Asking the HIS…',
-  'patient.noMatch': 'No patient has this number.',
+  'patient.noMatch': 'No matching patient.',
   'patient.hisDown': 'The HIS is not responding. This is cached data and may be out of date.',
   'patient.hisDownNoMatch': 'The HIS is not responding, and no cached patient has this number.',
   'patient.unavailable': 'Patient data is not available at the moment. The call is not affected.',

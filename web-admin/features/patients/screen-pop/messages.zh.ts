@@ -28,7 +28,7 @@ export const zh = {
   'patient.noMedication': 'HIS 未提供该患者的用药记录。',
   'patient.several': '匹配到 {count} 位患者，请向来电人确认。',
   'patient.asking': '正在查询 HIS…',
-  'patient.noMatch': '没有患者登记此号码。',
+  'patient.noMatch': '未匹配到患者。',
   'patient.hisDown': 'HIS 无响应。以下为缓存数据，可能已过时。',
   'patient.hisDownNoMatch': 'HIS 无响应，缓存中也没有登记此号码的患者。',
   'patient.unavailable': '暂时无法获取患者信息，通话不受影响。',

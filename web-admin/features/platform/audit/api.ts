@@ -1,6 +1,6 @@
 /** API contract for searching, verifying and exporting the audit log. */
 import Type, { type Static } from 'typebox';
-import { AUDIT_READERS } from '#appliance/business/base/model/roles.js';
+import { AUDIT_READERS, NAME_READERS } from '#appliance/business/base/model/roles.js';
 import {
   frozen,
   nullable,
@@ -116,8 +116,8 @@ export const AUDIT_API = {
     isPassThrough: true,
   },
   'GET /api/audit/actors': {
-    summary: 'List the accounts by which the audit log can be searched',
-    access: AUDIT_READERS,
+    summary: 'List the names of the accounts that appear in the audit log and in change histories',
+    access: NAME_READERS,
     response: Type.Array(
       Type.Object({ accountId: Type.String(), name: Type.String(), displayName: Type.String() }),
     ),

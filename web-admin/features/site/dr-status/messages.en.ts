@@ -14,7 +14,7 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.underSecond': '< 1 s',
   'drStatus.trend': 'Replication lag in seconds, last 3 hours',
   'drStatus.noTrend': 'The chart appears after the first samples, which are taken every 10 s.',
-  'drStatus.guarantees': 'What this layout ({layout}) guarantees',
+  'drStatus.guarantees': 'Guarantees: {layout}',
   'drStatus.oneNode': 'One node fails',
   'drStatus.oneNode.text': 'The partner takes over its calls automatically. No committed data is lost.',
   'drStatus.oneNode.single':

@@ -10,7 +10,13 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { openDrillSite } from '../drills/routes.js';
 import type { UpgradeView } from './api.js';
 import { createChecks } from './checks.js';
-import { assertMayUpgrade, decideRefusals, readReadiness, type UpgradeServices } from './readiness.js';
+import {
+  assertMayUpgrade,
+  decideRefusals,
+  listFaults,
+  readReadiness,
+  type UpgradeServices,
+} from './readiness.js';
 import { upgradePlan } from './upgrade-plan.js';
 
 const KIND = 'upgrade';
@@ -34,11 +40,15 @@ async function readUpgrade(parts: RouteParts): Promise<UpgradeView> {
     isRunning: latest !== undefined && !isFinished(latest),
   };
   if (!(await services.host('membership')).isManaged) {
-    const location =
-      live.siteSnapshot().nodes.find(({ nodeId }) => nodeId === settings.node)?.location ?? 'site';
-    const machines = [
-      { id: settings.node, role: 'full' as const, location, release: settings.version, faults: [] },
-    ];
+    const snapshot = live.siteSnapshot();
+    const machines = snapshot.nodes.map(({ nodeId, role, location }) => ({
+      id: nodeId,
+      role: role === 'full' ? ('full' as const) : ('witness' as const),
+      location,
+      // Only the host service can ask another machine for its release.
+      release: nodeId === settings.node ? settings.version : null,
+      faults: listFaults(snapshot, nodeId),
+    }));
     return { isManaged: false, machines, version: null, refusals: [], interruptsCalls: false, ...progress };
   }
   const readiness = await readReadiness(services);

@@ -25,9 +25,11 @@ export const en: Record<keyof typeof zh, string> = {
   'metricHelp.other':
     'Short abandons, callers who chose a callback or voicemail, and calls ended by a queue timeout or a fault. All but the short abandons lower the service level.',
 
-  'today.serviceLevel': 'Service level today',
-  'today.abandonment': 'Abandonment today',
-  'today.longestWait': 'Longest wait today',
+  'today.serviceLevel': 'Call service level today',
+  'today.abandonment': 'Calls abandoned today',
+  'today.longestWait': 'Longest call wait today',
+  'today.scope':
+    'Calls since midnight, measured from entering a queue. Reports also count chats and SMS, and Contacts includes the IVR and the recording notice in a wait.',
   'today.queueLevel': 'SL',
   'today.queueAbandonment': 'aband.',
   'today.chart': 'Today’s calls by half hour',

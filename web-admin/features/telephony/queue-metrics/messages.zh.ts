@@ -21,9 +21,11 @@ export const zh = {
   'metricHelp.other':
     '短时放弃、选择回拨或留言，以及因排队超时或故障而结束的来电。除短时放弃外，均会降低服务水平。',
 
-  'today.serviceLevel': '今日服务水平',
-  'today.abandonment': '今日放弃率',
-  'today.longestWait': '今日最长等待',
+  'today.serviceLevel': '今日来电服务水平',
+  'today.abandonment': '今日来电放弃率',
+  'today.longestWait': '今日来电最长排队',
+  'today.scope':
+    '零点以来的来电，从进入队列起算。报表还包含在线咨询和短信；联络记录的总等待时长还包含 IVR 和录音提示。',
   'today.queueLevel': '服务水平',
   'today.queueAbandonment': '放弃',
   'today.chart': '今日话务（每半小时）',

@@ -20,6 +20,8 @@ import { CampaignForm } from './campaign-form.tsx';
 import { countOf, isPending, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 import { RecipientList } from './recipient-list.tsx';
 import { regionName } from './regions.ts';
+import { numberText } from '#cluster/base/formats.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 interface Props {
   readonly campaign: Detail;
@@ -101,6 +103,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
 
 function Summary({ campaign }: Props): ReactNode {
   const { t, department, dateTime } = useTranslator();
+  const person = usePerson();
   const { settings, selection, smsPreview, callPreview, createdBy, approvedBy, startedWallMs } = campaign;
   const { kind, channels, regions, sex, hisDepartments, quietFrom, quietUntil = '', departmentId } = settings;
   const hasCalls = channels.some((channel) => channel !== 'sms');
@@ -117,8 +120,8 @@ function Summary({ campaign }: Props): ReactNode {
     [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
     [t('campaignField.departmentId'), departmentId && department(departmentId)],
     [t('contactLimit.title'), settings.isUrgent === true ? t('campaignField.isUrgent') : null],
-    [t('campaign.createdBy'), createdBy],
-    [t('campaign.approvedBy'), approvedBy],
+    [t('campaign.createdBy'), person(createdBy)],
+    [t('campaign.approvedBy'), approvedBy && person(approvedBy)],
     [t('campaign.started'), startedWallMs === null ? null : dateTime(startedWallMs)],
   ];
   const texts = [
@@ -179,7 +182,7 @@ function Notices({ campaign }: Props): ReactNode {
   const unwritten = countOf(campaign, ({ result }) => result === 'declinedUnwritten');
   const planned = settings.channels.map((channel) => {
     const count = countOf(campaign, (one) => one.channel === channel && isPending(one));
-    return `${t(`campaignChannel.${channel}`)} ${String(count)}`;
+    return `${t(`campaignChannel.${channel}`)} ${numberText(count)}`;
   });
   const isStatic = settings.kind === 'list' || settings.kind === 'broadcast';
   const draft = isStatic

@@ -28,6 +28,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { REGION_OPTIONS } from './regions.ts';
+import { TimeField } from '#web-admin/ui/date-fields.tsx';
 
 const WEEK_MS = 7 * 86_400_000;
 const REMINDER_KINDS = ['appointment', 'followUp', 'list'] as const;
@@ -285,7 +286,7 @@ export function CampaignForm(props: {
         )}
         {kind !== 'appointment' && <NumberField name="validHours" isFixed={isFixed} />}
         {(['quietFrom', 'quietUntil'] as const).map((name) => (
-          <TextField key={name} name={name} label={t(`campaignField.${name}`)} type="time" />
+          <TimeField key={name} name={name} label={t(`campaignField.${name}`)} />
         ))}
         {channels.some((channel) => channel !== 'sms') && (
           <>

@@ -20,7 +20,7 @@ import { countOf, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 type Page = 'reminders' | 'broadcasts';
 
 function CampaignList({ page }: { readonly page: Page }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, minute } = useTranslator();
   const isBroadcasts = page === 'broadcasts';
   const query = useApi('GET /api/campaigns', {
     select: (all) =>
@@ -50,7 +50,10 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
             countOf(one, (count) => count.state === state),
           ),
         ),
-        column(t('campaign.created'), (one) => dateTime(one.createdWallMs)),
+        column(t('campaign.otherResults'), (one) =>
+          countOf(one, ({ state }) => state === 'cancelled' || state === 'unknown'),
+        ),
+        column(t('campaign.created'), (one) => minute(one.createdWallMs)),
       ]}
     />
   );

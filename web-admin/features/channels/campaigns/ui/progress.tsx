@@ -3,6 +3,7 @@ import { Progress, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { numberText } from '#cluster/base/formats.ts';
 
 type Count = CampaignProgress['counts'][number];
 
@@ -18,12 +19,16 @@ export function countOf(
 
 export const isPending = ({ state }: Count): boolean => ['waiting', 'queued', 'sent'].includes(state);
 
-export function StateTag({
-  campaign: { state, isQuiet },
-}: {
-  readonly campaign: CampaignProgress;
-}): ReactNode {
+export function StateTag({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
   const t = useTexts();
+  const { state, isQuiet } = campaign;
+  const openCount = countOf(campaign, (count) => isPending(count) || count.result === 'held');
+  if (state === 'running' && countOf(campaign) > 0 && openCount === 0)
+    return (
+      <Tag color="green" title={t('campaign.upToDateHelp')}>
+        {t('campaign.upToDate')}
+      </Tag>
+    );
   return (
     <Tag color={COLOURS[state] ?? 'default'}>
       {t(state === 'running' && isQuiet ? 'campaign.quietNow' : `campaignState.${state}`)}
@@ -41,7 +46,7 @@ export function ProgressBar({ campaign }: { readonly campaign: CampaignProgress 
       status="normal"
       aria-label={t('campaign.progress')}
       percent={total === 0 ? 0 : Math.floor((100 * done) / total)}
-      format={() => `${String(done)} / ${String(total)}`}
+      format={() => `${numberText(done)} / ${numberText(total)}`}
     />
   );
 }

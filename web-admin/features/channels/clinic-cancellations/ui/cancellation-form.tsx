@@ -5,7 +5,7 @@ import { addDays, dayOf } from '#cluster/base/calendar.ts';
 import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
 import { SESSION_PARTS } from '#firmware-config/schema/campaign-states.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { CheckboxField, IntegerField, RadioField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { CheckboxField, IntegerField, RadioField, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
@@ -14,6 +14,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 interface Values extends Pick<SessionChoice, 'day' | 'part'> {
   /** The department's code and the doctor, as a JSON array. */
@@ -48,10 +49,9 @@ function SessionFields({
   return (
     <>
       <Flex wrap gap="0 24px">
-        <TextField
+        <DateField
           name="day"
           label={t('clinic.day')}
-          type="date"
           required
           onChange={() => form.setFieldValue('doctor', undefined)}
         />

@@ -12,11 +12,13 @@ import { REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
 import { ProgressBar, REFRESH_MS, StateTag } from '../../campaigns/ui/progress.tsx';
 import { CancellationDetail, countOutcome } from './cancellation-detail.tsx';
 import { CancellationForm } from './cancellation-form.tsx';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 const PATH = '/clinic-cancellations';
 
 function CancellationList(): ReactNode {
   const { t, minute } = useTranslator();
+  const person = usePerson();
   const query = useApi('GET /api/campaigns', {
     select: (all) => all.filter(({ settings }) => settings.kind === 'clinic'),
     refetchInterval: REFRESH_MS,
@@ -34,7 +36,7 @@ function CancellationList(): ReactNode {
         ...(['acknowledged', 'unreachable'] as const).map((outcome) =>
           column(t(`noticeOutcome.${outcome}`), (one: CampaignProgress) => countOutcome(one, outcome)),
         ),
-        column(t('campaign.createdBy'), 'createdBy'),
+        column(t('campaign.createdBy'), (one) => person(one.createdBy)),
         column(t('campaign.created'), (one) => minute(one.createdWallMs)),
       ]}
     />

@@ -10,9 +10,11 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { SMS_SENDERS } from '../model/roles.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 export function OptOuts(): ReactNode {
   const { t, dateTime, phone } = useTranslator();
+  const person = usePerson();
   const { account } = useSite();
   const [number, setNumber] = useState('');
   const query = useApi('POST /api/sms/opt-outs/search', { body: number === '' ? {} : { number } });
@@ -56,7 +58,7 @@ export function OptOuts(): ReactNode {
         columns={[
           column(t('common.time'), (one) => dateTime(one.wallMs)),
           column(t('common.number'), (one) => phone(one.number)),
-          column(t('sms.recordedBy'), ({ by }) => by ?? t('smsPurpose.inbound')),
+          column(t('sms.recordedBy'), ({ by }) => (by === null ? t('smsPurpose.inbound') : person(by))),
         ]}
       />
     </>

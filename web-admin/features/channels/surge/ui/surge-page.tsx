@@ -19,6 +19,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { usePageAction } from '#web-admin/ui/page-action.tsx';
 import { PlanForm } from './plan-form.tsx';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 interface Props {
   readonly status: SurgeStatus;
@@ -133,6 +134,7 @@ function Agents({ status: { agents }, plan }: Props): ReactNode {
 
 function History({ surges }: Pick<SurgeStatus, 'surges'>): ReactNode {
   const { t, dateTime } = useTranslator();
+  const person = usePerson();
   return (
     <DataTable<Surge>
       rowKey="id"
@@ -144,14 +146,14 @@ function History({ surges }: Pick<SurgeStatus, 'surges'>): ReactNode {
           t(`surgeCause.${cause}`, {
             wait: durationText(waitSeconds * 1000),
             percent: trunkPercent,
-            name: startedBy ?? '',
+            name: person(startedBy ?? ''),
           }),
         ),
         column(t('surge.ended'), ({ endedWallMs }) =>
           endedWallMs === null ? t('surge.running') : dateTime(endedWallMs),
         ),
         column(t('surge.endedBy'), ({ endedWallMs, endedBy }) =>
-          endedWallMs === null ? '–' : (endedBy ?? t('surge.byItself')),
+          endedWallMs === null ? '–' : person(endedBy ?? t('surge.byItself')),
         ),
       ]}
     />

@@ -146,6 +146,7 @@ export function ContactSearch(): ReactNode {
       <LongListResult list={list} emptyText={t('contacts.none')}>
         <ContactTable contacts={list.found} />
       </LongListResult>
+      <p className="hint">{t('contacts.waitedHelp')}</p>
     </Page>
   );
 }

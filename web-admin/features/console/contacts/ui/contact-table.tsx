@@ -35,7 +35,7 @@ export function useContactFacts(): readonly Fact[] {
       ),
     ],
     [t('common.agent'), (one) => agent(one.agent)],
-    [t('calls.waited'), (one) => durationOf(one, 'waitedMs')],
+    [t('contacts.waited'), (one) => durationOf(one, 'waitedMs')],
     [t('contacts.duration'), (one) => durationOf(one, 'talkedMs')],
     [
       t('records.end'),

@@ -70,7 +70,11 @@ export function Topology({ snapshot }: { readonly snapshot: SiteSnapshot }): Rea
   const remote = snapshot.nodes.filter(({ location }) => location !== 'site');
   const trunks = snapshot.trunks.filter(({ node }) => site.some(({ nodeId }) => nodeId === node));
   const hasDown = trunks.some(({ isUp }) => isUp === false);
-  const upTrunks = trunks.filter(({ isUp }) => isUp === true).length;
+  // Each node reports every trunk. A trunk counts as up if it is up for all of them.
+  const trunkIds = [...new Set(trunks.map(({ trunkId }) => trunkId))];
+  const upTrunks = trunkIds.filter((id) =>
+    trunks.every(({ trunkId, isUp }) => trunkId !== id || isUp === true),
+  ).length;
   const pairUp = isLinkUp(site[0], site[1]);
   const replicated = pairUp && isReplicated(site);
   return (
@@ -78,7 +82,7 @@ export function Topology({ snapshot }: { readonly snapshot: SiteSnapshot }): Rea
       <div className="site">
         <div className="site-external">
           <div className={`carrier ${hasDown ? 'carrier-down' : upTrunks > 0 ? 'carrier-up' : ''}`}>
-            {t('site.carrier', { up: upTrunks, all: trunks.length })}
+            {t('site.carrier', { up: upTrunks, all: trunkIds.length })}
           </div>
         </div>
         <div className="site-pair">

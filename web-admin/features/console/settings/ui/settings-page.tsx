@@ -3,7 +3,7 @@ import { Card, Tabs } from 'antd';
 import type { ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { ConfigFileTab } from '../../../telephony/config-file/ui/config-file.tsx';
@@ -20,12 +20,13 @@ function SetUp(): ReactNode {
   const { settings } = useSite();
   const details = [
     [t('settings.site'), settings.siteId],
-    [t('settings.layout'), settings.layout],
+    [t('settings.layout'), codeText(t, 'layout', settings.layout)],
     [t('settings.zone'), settings.zone],
     [t('settings.version'), settings.version],
     [t('settings.adverts'), `${String(settings.advertIntervalMs)} ms`],
     ...Object.entries(settings.ports).map(
-      ([name, port]) => [`${t('settings.port')} ${name}`, String(port)] as const,
+      ([name, port]) =>
+        [t('settings.portOf', { name: codeText(t, 'portName', name) }), String(port)] as const,
     ),
   ] as const;
   return (

@@ -44,7 +44,7 @@ function LiftDialog({ event, close }: { readonly event: RiskEvent; readonly clos
 }
 
 export function EventList({ restrictions }: { readonly restrictions: number }): ReactNode {
-  const { t, language, dateTime, phone } = useTranslator();
+  const { t, language, dateTime, period, phone } = useTranslator();
   const { mayEdit, reload } = useRisk();
   const [only, setOnly] = useState<(typeof FILTERS)[number]>('all');
   const [lifted, setLifted] = useState<RiskEvent>();
@@ -84,7 +84,7 @@ export function EventList({ restrictions }: { readonly restrictions: number }): 
             column(t('risk.rule'), ({ rule }) => rule.names[language]),
             column(t('risk.subject'), (event) => subjectText(event, phone)),
             column(t('risk.found'), ({ rule, count }) =>
-              t(`riskDetector.${rule.detector}`, { count, minutes: rule.windowMinutes }),
+              t(`riskDetector.${rule.detector}`, { count, period: period(rule.windowMinutes) }),
             ),
             column(t('risk.action'), ({ rule }) => <Tag>{t(`riskAction.${rule.action}`)}</Tag>),
             column(t('common.state'), stateOf),

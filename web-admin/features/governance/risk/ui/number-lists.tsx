@@ -21,6 +21,8 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
 import { useRisk } from './use-risk.ts';
+import { numberText } from '#cluster/base/formats.ts';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 const IMPORT_TIMEOUT_MS = 300_000;
 const SAMPLE = [
@@ -40,7 +42,7 @@ function AddDialog({ list, close }: { readonly list: RiskList; readonly close: (
     >
       <TextField name="number" label={t('common.number')} extra={t('risk.numberHelp')} autoComplete="off" />
       <RadioField name="list" label={t('risk.list')} options={codeOptions(t, 'riskList', RISK_LISTS)} />
-      <TextField name="expiresOn" label={t('risk.lastDay')} extra={t('risk.lastDayHelp')} type="date" />
+      <DateField name="expiresOn" label={t('risk.lastDay')} extra={t('risk.lastDayHelp')} />
       <TextField name="note" label={t('risk.note')} extra={t('risk.noteHelp')} maxLength={200} />
     </FormFrame>
   );
@@ -109,7 +111,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
           onChange={setList}
           options={RISK_LISTS.map((value) => ({
             value,
-            label: `${t(`riskList.${value}`)} (${String(listed[value])})`,
+            label: `${t(`riskList.${value}`)} (${numberText(listed[value])})`,
           }))}
         />
         <Flex flex="0 1 340px">

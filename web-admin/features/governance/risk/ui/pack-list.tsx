@@ -14,7 +14,7 @@ import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.
 import { Field, TextField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -81,7 +81,7 @@ function Steps({ pack }: Pick<PackProps, 'pack'>): ReactNode {
 }
 
 function Rules({ pack, active }: PackProps): ReactNode {
-  const { t, language } = useI18n();
+  const { t, language, period } = useTranslator();
   const isPending = pack.state === 'received' || pack.state === 'shadow';
   const before = isPending ? (active?.rules ?? []) : pack.rules;
   const dropped = before.filter(({ id }) => pack.rules.every((rule) => rule.id !== id));
@@ -117,16 +117,16 @@ function Rules({ pack, active }: PackProps): ReactNode {
           )),
           column(
             t('risk.threshold'),
-            ({ detector, threshold: count, windowMinutes: minutes, destinations }) =>
-              t(`riskDetector.${detector}`, { count, minutes }) +
+            ({ detector, threshold: count, windowMinutes, destinations }) =>
+              t(`riskDetector.${detector}`, { count, period: period(windowMinutes) }) +
               (destinations
                 ? ` (${destinations.map((one) => codeText(t, 'riskDestination', one)).join(', ')})`
                 : ''),
           ),
-          column(t('risk.action'), ({ action, durationMinutes: minutes, opensCase }) =>
+          column(t('risk.action'), ({ action, durationMinutes, opensCase }) =>
             t(opensCase === true ? 'risk.actionWithCase' : 'risk.actionFor', {
               action: t(`riskAction.${action}`),
-              minutes,
+              period: period(durationMinutes),
             }),
           ),
           column(t('risk.trial'), ({ id }) => trialOf(id), { hidden: pack.trial === null }),

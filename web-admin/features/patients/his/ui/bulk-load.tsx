@@ -6,13 +6,14 @@ import type { LoadedSlice, LoadProblem } from '#cluster/contracts/his-bulk.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
-import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { SelectField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import type { SavedInterface } from '../api.ts';
+import { DateTimeField } from '#web-admin/ui/date-fields.tsx';
 
 /** As in the API. */
 const SLICE_BYTES = 1024 * 1024;
@@ -91,7 +92,7 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
   const load = async ({ interfaceId, exported }: Values): Promise<void> => {
     run.current = new AbortController();
     const { signal } = run.current;
-    const exportedWallMs = instantOf(`${exported.replace('T', ' ')}:00`, settings.zone);
+    const exportedWallMs = instantOf(`${exported}:00`, settings.zone);
     let sum = total;
     while (file !== undefined && sum.next.offset < file.size && !signal.aborted) {
       const end = sum.next.offset + SLICE_BYTES;
@@ -122,12 +123,11 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
         onFinish={(values) => send(() => load(values))}
       >
         <SelectField name="interfaceId" label={t('interfaces.interface')} required options={options} />
-        <TextField
+        <DateTimeField
           name="exported"
           label={t('bulk.exported', { zone: settings.zone })}
           extra={t('bulk.exportedHelp')}
           required
-          type="datetime-local"
         />
         <Space wrap>
           <FileButton label={t('bulk.choose')} onFile={choose} />

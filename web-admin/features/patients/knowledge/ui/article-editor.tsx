@@ -14,6 +14,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { ArticleText } from './article-parts.tsx';
 import { RichText } from './rich-text.tsx';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 type Fields = Required<ArticleContent>;
 
@@ -144,7 +145,7 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
               maxLength={ARTICLE_LIMITS.keywords}
               placeholder={t('article.keywordsHelp')}
             />
-            <TextField name="expiresOn" label={t('article.expiresOn')} type="date" max="9999-12-31" />
+            <DateField name="expiresOn" label={t('article.expiresOn')} />
           </div>
           <Field name="html" rules={[{ required: true, message: t('article.textRequired') }]}>
             <RichText />

@@ -22,6 +22,7 @@ import { ArticleDetail } from './article-detail.tsx';
 import type { Edit } from './article-editor.tsx';
 import { ArticleTags, StateTag, useSettled } from './article-parts.tsx';
 import { ImportDialog } from './import-dialog.tsx';
+import { numberText } from '#cluster/base/formats.ts';
 
 /** Agents never load the editor's libraries. */
 const ArticleEditor = lazyPage(() => import('./article-editor.tsx'));
@@ -143,7 +144,7 @@ export default function KnowledgePage(): ReactNode {
     );
   const labelOf = (name: ArticleList): string => {
     const count = name === 'published' || name === 'archived' ? 0 : (overview?.[name] ?? 0);
-    return t(`articleList.${name}`) + (count > 0 ? ` (${String(count)})` : '');
+    return t(`articleList.${name}`) + (count > 0 ? ` (${numberText(count)})` : '');
   };
   return (
     <>
@@ -180,7 +181,7 @@ export default function KnowledgePage(): ReactNode {
                 { value: '', label: t('article.allCategories') },
                 ...(overview?.categories ?? []).map(({ name, published }) => ({
                   value: name,
-                  label: list === 'published' ? `${name} (${String(published)})` : name,
+                  label: list === 'published' ? `${name} (${numberText(published)})` : name,
                 })),
               ]}
             />

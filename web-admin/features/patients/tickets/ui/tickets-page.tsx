@@ -127,7 +127,7 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
   });
   const columns: Column<TicketSummary>[] = [
     column(t('ticketField.subject'), (ticket) => (
-      <a href={linkTo(ticket)}>
+      <a className="wrap-anywhere" href={linkTo(ticket)}>
         #{ticket.number} {titleOf(t, ticket)}
       </a>
     )),
@@ -139,14 +139,14 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
     column(t('tickets.created'), ({ createdWallMs }) => minuteText(createdWallMs, settings.zone), {
       width: 146,
     }),
-    column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 232 }),
+    column(t('tickets.due'), (ticket) => <Due ticket={ticket} />, { width: 146 }),
   ];
   return (
     <QueryResult query={query}>
       {({ tickets, total }) => (
         <DataTable<TicketSummary>
           rowKey="ticketId"
-          columns={columns.map((one) => ({ ...one, ellipsis: true }))}
+          columns={columns}
           rows={tickets}
           pagination={{
             current: page,

@@ -1,5 +1,5 @@
 /** A list of audit entries, which marks those that cannot be trusted. */
-import { Tag } from 'antd';
+import { Tag, Typography } from 'antd';
 import type { ReactNode } from 'react';
 import { timeText } from '#web-admin/ui/clock.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
@@ -8,7 +8,8 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AuditEntryView } from '../api.ts';
-import { describeAudit } from '../model/describe-audit.ts';
+import { describeAudit, shortenIds } from '../model/describe-audit.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 export function placeOf({ logId, index }: AuditEntryView): string {
   return `${String(index)}:${logId}`;
@@ -16,8 +17,16 @@ export function placeOf({ logId, index }: AuditEntryView): string {
 
 export function EntryTable({ entries }: { readonly entries: readonly AuditEntryView[] }): ReactNode {
   const translator = useTranslator();
+  const person = usePerson();
   const { t } = translator;
-  const { settings } = useSite();
+  const { settings, directory } = useSite();
+  const subjectText = (subject: string): string => {
+    const ids = subject.split(',');
+    const areDepartments = ids.every((id) => directory.departments.some((one) => one.id === id));
+    return areDepartments
+      ? ids.map((id) => translator.department(id)).join(', ')
+      : shortenIds(person(subject));
+  };
   return (
     <>
       {entries.every(({ isSigned }) => isSigned) ? null : (
@@ -36,13 +45,25 @@ export function EntryTable({ entries }: { readonly entries: readonly AuditEntryV
             <>
               {codeText(t, 'audit', action)}
               {describeAudit(detail, translator).map((line) => (
-                <div key={line} className="hint wrap-anywhere">
-                  {line}
+                <div key={line} className="hint wrap-anywhere" title={line}>
+                  {shortenIds(line)}
                 </div>
               ))}
             </>
           )),
-          column(t('auditPage.subject'), 'subject', { className: 'wrap-anywhere' }),
+          column(
+            t('auditPage.subject'),
+            ({ subject }) => (
+              // The search needs the exact target.
+              <Typography.Text
+                title={subject}
+                copyable={subjectText(subject) !== subject && { text: subject }}
+              >
+                {subjectText(subject)}
+              </Typography.Text>
+            ),
+            { className: 'wrap-anywhere' },
+          ),
           column(t('common.result'), ({ outcome }) => (
             <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
           )),

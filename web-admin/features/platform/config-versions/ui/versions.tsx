@@ -6,6 +6,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { VersionView } from '../api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 /** Returns the version that a rollback would activate. */
 function findPrevious(versions: readonly VersionView[]): VersionView | undefined {
@@ -49,6 +50,7 @@ export function VersionsTable(props: {
 }): ReactNode {
   const { versions, mayChange, activate, hint, more } = props;
   const { t, dateTime } = useTranslator();
+  const person = usePerson();
   const activeVersion = findActive(versions);
   const time = (wallMs: number | null): string => (wallMs === null ? '' : dateTime(wallMs));
   return (
@@ -62,8 +64,11 @@ export function VersionsTable(props: {
             <b>{version}</b> {isActive ? <Tag color="green">{t('routing.active')}</Tag> : null}
           </>
         )),
-        column(t('routing.createdBy'), (one) => `${one.createdBy} ${time(one.createdWallMs)}`),
-        column(t('routing.activatedBy'), (one) => `${one.activatedBy ?? ''} ${time(one.activatedWallMs)}`),
+        column(t('routing.createdBy'), (one) => `${person(one.createdBy)} ${time(one.createdWallMs)}`),
+        column(
+          t('routing.activatedBy'),
+          (one) => `${person(one.activatedBy ?? '')} ${time(one.activatedWallMs)}`,
+        ),
         column('', ({ version, isActive }) =>
           isActive || !mayChange ? null : (
             <>

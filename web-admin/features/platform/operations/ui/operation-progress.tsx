@@ -16,6 +16,7 @@ import { preciseDurationText } from '#cluster/base/formats.ts';
 import { describeStep } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 const POLL_INTERVAL_MS = 700;
 
@@ -80,6 +81,7 @@ export function OperationPreview(props: { readonly kind: string; readonly params
 /** The state, the participants, and the buttons for the report and for aborting. */
 export function OperationSummary({ operation }: { readonly operation: Operation }): ReactNode {
   const t = useTexts();
+  const person = usePerson();
   const texts = useOperationTexts();
   const { account } = useSite();
   const { operationId, state, participants, startedWallMs, endedWallMs, abortedBy, nodeId } = operation;
@@ -88,10 +90,10 @@ export function OperationSummary({ operation }: { readonly operation: Operation 
     send(() => callApi('POST /api/operations/:operationId/abort', { params: { operationId } }));
   const facts = [
     dateTimeText(startedWallMs, texts.zone),
-    participants.join(', ') || t('operation.scheduled'),
+    participants.map(person).join(', ') || t('operation.scheduled'),
     t('operation.runBy', { node: nodeId.toUpperCase() }),
     ...(endedWallMs === undefined ? [] : [preciseDurationText(endedWallMs - startedWallMs)]),
-    ...(abortedBy === undefined ? [] : [t('operation.abortedBy', { name: abortedBy })]),
+    ...(abortedBy === undefined ? [] : [t('operation.abortedBy', { name: person(abortedBy) })]),
   ];
   return (
     <Flex vertical gap="small" className="gap-below">

@@ -4,7 +4,7 @@ import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { Field, TextField } from '#web-admin/ui/fields.tsx';
+import { Field } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
@@ -14,6 +14,7 @@ import type { BackupSchedule, BackupsView } from '../api.ts';
 import { KIT_ROLES } from '../model/roles.ts';
 import { ImportKitDialog, KitDialog } from './kit-dialog.tsx';
 import { ApprovalGate } from '../../../platform/accounts/ui/approval-gate.tsx';
+import { TimeField } from '#web-admin/ui/date-fields.tsx';
 
 interface Props {
   readonly view: BackupsView;
@@ -38,7 +39,7 @@ function ScheduleDialog(props: {
       <Field name="every">
         <Segmented aria-label={t('backups.schedule')} options={codeOptions(t, 'drills.every', PERIODS)} />
       </Field>
-      <TextField name="time" label={t('drills.time', { zone: settings.zone })} type="time" />
+      <TimeField name="time" label={t('drills.time', { zone: settings.zone })} />
       <Field name="keepDays" label={t('backups.keepDays')}>
         <InputNumber min={1} max={90} />
       </Field>

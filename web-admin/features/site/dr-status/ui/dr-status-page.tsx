@@ -49,7 +49,7 @@ function Guarantees({ hasDrNode }: { readonly hasDrNode: boolean }): ReactNode {
   const t = useTexts();
   const { layout } = useSite().settings;
   return (
-    <Card size="small" title={t('drStatus.guarantees', { layout })}>
+    <Card size="small" title={t('drStatus.guarantees', { layout: codeText(t, 'layout', layout) })}>
       <FactList
         layout="vertical"
         colon={false}

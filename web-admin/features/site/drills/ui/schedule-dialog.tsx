@@ -1,5 +1,5 @@
 /** Edits the schedule of one kind of drill. */
-import { Form, Input, Modal, Segmented, Select } from 'antd';
+import { Form, Modal, Segmented, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { localeTimeText } from '#cluster/base/calendar.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -8,6 +8,7 @@ import { codeText, useI18n, type I18n } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { PERIODS, type DrillSchedule } from '../model/drill-schedule.ts';
+import { TimePicker } from '#web-admin/ui/date-fields.tsx';
 
 const DAYS = { week: 7, month: 28 } as const;
 
@@ -73,13 +74,11 @@ export function ScheduleDialog(props: {
         ) : null}
         {every === 'never' ? null : (
           <Form.Item label={t('drills.time', { zone: settings.zone })} htmlFor="drill-time">
-            <Input
+            <TimePicker
               id="drill-time"
-              type="time"
+              allowClear={false}
               value={time}
-              onChange={({ target }) => {
-                setSchedule({ ...schedule, time: target.value });
-              }}
+              onChange={(value) => setSchedule({ ...schedule, time: value })}
             />
           </Form.Item>
         )}

@@ -1,6 +1,7 @@
 /** The Upgrade page: the release of each machine, the upload of a package, and the progress of an upgrade. */
 import { Alert, Button, Card, Flex, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { NO_VALUE } from '#cluster/base/formats.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { ApiError, callApi } from '#web-admin/ui/api.ts';
 import { CheckboxField, TextAreaField } from '#web-admin/ui/fields.tsx';
@@ -21,11 +22,11 @@ const VALID_HOURS = 4;
 
 type Machine = UpgradeView['machines'][number];
 
-function Machines({ machines }: Pick<UpgradeView, 'machines'>): ReactNode {
+function Machines({ machines, isManaged }: Pick<UpgradeView, 'machines' | 'isManaged'>): ReactNode {
   const t = useTexts();
   const kindOf = ({ role, location }: Machine) => (role === 'full' && location === 'dr' ? 'dr' : role);
   const healthOf = ({ release, faults }: Machine): ReactNode => {
-    if (release === null) return <Tag color="error">{t('common.notResponding')}</Tag>;
+    if (isManaged && release === null) return <Tag color="error">{t('common.notResponding')}</Tag>;
     return (
       <Tag color={faults.length === 0 ? 'success' : 'warning'}>
         {faults.join(', ') || t('upgrade.healthy')}
@@ -39,7 +40,7 @@ function Machines({ machines }: Pick<UpgradeView, 'machines'>): ReactNode {
       columns={[
         column(t('upgrade.machine'), ({ id }) => id.toUpperCase()),
         column(t('upgrade.role'), (machine) => t(`upgrade.role.${kindOf(machine)}`)),
-        column(t('upgrade.release'), 'release'),
+        column(t('upgrade.release'), ({ release }) => release ?? NO_VALUE),
         column(t('upgrade.health'), healthOf),
       ]}
     />
@@ -186,7 +187,7 @@ export default function UpgradePage(): ReactNode {
           <>
             {view.isRunning ? null : <PackageCard view={view} refresh={refresh} />}
             <Card size="small" className="gap-below" title={t('upgrade.machines')}>
-              <Machines machines={view.machines} />
+              <Machines machines={view.machines} isManaged={view.isManaged} />
             </Card>
             {view.operationId === null ? null : (
               <Card size="small" title={t('upgrade.latest')}>

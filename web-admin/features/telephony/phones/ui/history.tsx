@@ -13,6 +13,7 @@ import type { VersionView } from '../../../platform/config-versions/api.ts';
 import type { DevicesView } from '../api.ts';
 import { compareDevices } from '../model/compare-devices.ts';
 import { useSaving } from './use-devices.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 interface HistoryProps {
   readonly devices: DevicesView;
@@ -68,6 +69,7 @@ function Comparison(
 
 export function History(props: HistoryProps): ReactNode {
   const { t, dateTime } = useTranslator();
+  const person = usePerson();
   const [shown, setShown] = useState<number>();
   const query = useApi('GET /api/devices/versions');
   const actionOf = ({ version, isActive }: VersionView): ReactNode =>
@@ -84,7 +86,10 @@ export function History(props: HistoryProps): ReactNode {
         pagination={{ hideOnSinglePage: true }}
         columns={[
           column(t('routing.version'), 'version'),
-          column(t('routing.createdBy'), (one) => `${dateTime(one.createdWallMs)} · ${one.createdBy}`),
+          column(
+            t('routing.createdBy'),
+            (one) => `${dateTime(one.createdWallMs)} · ${person(one.createdBy)}`,
+          ),
           column('', actionOf),
         ]}
       />

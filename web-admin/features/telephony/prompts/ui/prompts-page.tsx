@@ -20,6 +20,7 @@ import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { findSpokenLanguage, isCustomPrompt } from '../model/custom-prompt.ts';
 import { PromptDialog } from './prompt-dialog.tsx';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
+import { usePerson } from '#web-admin/ui/use-person.ts';
 
 const keyOf = ({ language, name }: PromptView): string => `${language}/${name}`;
 
@@ -115,6 +116,7 @@ function Change({ prompt, edit, again, fail }: ChangeProps): ReactNode {
 
 function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
   const { t, dateTime } = useTranslator();
+  const person = usePerson();
   const { recording } = prompt;
   const missing = useLivePart(({ snapshot }) =>
     (snapshot?.nodes ?? [])
@@ -126,7 +128,7 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
     <>
       <Tag color="cyan">{t(recording.isTyped ? 'prompt.typed' : 'prompt.recording')}</Tag>
       <span className="hint">
-        {recording.by} · {dateTime(recording.wallMs)}
+        {person(recording.by)} · {dateTime(recording.wallMs)}
       </span>
       {missing
         .split(' ')

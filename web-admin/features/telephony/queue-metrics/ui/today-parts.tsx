@@ -46,14 +46,16 @@ export function TodayHistory({
 export function Figure({
   title,
   value,
+  help,
 }: {
   readonly title: string;
   readonly value: string | number;
+  readonly help?: string;
 }): ReactNode {
   return (
     <Card size="small">
       <Statistic
-        title={title}
+        title={<span title={help}>{title}</span>}
         value={typeof value === 'number' ? numberText(value) : value}
         formatter={String}
       />
@@ -66,13 +68,15 @@ export function TodayFigures({ today }: { readonly today: TodayView | undefined 
   const t = useTexts();
   const counts = sumCounts(today?.intervals ?? []);
   const { serviceLevelPercent, abandonmentPercent } = ratiosOf(counts);
+  const help = t('today.scope');
   return (
     <>
-      <Figure title={t('today.serviceLevel')} value={percentText(serviceLevelPercent)} />
-      <Figure title={t('today.abandonment')} value={percentText(abandonmentPercent)} />
+      <Figure title={t('today.serviceLevel')} value={percentText(serviceLevelPercent)} help={help} />
+      <Figure title={t('today.abandonment')} value={percentText(abandonmentPercent)} help={help} />
       <Figure
         title={t('today.longestWait')}
         value={waitText(counts.offered === 0 ? undefined : counts.longestWaitMs)}
+        help={help}
       />
     </>
   );

@@ -21,6 +21,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { ConfirmField, useChange } from './parts.tsx';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 interface DialogProps {
   readonly courseId: string;
@@ -195,7 +196,7 @@ export function CompletionDialog(props: DialogProps & { readonly agentId: string
       }
       close={close}
     >
-      <TextField name="completedOn" label={t('course.completedOn')} type="date" />
+      <DateField name="completedOn" label={t('course.completedOn')} />
     </FormFrame>
   );
 }

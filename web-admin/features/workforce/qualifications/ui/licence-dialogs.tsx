@@ -24,6 +24,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { LicenceTag, useChange } from './parts.tsx';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 interface DialogProps {
   readonly agentId: string;
@@ -90,12 +91,7 @@ export function UploadDialog({ agentId, close }: DialogProps): ReactNode {
         label={t('licence.scope')}
         options={codeOptions(t, 'licenceScope', LICENCE_SCOPES)}
       />
-      <TextField
-        name="expiresOn"
-        label={t('licence.expiresOn')}
-        extra={t('licence.expiresOnHelp')}
-        type="date"
-      />
+      <DateField name="expiresOn" label={t('licence.expiresOn')} extra={t('licence.expiresOnHelp')} />
       <TextField name="mobile" label={t('licence.mobile')} inputMode="tel" autoComplete="off" />
     </FormFrame>
   );

@@ -21,6 +21,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ConfirmField, useChange } from './parts.tsx';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 interface DialogProps {
   readonly overview: Overview;
@@ -76,11 +77,10 @@ export function PolicyDialog({ overview, close }: DialogProps): ReactNode {
       send={(body) => change(callApi('PUT /api/qualifications/policy', { body }))}
       close={close}
     >
-      <TextField
+      <DateField
         name="transitionEndsOn"
         label={t('qualifications.transitionEndsOn')}
         extra={t('qualifications.transitionHelp')}
-        type="date"
       />
       <IntegerField name="recheckDays" label={t('qualifications.recheckDays')} min={30} />
       <CheckboxField name="isRecheckEnforced" label={t('qualifications.isRecheckEnforced')} />

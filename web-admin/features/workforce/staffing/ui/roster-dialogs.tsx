@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { RosterAgent, RosterView } from '#appliance/business/workforce/staffing/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
-import { Field, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { Field, IntegerField, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -13,6 +13,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Hours } from '#appliance/business/workforce/staffing/model/shifts.ts';
 import { DAY_SLOTS, range, timeOf } from '#appliance/business/workforce/staffing/model/week.ts';
 import { dayText, hoursText, useToday } from './parts.tsx';
+import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 const STARTS = range(DAY_SLOTS).map((slot) => ({ value: timeOf(slot) }));
 const TIMES = { from: STARTS, to: [...STARTS.slice(1), { value: '24:00' }] };
@@ -151,7 +152,7 @@ export function AvailabilityDialog(props: {
       <FormRows name="leave" add="roster.addLeave" fresh={{ first: today, last: today }}>
         {(row) =>
           (['first', 'last'] as const).map((name) => (
-            <TextField key={name} name={[row, name]} type="date" aria-label={t(`roster.${name}`)} />
+            <DateField key={name} name={[row, name]} aria-label={t(`roster.${name}`)} />
           ))
         }
       </FormRows>

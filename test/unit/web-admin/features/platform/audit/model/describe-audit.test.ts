@@ -1,5 +1,5 @@
 import type { TextKey } from '#web-admin/ui/messages.js';
-import { describeAudit } from '#web-admin/features/platform/audit/model/describe-audit.js';
+import { describeAudit, shortenIds } from '#web-admin/features/platform/audit/model/describe-audit.js';
 import { createTranslator } from '#test/support/panel/create-translator.js';
 import { assert, spec } from '#test/support/spec.js';
 import { en, zh } from '#test/support/panel/panel-texts.js';
@@ -7,6 +7,13 @@ import { en, zh } from '#test/support/panel/panel-texts.js';
 const [ZH, EN] = [createTranslator(zh, { reception: '总机' }), createTranslator(en, {})];
 
 spec('audit entry description', (it) => {
+  it('shortens generated IDs, but no name or address', () => {
+    assert.is(shortenIds('Grant: 01maztf0n6b-------000y7ccv9nm'), 'Grant: …y7ccv9nm');
+    assert.is(shortenIds('571e7e11-7898-403b-ab87-d6c47a93d791'), '…7a93d791');
+    const readable = 'paediatric-emergency-department wardline-node-1-primary-site.example +8613900000001';
+    assert.is(shortenIds(readable), readable);
+  });
+
   it('shows the new roles and departments with their previous values', () => {
     const detail = { roles: 'supervisor auditor', rolesBefore: 'agent', departments: 'reception' };
     assert.equal(describeAudit(detail, ZH), ['角色：坐席 → 坐席主管, 审计员', '科室：总机']);

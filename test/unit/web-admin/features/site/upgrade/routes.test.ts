@@ -1,0 +1,18 @@
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { assert, spec } from '#test/support/spec.js';
+import type { UpgradeView } from '#web-admin/features/site/upgrade/api.js';
+
+spec('the upgrade page of a site that was not installed from the package', (it) => {
+  it('lists every node', async () => {
+    const panel = await openPanel();
+    panel.live.start();
+    await panel.clock.advance(0);
+    panel.live.stop();
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const { machines } = (await panel.server.inject({ url: '/api/upgrade', headers })).json<UpgradeView>();
+    assert.equal(
+      machines.map(({ id }) => id),
+      ['a', 'b', 'd'],
+    );
+  });
+});

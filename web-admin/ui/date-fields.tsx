@@ -1,0 +1,43 @@
+/**
+ * Fields for a date or a time of day. The browser's own controls follow its locale, and would show `12/24/2026` or `8:30 PM`
+ * beside the panel's formats.
+ */
+import { DatePicker, type DatePickerProps } from 'antd';
+import dayjs from 'dayjs';
+import type { ReactNode } from 'react';
+import { fieldOf } from './fields.tsx';
+
+interface PickerProps extends Pick<DatePickerProps, 'id' | 'aria-label' | 'allowClear'> {
+  /** In the picker's format. An empty picker has the empty string. */
+  readonly value?: string | null | undefined;
+  readonly onChange?: (value: string) => void;
+}
+
+function Picker(
+  props: PickerProps & Pick<DatePickerProps, 'picker' | 'showTime'> & { readonly format: string },
+): ReactNode {
+  const { value, onChange, format, ...rest } = props;
+  const text = value ?? '';
+  return (
+    <DatePicker
+      {...rest}
+      format={format}
+      placeholder={format.toUpperCase()}
+      needConfirm={false}
+      // These buttons would use the browser's time zone, not the hospital's.
+      showNow={false}
+      value={text === '' ? null : dayjs(text, format)}
+      onChange={(chosen) => onChange?.(chosen?.format(format) ?? '')}
+    />
+  );
+}
+
+export function TimePicker(props: PickerProps): ReactNode {
+  return <Picker {...props} picker="time" format="HH:mm" />;
+}
+
+export const DateField = fieldOf<PickerProps>((props) => <Picker {...props} format="YYYY-MM-DD" />);
+export const TimeField = fieldOf<PickerProps>((props) => <TimePicker {...props} />);
+export const DateTimeField = fieldOf<PickerProps>((props) => (
+  <Picker {...props} showTime format="YYYY-MM-DD HH:mm" />
+));
