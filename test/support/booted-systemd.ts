@@ -12,6 +12,7 @@ import { dirname, join } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import type { RenderedFile } from '#firmware-config/render/render-node.js';
 import { diesWithParent, run } from '#ops/lab/shell.js';
+import { scaledMs } from './slowness.js';
 import type { TestContext } from './spec.js';
 import { notYet, waitFor } from './wait.js';
 
@@ -150,6 +151,6 @@ export async function bootSystemd(t: TestContext, options: BootOptions): Promise
   });
   const pid = await waitForBoot(child.pid ?? 0, clock, () => output);
   return {
-    run: (...command) => run(['nsenter', '-t', pid, '-a', ...command], { clock, deadlineMs: 30_000 }),
+    run: (...command) => run(['nsenter', '-t', pid, '-a', ...command], { clock, deadlineMs: scaledMs(30_000) }),
   };
 }

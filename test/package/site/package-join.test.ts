@@ -1,14 +1,46 @@
-/** Clean Debian containers with systemd become a site of three nodes, and a dead one is replaced. */
+/**
+ * Clean Debian containers with systemd become a site by the commands of the installation guide. It grows to four nodes,
+ * a witness and a vault host, and a dead node is replaced.
+ */
+import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { ContainerSite, type BuiltPackage } from '#test/support/containers/container-site.js';
 import type { ConsoleCommand, Container } from '#test/support/containers/container.js';
-import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/containers/operator.js';
+import { GUIDE_COMMANDS } from '#test/support/containers/guide.js';
+import {
+  ANSWERS,
+  DR_NODE,
+  Operator,
+  PARTNER,
+  SLOW,
+  waitForOutput,
+} from '#test/support/containers/operator.js';
 import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const LONG = { deadlineMs: 280_000 };
 const PKI = '/etc/wardline/pki';
+
+const VAULT_HOST = { kind: 'vault', hostId: 'v', address: '10.77.0.5' } as const;
+const SECOND_DR_NODE = {
+  kind: 'dr',
+  hostId: 'e',
+  address: '10.78.0.2',
+  serviceAddress: '10.78.0.12',
+} as const;
+const WITNESS = {
+  kind: 'witness',
+  hostId: 'w',
+  address: '10.79.0.1',
+  subnet: '10.79.0.0/24',
+  gateway: '10.79.0.254',
+} as const;
+
+const earlierCa = createClusterCa('earlier-site');
+/** The folder `ca` of an earlier site's recovery kit. */
+const KIT = { 'ca.pem': earlierCa.certificate, 'ca-key.pem': earlierCa.key, 'data-key': createDataKeyFile() };
 
 async function assertRefused(command: ConsoleCommand, message: RegExp): Promise<void> {
   assert.is(await command.exitCode, 1);
@@ -18,21 +50,21 @@ async function assertRefused(command: ConsoleCommand, message: RegExp): Promise<
 spec('a site that grows from the package', (it, before) => {
   let site: ContainerSite;
   let built: BuiltPackage;
-  let a: Container, b: Container, d: Container, spare: Container;
+  let a: Container, b: Container, d: Container, v: Container, spare: Container;
   let farm: UaFarm;
   let operator: Operator;
 
-  async function assertWholeSite(): Promise<void> {
+  async function assertWholeSite(voters = 3): Promise<void> {
     const password = await a.run(`printf operator:%s $(cat ${PKI}/operator-store-password) | base64 -w 0`);
     const nodes = await a.run(
       `openssl s_client -quiet -connect 10.77.0.1:4001 -cert ${PKI}/operator.pem -key ${PKI}/operator-key.pem; true`,
       `GET /status HTTP/1.0\r\nAuthorization: Basic ${password}\r\n\r\n`,
     );
-    assert.is(nodes.match(/"suffrage":"Voter"/g)?.length, 3, nodes);
+    assert.is(nodes.match(/"suffrage":"Voter"/g)?.length, voters, nodes);
     const isWhole = async () => {
       const { nodes, addresses } = await operator.call('GET /api/live');
-      const isServing = nodes.every(
-        ({ state, isControlReachable }) => state === 'fresh' && isControlReachable,
+      const isServing = nodes.every(({ role, state, isControlReachable }) =>
+        role === 'witness' ? state === 'voter' : state === 'fresh' && isControlReachable,
       );
       return (
         (isServing && addresses.every(({ holder, homeNodeId }) => holder === homeNodeId)) || notYet(nodes)
@@ -47,13 +79,30 @@ spec('a site that grows from the package', (it, before) => {
     built = await site.buildPackage();
     farm = await startCarrier(site);
     t.defer(() => farm.stop());
-    [a, b, d] = await Promise.all([
+    [a, b, d, v] = await Promise.all([
       site.addMachine('a', '10.77.0.1', built),
       site.addMachine('b', '10.77.0.2', built),
       site.addMachine('d', '10.78.0.1', built),
+      site.addMachine('v', VAULT_HOST.address, built),
     ]);
-    operator = await Operator.initialise(site, a);
+    for (const [name, content] of Object.entries(KIT))
+      await a.run(`mkdir -p /root/ca && cat > /root/ca/${name}`, content);
+    const keepCa = GUIDE_COMMANDS.keepCa.replace('FOLDER', '/root/ca');
+    operator = await Operator.initialise(site, a, { ...ANSWERS, keys: undefined }, keepCa);
     await addAgents(farm, operator, 1);
+  });
+
+  it('admits a vault host, which takes over the vault and holds the key ceremony', LONG, async () => {
+    await operator.join(v, VAULT_HOST);
+    const { custodians, pin } = ANSWERS.keys;
+    await v.run(`wardline vault init ${custodians.map((name) => `--custodian '${name}'`).join(' ')}`, pin);
+    const hasKeys = async () => {
+      const vaults = await operator.call('GET /api/vaults');
+      return vaults.some(({ vaultId, state }) => vaultId === 'v' && state === 'unsealed') || notYet(vaults);
+    };
+    await waitFor("the panel shows the host's vault", hasKeys, SLOW);
+    assert.is(await a.run('systemctl is-active wardline-vault; true'), 'inactive\n');
+    assert.is(await v.run('grep -c \'"secrets"\' /var/lib/wardline/site/state.json; true'), '0\n');
   });
 
   it('admits a partner, after refusing a duplicate address and a wrong join key', LONG, async () => {
@@ -70,6 +119,11 @@ spec('a site that grows from the package', (it, before) => {
     await assertWholeSite();
   });
 
+  it('has the CA and the data key of the earlier site on the machines that joined', LONG, async () => {
+    for (const machine of [a, b, d, v]) assert.is(await machine.run(`cat ${PKI}/ca.pem`), KIT['ca.pem']);
+    for (const node of [a, b, d]) assert.is(await node.run(`cat ${PKI}/admin-data-key`), KIT['data-key']);
+  });
+
   it('replaces a dead node', LONG, async () => {
     const replacement = { kind: 'replacement', hostId: 'b' } as const;
     await assertRejects(operator.call('POST /api/membership/invitations', replacement), /JOIN_HOST_RUNNING/);
@@ -79,9 +133,11 @@ spec('a site that grows from the package', (it, before) => {
     await assertWholeSite();
   });
 
-  it('takes a call, with the agent who logged in before the site grew', LONG, async () => {
+  it('takes and records a call, with the agent who logged in before the site grew', LONG, async () => {
     await farm.register('8001');
     await callReception(farm);
+    const isRecorded = async () => (await operator.call('POST /api/recordings/search', { limit: 1 })).length;
+    await waitFor('the call has a recording', isRecorded, SLOW);
   });
 
   it("refuses the dead node's disk, which then stops itself", LONG, async () => {
@@ -118,4 +174,26 @@ spec('a site that grows from the package', (it, before) => {
     assert.is(await secretOf(d), await secretOf(a));
     assert.not.equal(await secretOf(b), await secretOf(a));
   });
+
+  it(
+    'admits a second DR node and a witness, whose vote outlasts the DR site',
+    { deadlineMs: 600_000 },
+    async () => {
+      await b.powerOff();
+      const [e, w] = await Promise.all([
+        site.addMachine('e', SECOND_DR_NODE.address, built),
+        site.addMachine('w', WITNESS.address, built),
+        spare.powerOn(),
+      ]);
+      await spare.run('systemctl start wardline-host');
+      await operator.join(e, SECOND_DR_NODE);
+      await operator.join(w, WITNESS);
+      await assertWholeSite(5);
+
+      await Promise.all([d.powerOff(), e.powerOff()]);
+      // A strong read needs three of the five votes.
+      const commit = () => a.run('wardline store query --level strong "SELECT 1"');
+      await waitFor('the pair and the witness are a quorum', commit, SLOW);
+    },
+  );
 });

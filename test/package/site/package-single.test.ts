@@ -2,9 +2,11 @@
 import type { Page } from 'playwright-core';
 import { certifyKey } from '#firmware-config/secrets/cluster-ca.js';
 import type { FullState } from '#ops/membership/state-files.js';
+import type { GoLiveResult } from '#ops/drill/go-live-contract.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
 import { CARRIER_ADDRESS, clock, ContainerSite } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
+import { GUIDE_COMMANDS } from '#test/support/containers/guide.js';
 import { ANSWERS, Operator, SLOW, waitForOutput } from '#test/support/containers/operator.js';
 import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
 import { openPage, SHOTS } from '#test/support/containers/site-browser.js';
@@ -65,7 +67,7 @@ spec('a single site from the package', (it, before) => {
   });
 
   it('is set up in the browser, after a mistake that changes nothing', LONG, async (t) => {
-    const init = a.start('wardline init');
+    const init = a.start(GUIDE_COMMANDS.init);
     const page = await openPage(t, site);
     await page.goto(await waitForOutput(init, /Open (\S+) in a browser/));
     // The carrier answers for this address.
@@ -87,6 +89,17 @@ spec('a single site from the package', (it, before) => {
     const findSegments = () =>
       a.run('find /var/lib/wardline/recordings -type f -size +8k -newer /etc/wardline/site.json');
     await waitFor('the recording is on disk', findSegments, { ...SLOW, deadlineMs: 30_000 });
+  });
+
+  it('runs the go-live check from inside the sandboxes of its services', LONG, async () => {
+    // The check as a whole fails, because the site has no backup and no drill yet.
+    const { lines } = JSON.parse(await a.run('wardline doctor --json; true')) as GoLiveResult;
+    const stateOf = (wanted: string) => lines.find(({ id }) => id === wanted)?.state;
+    assert.equal(
+      ['certificates', 'firewall', 'backup'].map(stateOf),
+      ['passed', 'passed', 'failed'],
+      JSON.stringify(lines),
+    );
   });
 
   it('renews its certificates without restarting the recorder or sealing the vault', LONG, async () => {
@@ -120,6 +133,8 @@ spec('a single site from the package', (it, before) => {
     assert.equal(await observe(), before);
 
     const { operationId } = await operator.call('POST /api/upgrade', { version, acceptsInterruption: true });
+    const phone = { extension: '8200', departments: ['reception'] };
+    await assertRejects(operator.call('POST /api/phones', phone), /STORE_CONFIG_LOCKED/);
     const upgrade = await operator.waitForOperation(operationId);
     assert.is(upgrade.state, 'passed', JSON.stringify(upgrade.steps));
     assert.is(await a.run('readlink /opt/wardline'), `/opt/wardline-releases/${version}\n`);

@@ -9,12 +9,11 @@ import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/c
 import { openPanelPage, SHOTS } from '#test/support/containers/site-browser.js';
 import { startCarrier } from '#test/support/containers/telephones.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
+import { scaledMs } from '#test/support/slowness.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 
 const LONG = { deadlineMs: 480_000 };
-/** Each move of a call may cost its recording a moment, as it does the call. A call moves up to six times here. */
-const RECORDING_LOSS_MS_MAX = 6000;
 
 const failuresOf = ({ steps }: Operation): string[] =>
   steps.flatMap(({ id, failure }) => (failure === undefined ? [] : `${id}: ${failure.message}`));
@@ -26,7 +25,6 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
   let farm: UaFarm;
   let operator: Operator, colleague: Operator;
   let calls: HeldCalls;
-  let dialledWallMs: number;
 
   const onAll = (script: string) => Promise.all([a, b, d].map((machine) => machine.run(script)));
   const readConfigs = () => onAll('cat /etc/wardline/*.json /etc/systemd/system/wardline-* | sha256sum');
@@ -93,7 +91,7 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
 
       const page = await openPanelPage(t, site, operator, 'upgrade');
       await page.setInputFiles('input[type=file]', good.file);
-      await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: 2 * SLOW.deadlineMs });
+      await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: scaledMs(2 * SLOW.deadlineMs) });
       await page.screenshot({ path: `${SHOTS}/upgrade-refused.png`, fullPage: true });
       await assertRejects(operator.call('POST /api/upgrade', { version: good.version }), /UPGRADE_NO_DRILL/);
       assert.equal(await observe(), before);
@@ -103,16 +101,20 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
   it('connects 20 calls', LONG, async () => {
     [calls, colleague] = await Promise.all([HeldCalls.prepare(farm, operator), operator.addColleague()]);
     await calls.dial();
-    dialledWallMs = Date.now();
   });
 
-  it('upgrades every machine and the store, and drops no call', LONG, async () => {
-    const operation = await operator.waitForOperation(await operator.startUpgrade(good, colleague));
+  it('upgrades every machine and the store, refuses changes meanwhile, and drops no call', LONG, async () => {
+    const addPhone = () =>
+      operator.call('POST /api/phones', { extension: '8200', departments: ['reception'] });
+    const operationId = await operator.startUpgrade(good, colleague);
+    await assertRejects(addPhone(), /STORE_CONFIG_LOCKED/);
+    const operation = await operator.waitForOperation(operationId);
     assert.equal([operation.state, failuresOf(operation)], ['passed', []]);
     assert.is(operation.steps.find(({ id }) => id === 'testCallsAfter:b')?.findings?.['testedTrunk'], 'main');
     await assertServing(good);
     const schema = await b.run('wardline store query "SELECT MAX(version) AS version FROM schema_version"');
     assert.equal(JSON.parse(schema), { version: LATEST_SCHEMA + 1 });
+    await addPhone();
   });
 
   it('rolls every machine back when a build fails its self-test on the second one', LONG, async (t) => {
@@ -141,17 +143,7 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await readConfigs(), before);
   });
 
-  it(
-    'has a whole recording of every call, which the older release stores in the newer schema',
-    LONG,
-    async () => {
-      for (const recording of await calls.hangUp()) {
-        const { startedWallMs, endedWallMs, durationMs, call } = recording;
-        const seen = JSON.stringify(recording);
-        assert.ok(call !== null && startedWallMs < dialledWallMs, seen);
-        const missingMs = endedWallMs - startedWallMs - durationMs;
-        assert.ok(missingMs >= 0 && missingMs <= RECORDING_LOSS_MS_MAX, seen);
-      }
-    },
+  it('has a whole recording of every call, which the older release stores in the newer schema', LONG, () =>
+    calls.assertRecorded(),
   );
 });

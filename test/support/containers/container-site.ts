@@ -1,20 +1,18 @@
 /**
- * Clean Debian machines on the lab's two subnets, and the package to install on them. The router's namespace also holds
+ * Clean Debian machines on the lab's three subnets, and the package to install on them. The router's namespace also holds
  * the carrier, the phones and the browser.
  */
-import { generateKeyPairSync } from 'node:crypto';
-import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { copyFile, link, mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { inNamespace, run } from '#ops/lab/shell.js';
-import { buildPackage } from '#ops/package/build-package.js';
 import { signPackage } from '#ops/package/signature.js';
 import { findControlGroups } from '../booted-systemd.js';
 import { logArchive } from '../daemon-logs.js';
-import { projectRoot } from '../project-files.js';
 import { Container } from './container.js';
 import { ensureDebianImage } from './debian-image.js';
-import { writeLaterRelease, type LaterRelease } from './later-release.js';
+import { GUIDE_COMMANDS } from './guide.js';
+import { ensurePackage, SIGNING_KEY, type TestRelease } from './package-cache.js';
 
 export const CARRIER_ADDRESS = '10.77.0.20';
 
@@ -24,7 +22,7 @@ const NETWORK = `
 set -e
 ip link set lo up
 sysctl -qw net.ipv4.ip_forward=1
-for net in 77 78; do
+for net in 77 78 79; do
   ip link add br$net address 02:00:00:00:00:$net type bridge
   ip address add 10.$net.0.254/24 dev br$net
   ip link set br$net up
@@ -45,7 +43,6 @@ export class ContainerSite {
   readonly router = `wardline-router-${String(process.pid)}`;
   readonly folder: string;
   readonly #machines: Container[] = [];
-  readonly #signingKey = generateKeyPairSync('ed25519').privateKey;
 
   private constructor(folder: string) {
     this.folder = folder;
@@ -61,24 +58,21 @@ export class ContainerSite {
     return site;
   }
 
-  /** Builds a signed package from the current `artefacts`. */
-  async buildPackage(later?: LaterRelease, build = buildPackage): Promise<BuiltPackage> {
-    const project = later === undefined ? projectRoot : `${this.folder}/release-${String(later.minor)}`;
-    if (later !== undefined) await writeLaterRelease(project, later);
-    const { version, path } = await build({
-      project,
-      outputFolder: `${this.folder}/shared`,
-      signingKey: this.#signingKey,
-      clock,
-    });
-    return { version, path: `/mnt/${basename(path)}`, file: path, bytes: (await stat(path)).size };
+  /** Shows a signed package to the machines, in a folder of its own. */
+  async buildPackage(release: TestRelease = 'current'): Promise<BuiltPackage> {
+    const file = await ensurePackage(release);
+    const [, version = ''] = basename(file).split('_');
+    const [folder, name] = [`${this.folder}/shared/${version}`, basename(file)];
+    await mkdir(folder);
+    await link(file, `${folder}/${name}`).catch(() => copyFile(file, `${folder}/${name}`));
+    return { version, path: `/mnt/${version}/${name}`, file, bytes: (await stat(file)).size };
   }
 
   /** Returns a small file with a valid signature, for the checks that come before the installation. */
   async signFile(version: string): Promise<Pick<BuiltPackage, 'file'>> {
     const file = `${this.folder}/${version}.deb`;
     await writeFile(file, 'content');
-    await signPackage(file, version, this.#signingKey);
+    await signPackage(file, version, SIGNING_KEY);
     return { file };
   }
 
@@ -98,7 +92,8 @@ export class ContainerSite {
     });
     this.#machines.push(machine);
     await machine.powerOn();
-    await machine.run(`apt-get install -y --no-install-recommends ${path}`);
+    const install = machine === this.#machines[0] ? GUIDE_COMMANDS.installFirst : GUIDE_COMMANDS.installMore;
+    await machine.run(`cd ${dirname(path)} && ${install}`, 'y\n');
     return machine;
   }
 

@@ -11,6 +11,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { diesWithParent, run } from '#ops/lab/shell.js';
 import { removeControlGroup } from '../booted-systemd.js';
+import { scaledMs } from '../slowness.js';
 import { notYet, waitFor } from '../wait.js';
 
 export interface ContainerOptions {
@@ -70,7 +71,7 @@ exec setpriv --bounding-set -sys_module,-sys_time,-sys_rawio,-sys_boot \\
   env -i container=wardline-test /lib/systemd/systemd
 `;
 
-const COMMAND_DEADLINE_MS = 180_000;
+const COMMAND_DEADLINE_MS = scaledMs(180_000);
 const ENVIRONMENT = ['env', '-i', 'PATH=/usr/sbin:/usr/bin', 'DEBIAN_FRONTEND=noninteractive'];
 
 let bootCount = 0;

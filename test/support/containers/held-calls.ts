@@ -1,26 +1,32 @@
 /** Recorded calls that stay up on a pair of containers while something happens to it. */
 import type { UaFarm } from '#ops/lab/ua-farm.js';
 import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
+import { assert } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { clock } from './container-site.js';
 import { ANSWERS, PARTNER, SLOW, type Operator } from './operator.js';
 import { addAgents } from './telephones.js';
 
-export const HELD_CALLS = 20;
-
+const HELD_CALLS = 20;
 const LISTEN_MS = 2000;
 const PACKETS_MIN = 20;
+/** Each move of a call may cost its recording a moment, as it does the call. The tests move a call up to six times. */
+const RECORDING_LOSS_MS_MAX = 6000;
 
 export class HeldCalls {
   readonly #farm: UaFarm;
   readonly #operator: Operator;
   readonly #phones: readonly string[];
+  readonly #count: number;
   readonly #callers: string[] = [];
+  #connectedWallMs = 0;
 
-  private constructor(farm: UaFarm, operator: Operator, phones: readonly string[]) {
+  /** @param phones Those of the agents who are logged in, at least one for each call. */
+  constructor(farm: UaFarm, operator: Operator, phones: readonly string[], count = HELD_CALLS) {
     this.#farm = farm;
     this.#operator = operator;
     this.#phones = phones;
+    this.#count = count;
   }
 
   /** Adds the agents. */
@@ -30,7 +36,7 @@ export class HeldCalls {
 
   /** Places half of the calls on each node. */
   async dial(): Promise<void> {
-    for (let index = 0; index < HELD_CALLS; index += 1) {
+    for (let index = 0; index < this.#count; index += 1) {
       const address = index % 2 === 0 ? ANSWERS.serviceAddress : (PARTNER.serviceAddress ?? '');
       const from = `+86138000001${String(index).padStart(2, '0')}`;
       this.#callers.push(await this.#farm.call('carrier', `sip:+861065129000@${address}:5060`, from));
@@ -41,6 +47,7 @@ export class HeldCalls {
       return dropped === 0 || notYet(dropped);
     };
     await waitFor('every call has audio both ways', areUp, SLOW);
+    this.#connectedWallMs = clock.wallMs();
   }
 
   /** Counts the calls that have ended, or lack audio in one direction. */
@@ -57,17 +64,28 @@ export class HeldCalls {
       ),
     );
     const callers = alive.filter(({ isIncoming }) => !isIncoming).length;
-    return HELD_CALLS - Math.min(callers, alive.length - callers);
+    return this.#count - Math.min(callers, alive.length - callers);
   }
 
-  /** Hangs up, and returns the recordings once each reaches the end of its call and has a second copy. */
-  async hangUp(): Promise<readonly RecordingView[]> {
+  /** Hangs up, and checks that each call has a CDR and a whole recording with a second copy. */
+  async assertRecorded(): Promise<void> {
+    for (const recording of await this.#hangUp()) {
+      const { startedWallMs, endedWallMs, durationMs, call } = recording;
+      const seen = JSON.stringify(recording);
+      assert.ok(call !== null && startedWallMs < this.#connectedWallMs, seen);
+      const missingMs = endedWallMs - startedWallMs - durationMs;
+      assert.ok(missingMs >= 0 && missingMs <= RECORDING_LOSS_MS_MAX, seen);
+    }
+  }
+
+  /** Returns the recordings once each reaches the end of its call and has a second copy. */
+  async #hangUp(): Promise<readonly RecordingView[]> {
     const endedWallMs = clock.wallMs();
     for (const call of this.#callers) await this.#farm.command({ do: 'hangUp', call });
     const probe = async () => {
       const found = await this.#operator.call('POST /api/recordings/search', { limit: 100 });
       const whole = found.filter((one) => one.endedWallMs > endedWallMs - 2000 && one.copies.length > 1);
-      return whole.length === HELD_CALLS ? whole : notYet([whole.length, found.length, found[0]]);
+      return whole.length === this.#count ? whole : notYet([whole.length, found.length, found[0]]);
     };
     return waitFor('every call has its recording', probe, { ...SLOW, deadlineMs: 60_000 });
   }

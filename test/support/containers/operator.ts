@@ -1,12 +1,13 @@
 /** What an operator does to a site of containers: at the consoles, and in the panel through its API. */
 import { randomUUID } from 'node:crypto';
-import { readFile, rename } from 'node:fs/promises';
+import { copyFile, readFile, rename } from 'node:fs/promises';
 import type { Operation } from '#ops/runner/plan.js';
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_ADDRESS, clock, type BuiltPackage, type ContainerSite } from './container-site.js';
 import type { ConsoleCommand, Container } from './container.js';
+import { GUIDE_COMMANDS } from './guide.js';
 
 export const ANSWERS = {
   serviceAddress: '10.77.0.11',
@@ -58,6 +59,7 @@ export class Operator {
   readonly #site: ContainerSite;
   readonly #cookies: string;
   #founderCode: string | undefined;
+  #curlOptions: readonly string[] = [];
 
   constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
     this.#site = site;
@@ -65,9 +67,16 @@ export class Operator {
     this.joinKey = joinKey;
   }
 
-  /** Runs `wardline init` with `ANSWERS`, and logs in. */
-  static async initialise(site: ContainerSite, machine: Container): Promise<Operator> {
-    return Operator.logIn(site, await machine.run('wardline init --answers -', JSON.stringify(ANSWERS)));
+  /** Runs `wardline init` unattended, and logs in. */
+  static async initialise(
+    site: ContainerSite,
+    machine: Container,
+    answers: object = ANSWERS,
+    options = '',
+  ): Promise<Operator> {
+    await machine.run('cat > /root/answers.json', JSON.stringify(answers));
+    const init = GUIDE_COMMANDS.initUnattended.replace('FILE', '/root/answers.json');
+    return Operator.logIn(site, await machine.run(`${init} ${options}`));
   }
 
   /** Logs in for the first time. @param printed The output of `wardline init`. */
@@ -99,13 +108,21 @@ export class Operator {
     });
   }
 
+  /** Returns the same session on the panel of another node. */
+  async connectTo(address: string): Promise<Operator> {
+    const other = new Operator(this.#site, this.joinKey, randomUUID());
+    other.#curlOptions = ['--connect-to', `::${address}:`];
+    await copyFile(this.#cookies, other.#cookies);
+    return other;
+  }
+
   async readSessionToken(): Promise<string> {
     return /__Host-wardline\t(\S+)/.exec(await readFile(this.#cookies, 'utf8'))?.[1] ?? '';
   }
 
   /**
    * Calls the API of the first node, with curl.
-   * @param parameter The value of the path's parameter.
+   * @param parameter The value of the path's parameter or, if the path has none, a query such as `?limit=5`.
    * @throws An error with the API's error as its message.
    */
   async call<K extends ContractKey>(key: K, body?: object, parameter = ''): Promise<ApiResponse<K>> {
@@ -114,9 +131,9 @@ export class Operator {
     const jar = `${this.#cookies}-${randomUUID()}`;
     const session = ['-b', this.#cookies, '-c', jar, '-H', 'X-Wardline: 1'];
     const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
-    const url = `${PANEL_URL}${path.replace(/:\w+/, parameter)}`;
+    const url = `${PANEL_URL}${path.replace(/:\w+|$/, parameter)}`;
     const text = await this.#site.runInRouter(
-      ['curl', '-skS', '-m', '20', '-X', method, ...session, ...data, url],
+      ['curl', '-skS', '-m', '20', '-X', method, ...this.#curlOptions, ...session, ...data, url],
       JSON.stringify(body ?? ''),
     );
     await rename(jar, this.#cookies);
@@ -125,7 +142,7 @@ export class Operator {
   }
 
   startJoin(machine: Container, token: string, joinKey = this.joinKey): ConsoleCommand {
-    return machine.start(`wardline join ${token}`, `${joinKey}\n`);
+    return machine.start(GUIDE_COMMANDS.join.replace('TOKEN', token), `${joinKey}\n`);
   }
 
   /**

@@ -3,7 +3,6 @@ import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { MAKE_TARGETS, OBSERVE_TARGETS, plantLinks } from '../planted-links.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
-import { buildRelease10 } from './build-release-1.0.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
 import { ANSWERS, Operator, PARTNER, SLOW } from './operator.js';
 import { addAgents, callReception, startCarrier } from './telephones.js';
@@ -52,11 +51,10 @@ async function enrol(session: Operator, name: string, password: string): Promise
   return { name, password, totpKey: key, roles, session };
 }
 
-export async function startRelease10Site(t: TestContext) {
+export async function startRelease10Site(t: TestContext, agents = 1) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
-  // If two builds have the same version number, the later one counts as the newer release.
-  const old = await site.buildPackage(undefined, buildRelease10);
+  const old = await site.buildPackage('1.0');
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
   const [a, b, current] = await Promise.all([
@@ -85,7 +83,7 @@ export async function startRelease10Site(t: TestContext) {
   const colleague = await addPerson('operations');
   for (const role of OTHER_ROLES) await addPerson(role);
   // On a pair, the login could reach the partner before the new agent does.
-  await addAgents(farm, operator, 1);
+  const phones = await addAgents(farm, operator, agents);
   await operator.join(b, PARTNER);
 
   const startUpgrade = async (): Promise<string> => {
@@ -150,8 +148,18 @@ export async function startRelease10Site(t: TestContext) {
     }
   };
 
+  const sessionOf = (role: string): Operator => {
+    const person = people.find(({ name }) => name === `the.${role.toLowerCase()}`);
+    if (person === undefined) throw new Error(`the site has no ${role}`);
+    return person.session;
+  };
+
   return {
     a,
+    b,
+    farm,
+    phones,
+    sessionOf,
     operator,
     old,
     current,

@@ -2,6 +2,7 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { chromium, type Page } from 'playwright-core';
 import { projectRoot } from '../project-files.js';
+import { scaledMs } from '../slowness.js';
 import type { TestContext } from '../spec.js';
 import type { ContainerSite } from './container-site.js';
 import { PANEL_URL, SLOW, type Operator } from './operator.js';
@@ -16,7 +17,7 @@ export async function openPage(t: TestContext, site: ContainerSite): Promise<Pag
   const browser = await chromium.launch({ executablePath: wrapper });
   t.defer(() => browser.close());
   const page = await browser.newPage({ ignoreHTTPSErrors: true, reducedMotion: 'reduce' });
-  page.setDefaultTimeout(SLOW.deadlineMs);
+  page.setDefaultTimeout(scaledMs(SLOW.deadlineMs));
   return page;
 }
 
@@ -28,7 +29,7 @@ export async function openPanelPage(
   route: string,
 ): Promise<Page> {
   const page = await openPage(t, site);
-  page.setDefaultTimeout(SLOW.deadlineMs / 2);
+  page.setDefaultTimeout(scaledMs(SLOW.deadlineMs / 2));
   const value = await operator.readSessionToken();
   await page.context().addCookies([{ name: '__Host-wardline', value, url: PANEL_URL, secure: true }]);
   await page.goto(`${PANEL_URL}/#/${route}`);

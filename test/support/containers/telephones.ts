@@ -16,6 +16,24 @@ export async function startCarrier(site: ContainerSite): Promise<UaFarm> {
   return farm;
 }
 
+/** Adds a phone in the panel, and in the farm under its extension. It answers every call. */
+export async function addPhone(farm: UaFarm, operator: Operator, extension: string): Promise<void> {
+  const { user, password } = await operator.call('POST /api/phones', {
+    extension,
+    media: 'rtp',
+    departments: DEPARTMENTS,
+  });
+  const policy = { kind: 'answer', afterMs: 0 } as const;
+  await farm.open({
+    agent: extension,
+    user,
+    password: password ?? '',
+    address: '10.77.0.254',
+    server,
+    policy,
+  });
+}
+
 /**
  * Adds phones and agents in the panel, registers the phones and logs the agents in.
  * @returns The names of the phones in the farm.
@@ -27,8 +45,7 @@ export async function addAgents(farm: UaFarm, operator: Operator, count: number)
   const phones = Array.from({ length: count }, (_, index) => String(8001 + index));
   const agentIdOf = (extension: string): string => `1${extension.slice(1)}`;
   for (const extension of phones) {
-    const phone = { extension, media: 'rtp', departments: DEPARTMENTS };
-    const { user, password } = await operator.call('POST /api/phones', phone);
+    await addPhone(farm, operator, extension);
     const agent = {
       name: `Agent ${extension}`,
       pin: '4831',
@@ -37,15 +54,6 @@ export async function addAgents(farm: UaFarm, operator: Operator, count: number)
       language: 'zh',
     };
     await operator.call('POST /api/staff/agents/:agentId', agent, agentIdOf(extension));
-    const policy = { kind: 'answer', afterMs: 0 } as const;
-    await farm.open({
-      agent: extension,
-      user,
-      password: password ?? '',
-      address: '10.77.0.254',
-      server,
-      policy,
-    });
   }
   const logins: string[] = [];
   for (const phone of phones) {
@@ -57,14 +65,16 @@ export async function addAgents(farm: UaFarm, operator: Operator, count: number)
   return phones;
 }
 
-/** Calls the reception from outside, and hangs up once the agent has heard the caller. */
+/** Calls the reception from outside, and hangs up once an agent has heard the caller. */
 export async function callReception(farm: UaFarm): Promise<void> {
-  const before = (await farm.calls('8001')).length;
+  const before = new Set((await farm.allCalls()).map(({ id }) => id));
   const call = await farm.call('carrier', '+861065129000', '+8613800000001');
   await waitFor(
     'the agent hears the caller',
     async () => {
-      const [answered] = (await farm.calls('8001')).slice(before);
+      const answered = (await farm.allCalls()).find(
+        ({ id, agent, isIncoming }) => !before.has(id) && isIncoming && agent.startsWith('80'),
+      );
       return (answered?.audio.received ?? 0) > PACKETS_MIN || notYet([answered, await farm.report(call)]);
     },
     { ...SLOW, deadlineMs: 45_000 },
