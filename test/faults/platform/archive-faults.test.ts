@@ -196,7 +196,7 @@ spec('the archive under faults', { deadlineMs: 280_000 }, (it, before) => {
     for (const sha256 of lone.filesOf('a'))
       await archiveForBackup(nodes.node('a')).add(sha256, lone.node('a').copies.pathOf(sha256));
     await nodes.turn();
-    assert.is(await count(store, 'archive_files'), 2 * saved.length);
+    assert.is(await count(store, 'archive_files WHERE stored_wall_ms IS NOT NULL'), 2 * saved.length);
     await assertFoundOnce(nodes.node('b').store, [...CALLS, LATE]);
     await nodes.settle();
     assert.is((await nodes.node('a').store.archive!.list({ series: 'calls' })).length, 1);
