@@ -1,5 +1,6 @@
 /** Sends the clients' requests, and logs what the site has acknowledged, refused or left unanswered. */
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { waitFor } from '#test/support/wait.js';
 import type { Attempt, Kind, Outcome, Stored } from './checker.js';
 
 export interface Request {
@@ -24,6 +25,8 @@ const REFUSAL = / answered 4\d\d: |curl: \(7\)/;
 /** As many users or connections wait for the site. The others give up without a request. */
 const IN_FLIGHT_MAX = 4;
 const DETAIL_LENGTH_MAX = 200;
+/** A busy node may miss the deadline of one of the many reads. */
+const COLLECTING = { deadlineMs: 180_000, intervalMs: 500 };
 /** A retry stays at its site. The other site may lack the first request, and cannot recognise the second. */
 const RETRY_NODES: Readonly<Record<string, string>> = { a: 'b', b: 'a' };
 
@@ -90,7 +93,12 @@ export async function collectStored(
   const lists = clients.map(async (client) => {
     const { kind } = client;
     const keys = attempts.flatMap((one) => (one.kind === kind ? one.key : []));
-    return (await client.collect(keys)).map((found) => ({ kind, ...found }));
+    const all = await waitFor(
+      `the records of the kind ${kind} are read`,
+      () => client.collect(keys),
+      COLLECTING,
+    );
+    return all.map((found) => ({ kind, ...found }));
   });
   return (await Promise.all(lists)).flat();
 }
