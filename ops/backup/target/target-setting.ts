@@ -26,6 +26,8 @@ export interface TargetSetting {
   readonly savedWallMs: number;
 }
 
+type SettingServices = Pick<TargetServices, 'host' | 'connector' | 'seals' | 'tables' | 'dataKey' | 'clock'>;
+
 const ROW = { target_id: 'main' };
 const MARKERS = 'id';
 
@@ -72,7 +74,7 @@ export function parseLocation(input: LocationInput, current?: TargetLocation): T
   return { kind: 's3', endpoint, bucket, region, accessKeyId, secretAccessKey, caCertificate };
 }
 
-function connect({ host, connector, clock }: TargetServices, location: TargetLocation): Target {
+function connect({ host, connector, clock }: SettingServices, location: TargetLocation): Target {
   const { siteId, nodeId } = host;
   return location.kind === 'folder'
     ? new FolderTarget({ folder: location.folder, siteId, nodeId, clock })
@@ -85,7 +87,7 @@ function connect({ host, connector, clock }: TargetServices, location: TargetLoc
  * @throws BACKUP_TARGET_FAILED, PANEL_BAD_REQUEST
  */
 export async function checkLocation(
-  services: TargetServices,
+  services: SettingServices,
   location: TargetLocation,
 ): Promise<number | null> {
   const lockDays = await connect(services, location).probe();
@@ -109,7 +111,7 @@ export async function checkLocation(
 
 /** @throws STORE_..., DATA_KEY_... */
 export async function findSetting(
-  { seals, dataKey }: TargetServices,
+  { seals, dataKey }: SettingServices,
   level: 'none' | 'latest' = 'none',
 ): Promise<TargetSetting | undefined> {
   const [row] = await seals.read('backup_target', level);
@@ -120,7 +122,7 @@ export async function findSetting(
  * Makes a location the target. What it already holds stays, and is not copied again.
  * @throws BACKUP_TARGET_FAILED, BACKUP_TARGET_FULL, PANEL_BAD_REQUEST, STORE_...
  */
-export async function saveLocation(services: TargetServices, location: TargetLocation): Promise<void> {
+export async function saveLocation(services: SettingServices, location: TargetLocation): Promise<void> {
   const { seals, dataKey, clock } = services;
   const lockDays = await checkLocation(services, location);
   const target = connect(services, location);
@@ -140,12 +142,12 @@ export async function saveLocation(services: TargetServices, location: TargetLoc
   await forgetStatus(services);
 }
 
-function forgetStatus({ tables }: TargetServices): Promise<void> {
+function forgetStatus({ tables }: SettingServices): Promise<void> {
   return tables.write([["DELETE FROM backup_progress WHERE name IN ('status', 'trial')"]]);
 }
 
 /** Stops using the target, and deletes nothing on it. */
-export async function removeSetting(services: TargetServices): Promise<void> {
+export async function removeSetting(services: SettingServices): Promise<void> {
   await services.seals.update('backup_target', ROW, () => undefined);
   await forgetStatus(services);
 }
@@ -155,7 +157,7 @@ export async function removeSetting(services: TargetServices): Promise<void> {
  * that was unmounted meanwhile looks empty and accepts writes.
  * @throws BACKUP_TARGET_FAILED
  */
-export async function openTarget(services: TargetServices, setting: TargetSetting): Promise<Target> {
+export async function openTarget(services: SettingServices, setting: TargetSetting): Promise<Target> {
   const target = connect(services, setting.location);
   await target.probe();
   if ((await target.list(MARKERS)).objects.some(({ name }) => name === setting.markerId)) return target;
@@ -164,7 +166,7 @@ export async function openTarget(services: TargetServices, setting: TargetSettin
 }
 
 /** @throws BACKUP_TARGET_NONE, BACKUP_TARGET_FAILED */
-export async function getTarget(services: TargetServices): Promise<Target> {
+export async function getTarget(services: SettingServices): Promise<Target> {
   const setting = await findSetting(services, 'latest');
   if (setting === undefined) throw backupErrors.BACKUP_TARGET_NONE();
   return openTarget(services, setting);

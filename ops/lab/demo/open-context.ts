@@ -10,6 +10,7 @@ import { systemRng } from '#cluster/base/rng.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { HashedFolder } from '#cluster/files/hashed-files.js';
+import { openConnector } from '#cluster/outbound/open-connector.js';
 import { readCredentials } from '#cluster/pki/credentials.js';
 import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
 import { DataKey } from '#cluster/store/data-key.js';
@@ -25,6 +26,7 @@ import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { dataKeyFile, sealKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
+import { backupHostOf } from '../../backup/backup-host.js';
 import { machineLayout, type MachineConfigs } from '../machine/machine-layout.js';
 import { retrySetUp } from '../retry-set-up.js';
 import type { DemoContext } from './context.js';
@@ -109,6 +111,9 @@ export async function openDemoContext(stateFolder: string, root: string): Promis
       };
       retrySetUp(clock, () => store.write([auditStatement(entry)])).catch(exitOnError);
     },
+    host: backupHostOf({ site, node, own }),
+    connector: openConnector({ site, nodeId: own.id, store: port, clock, log }),
+    labFolder: dirname(stateFolder),
     findPartnerApi: () => Promise.resolve(`https://${own.address}:${String(site.ports.partner)}`),
     pause: () => clock.sleep(PAUSE_MS),
   };

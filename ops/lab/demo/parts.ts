@@ -1,6 +1,7 @@
 /** The parts of the demo hospital's data. */
 import { addDemoArticles } from './articles.js';
 import { addDemoAttendance } from './attendance.js';
+import { addDemoBackupTarget } from './backup-target.js';
 import { addDemoBookings } from './bookings.js';
 import { addDemoConsents, addDemoTemplates } from './consents.js';
 import { addDemoFollowUp } from './follow-up.js';
@@ -33,6 +34,7 @@ export const DEMO_PARTS = {
   history: addDemoHistory,
   rosters: addDemoRosters,
   storage: addDemoStorage,
+  backupTarget: addDemoBackupTarget,
   consents: addDemoConsents,
   followUp: addDemoFollowUp,
   sharing: addDemoSharing,

@@ -80,6 +80,8 @@ if (!isIsolated) {
 const users = await openUserTable(
   (path, text) => appendFile(root + path, text),
   [
+    // The panels write to one backup target, so their user has the same ID on every machine.
+    ...services.filter(({ name }) => name === 'admin'),
     ...services.flatMap((service) => [
       service,
       ...service.directories.map(({ owner, group }) => ({ user: owner, group })),

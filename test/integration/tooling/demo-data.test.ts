@@ -1,4 +1,5 @@
 /** The data of `npm start`, added to a lab site with production timers and read through the other node's API. */
+import { stat } from 'node:fs/promises';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
 import { seedDemo, startDemoAgents } from '#ops/lab/demo/lab-demo.js';
 import { clock, makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
@@ -62,13 +63,32 @@ spec('the demo data', { deadlineMs: 90_000 }, (it, before) => {
       (await panel.download('dutyManager', 'licences/demo-1001/file')).toString(),
       'NOT A REAL LICENCE',
     );
+    await waitFor(
+      "the backup target has the attachments and the vaults' keys",
+      async () => {
+        const { status } = await panel.call<ApiResponse<'GET /api/backup-target'>>(
+          'dutyManager',
+          'backup-target',
+        );
+        const isCopied =
+          status?.failure === null &&
+          status.kinds.every(({ kind, pending }) => kind === 'store' || pending === 0);
+        return isCopied || notYet(status);
+      },
+      SLOW,
+    );
     const { alarms } = await panel.call<SiteSnapshot>('dutyManager', 'live');
     // The test has no carrier and no phones, and the lab's disk and vault are not set up as in production.
     assert.equal(
-      alarms.filter(({ code }) => !/^(trunk|allTrunksDown|emergencyUnstaffed|vault|backup)/.test(code)),
+      alarms.filter(
+        ({ code }) => !/^(trunk|allTrunksDown|emergencyUnstaffed|vault|backup(?!Target|Missing))/.test(code),
+      ),
       [],
     );
     assert.equal(warnings, []);
+    const ownerOf = async (node: string) =>
+      (await stat(`${await box.rootOf(node)}/var/lib/wardline/admin`)).uid;
+    assert.is(await ownerOf('d'), await ownerOf('a'), 'a promoted DR node can write to the backup target');
   });
 
   it('has simulated agents who answer a chat, also without the first node', async (t) => {

@@ -22,6 +22,8 @@ export async function seedPanel(panel: OpenedPanel, ...wanted: readonly DemoPart
     },
     readRouting: () => parts.commands.ask('calls', 'routing'),
     snapshot: () => parts.live.siteSnapshot(),
+    host: parts.backupHost,
+    connector: parts.connector,
     findPartnerApi: async () => {
       await panel.server.ready();
       await panel.tasks.find(({ name }) => name === 'partners')!.run();
