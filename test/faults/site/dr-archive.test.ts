@@ -1,4 +1,7 @@
-/** A lab site archives its past under a call, loses its primary site, and serves that past at the promoted DR site. */
+/**
+ * A lab site archives its past, part of which release 1.0 wrote, under calls. It then loses its primary site, and serves that
+ * past at the promoted DR site.
+ */
 import { firstIdAt } from '#cluster/base/ids.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { recorderFiles } from '#firmware-config/paths/recording-files.js';
@@ -6,7 +9,8 @@ import type { ApiResponse } from '#web-admin/http/contract.js';
 import { AgedSite } from '#test/support/box/aged-site.js';
 import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '#test/support/box/hearing.js';
-import { NODE_ADDRESSES } from '#test/support/box/test-box.js';
+import { Release10Past } from '#test/support/box/release-1.0-past.js';
+import { clock, NODE_ADDRESSES } from '#test/support/box/test-box.js';
 import { RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
 import { runOnNode } from '#test/support/recording/run-on-node.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -14,10 +18,16 @@ import { notYet, waitFor } from '#test/support/wait.js';
 
 const DAYS_AGO = 70;
 const CALLS = 20;
+/** The 1.0 data set is dated to the day before. */
+const RELEASE_1_0 = { calls: 16, recordings: 11, caller: '13900000005' };
 
-spec('the archive at a DR site', { deadlineMs: 280_000 }, (it) => {
-  it('finds and plays an archived recording, with its audit proof, after a promotion', async (t) => {
-    const site = await DrSite.create({ hasRecordingPolicy: true, hasRelaxedTimers: true });
+spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
+  it('finds every record once while calls continue, and plays a recording with its audit proof after a promotion', async (t) => {
+    const site = await DrSite.create({
+      hasRecordingPolicy: true,
+      hasRelaxedTimers: true,
+      extensions: ['8005', '8006'],
+    });
     t.defer(() => site.stop());
     await site.start();
     const { box } = site;
@@ -26,6 +36,8 @@ spec('the archive at a DR site', { deadlineMs: 280_000 }, (it) => {
     const callId = `${firstIdAt(wallMs)}a-------00000000000`;
     await aged.pause();
     await aged.addDay(DAYS_AGO, CALLS);
+    const past = await Release10Past.open(t, aged.wallMsOf(DAYS_AGO + 1));
+    await aged.write(...(await past.planCopy(box)));
     // The first of these calls gets real audio.
     await aged.write(
       ...['copies', 'keys', 'parts'].map(
@@ -39,27 +51,54 @@ spec('the archive at a DR site', { deadlineMs: 280_000 }, (it) => {
     await primary.untilReplicated(aged.callerOf(DAYS_AGO, 0));
 
     const call = await site.connect();
-    const assertFoundOnce = async (panel: RecordingClient): Promise<void> => {
-      const search = { from: wallMs, to: aged.wallMsOf(DAYS_AGO - 1), limit: 100 };
-      const found = await panel.call<{ callId: string }[]>('dutyManager', 'calls/search', search);
-      assert.equal([found.length, new Set(found.map((one) => one.callId)).size], [CALLS, CALLS]);
+    const readPast = async (panel: RecordingClient) => {
+      const period = { from: aged.wallMsOf(DAYS_AGO + 1), to: aged.wallMsOf(DAYS_AGO - 1), limit: 100 };
+      const search = (filter: object) =>
+        panel.call<{ callId: string }[]>('dutyManager', 'calls/search', filter);
+      const byNumber = await search({ ...period, number: RELEASE_1_0.caller });
+      return {
+        calls: await search(period),
+        byNumber,
+        details: await panel.call('dutyManager', `calls/${byNumber[0]!.callId}`),
+        recordings: (await panel.search(period)).map((one) => one.callId),
+      };
     };
+    const earlier = await readPast(primary);
+    assert.equal(
+      [new Set(earlier.calls.map((one) => one.callId)).size, earlier.calls.length, earlier.recordings.length],
+      [CALLS + RELEASE_1_0.calls, CALLS + RELEASE_1_0.calls, CALLS + RELEASE_1_0.recordings],
+    );
     await aged.resume();
     const progress = { isDone: false };
-    const archived = aged.untilArchived().finally(() => (progress.isDone = true));
-    await waitFor('the day is archived', () => assertFoundOnce(primary).then(() => progress.isDone), {
-      ...SLOW,
-      deadlineMs: 120_000,
-    });
-    await archived;
-    assert.ok(hears(await site.lab.trunk.report(call.id), SEAT_HZ), 'the call continues');
+    const repeat = async (work: () => Promise<unknown>): Promise<void> => {
+      do await work().then(() => clock.sleep(SLOW.intervalMs));
+      while (!progress.isDone);
+    };
+    await Promise.all(
+      [
+        aged.untilArchived(),
+        repeat(async () => assert.equal(await readPast(primary), earlier)),
+        repeat(() => site.talk()),
+      ].map((work) => work.finally(() => (progress.isDone = true))),
+    );
+    assert.equal(await readPast(primary), earlier);
+    assert.ok(hears(await site.lab.trunk.report(call.id), SEAT_HZ), 'the first call continues');
     await site.lab.trunk.command({ do: 'hangUp', call: call.id });
+    assert.is((await site.endReasons('a')).length, 1);
+    await waitFor(
+      'the DR node has every row of 1.0 once, and only the unanswered consent form in its store',
+      async () => {
+        const others = (await past.locateRows(box, 'd')).filter(({ places }) => places !== 'archive');
+        return (others.length === 1 && others[0]!.places === 'store') || notYet(others);
+      },
+      SLOW,
+    );
 
     await site.cutPower();
     await site.untilSiteIsSilent();
     assert.equal(failuresOf(await site.operate('promote')), []);
     const panel = await RecordingClient.open(box, DR_ADDRESS);
-    await assertFoundOnce(panel);
+    assert.equal(await readPast(panel), earlier);
     const found = await panel.search({ number: aged.callerOf(DAYS_AGO, 0) });
     assert.equal(
       found.map((one) => one.callId),

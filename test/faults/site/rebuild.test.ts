@@ -13,14 +13,13 @@ import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
 import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
-import { untilPassed } from '#test/support/site/operations.js';
+import { sendApproved, untilPassed } from '#test/support/site/operations.js';
 import { EMERGENCY_NUMBER, StorySite } from '#test/support/site/story.js';
-import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startTestVault } from '#test/support/vault/test-vault.js';
 import { VaultScene } from '#test/support/vault/vault-scene.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
 import type { TargetView } from '#web-admin/features/site/backups/api.js';
 
 const HOSTS = ['a', 'b', 'd', 'v'];
@@ -125,12 +124,7 @@ spec('a site whose nodes have all been erased', { deadlineMs: 900_000 }, (it) =>
     const ticket = `tickets/${(await supervisor.post<{ ticketId: string }>('tickets', draft)).ticketId}`;
     await supervisor.post(`${ticket}/attachments`, { name: 'bill.pdf', base64: btoa(ATTACHMENT) });
 
-    await assertRejects(operator.put('backup-target', share), /PANEL_APPROVAL_REQUIRED/);
-    const request = (await operator.get<readonly ApprovalView[]>('approvals')).find(
-      ({ kind }) => kind === 'backupTarget',
-    );
-    await manager.post(`approvals/${request!.approvalId}/decision`, { decision: 'approve' });
-    await operator.put('backup-target', share);
+    await sendApproved(manager, 'backupTarget', () => operator.put('backup-target', share));
     await untilTarget(
       'the keys are copied',
       ({ status }) => status?.kinds.find(({ kind }) => kind === 'keys')?.pending === 0,

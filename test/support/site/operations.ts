@@ -24,6 +24,19 @@ export async function requestAndApprove(
   await approver.post(path, { decision: 'approve' });
 }
 
+/** Sends a request that needs a second person, approves it, and sends it again. */
+export async function sendApproved(
+  approver: PanelSession,
+  kind: ApprovalKind,
+  send: () => Promise<unknown>,
+): Promise<void> {
+  await assertRejects(send(), /PANEL_APPROVAL_REQUIRED/);
+  const requests = await approver.get<readonly ApprovalView[]>('approvals');
+  const { approvalId } = requests.find((one) => one.kind === kind && one.state === 'pending')!;
+  await approver.post(`approvals/${approvalId}/decision`, { decision: 'approve' });
+  await send();
+}
+
 /** Waits until the latest operation of a kind has ended, and asserts that it has passed. */
 export async function untilPassed(panel: PanelSession, kind: string): Promise<Operation> {
   const operation = await waitFor(

@@ -35,6 +35,10 @@ export class PanelSession {
     return this.#client.call(this.#role, path, body, 'PATCH');
   }
 
+  delete<T>(path: string): Promise<T> {
+    return this.#client.call(this.#role, path, {}, 'DELETE');
+  }
+
   /** Sends a GET, or a POST if there is a body. */
   download(path: string, body?: object): Promise<Buffer> {
     return this.#client.download(this.#role, path, body);
