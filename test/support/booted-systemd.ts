@@ -151,6 +151,7 @@ export async function bootSystemd(t: TestContext, options: BootOptions): Promise
   });
   const pid = await waitForBoot(child.pid ?? 0, clock, () => output);
   return {
-    run: (...command) => run(['nsenter', '-t', pid, '-a', ...command], { clock, deadlineMs: scaledMs(30_000) }),
+    run: (...command) =>
+      run(['nsenter', '-t', pid, '-a', ...command], { clock, deadlineMs: scaledMs(30_000) }),
   };
 }

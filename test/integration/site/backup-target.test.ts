@@ -4,7 +4,6 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wr
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
-import type { DataKey } from '#cluster/store/data-key.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { callFolderOf } from '#ops/backup/target/recording-objects.js';
 import { targetCheckPlan } from '#ops/backup/target/target-plans.js';
@@ -116,8 +115,7 @@ spec('a backup target in a folder', { deadlineMs: 120_000 }, (it) => {
     const bare = await TargetSite.open(t, share, site);
     const { unreadable, problem } = await bare.rebuild(site, backupId);
     assert.equal([unreadable, problem, bare.records.filesOf('a')], [0, null, site.records.filesOf('a')]);
-    const { store } = bare.services;
-    const dataKey = bare.services.dataKey as DataKey;
+    const { store, dataKey } = bare.services;
     await dataKey.archiveKeysJob(store).run();
     const found = await new RqliteCdrs({ store, dataKey, deadlineMs: 10_000 }).findCalls({
       fromWallMs: 0,

@@ -35,7 +35,10 @@ import { waitFor } from '../wait.js';
 
 const clock = new RealClock();
 
-export async function openBackupNode(t: TestContext, schemaVersion = Infinity): Promise<BackupServices> {
+export async function openBackupNode(
+  t: TestContext,
+  schemaVersion = Infinity,
+): Promise<BackupServices & { readonly dataKey: DataKey }> {
   const root = makeFolder(t);
   const site = parseSite(exampleSite());
   const paths = { config: root, data: root, rqlited: `${makeFolder(t)}/rqlited` };

@@ -82,7 +82,7 @@ export class TargetSite {
   archives!: ArchiveSite;
   /** The archive of closed records, with the node `a`. */
   records!: ArchiveNodes;
-  services!: TargetServices;
+  services!: TargetServices & { readonly dataKey: DataKey };
   retention: Pick<Retention, 'keepDays' | 'keepMonths'> = { keepDays: 7, keepMonths: 0 };
   #status: VaultStatus | undefined;
   #sync!: TargetSync;
@@ -94,7 +94,7 @@ export class TargetSite {
     site.scene = lost?.scene ?? new VaultScene();
     site.vault = await site.scene.startVault(t, { isAutoInit: lost === undefined });
     site.archives = await ArchiveSite.open(t, ['a', 'b'], node.store);
-    site.records = new ArchiveNodes(t, node.store, ['a'], { dataKey: node.dataKey as DataKey });
+    site.records = new ArchiveNodes(t, node.store, ['a'], { dataKey: node.dataKey });
     const archive = site.records.node('a');
     site.services = {
       ...node,

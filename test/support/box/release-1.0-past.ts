@@ -84,14 +84,15 @@ export class Release10Past {
   /** Returns where a node has each row of the data set: `store`, `archive`, both or neither. */
   async locateRows(box: Box, node: string): Promise<readonly { row: string; places: string }[]> {
     const folder = `${await box.rootOf(node)}/var/lib/wardline/archive`;
-    const { query, archive } = withArchiveFolder(replicaOf(box, node), folder, new FakeClock());
+    const store = withArchiveFolder(replicaOf(box, node), folder, new FakeClock());
+    const archive = store.archive!;
     const located = [];
     for (const { name, series } of TABLES) {
       const key = await this.#read(`SELECT name FROM pragma_table_info('${name}') WHERE pk`);
       const sql = `SELECT '${name} ' || json_array(${key.map((column) => String(column['name'])).join()}) AS id FROM ${name}`;
-      const sources = [{ place: 'store', rows: await query([sql], 'none', DEADLINE_MS) }];
-      for (const file of await archive!.list({ series }))
-        sources.push({ place: 'archive', rows: await archive!.query(file, [sql]) });
+      const sources = [{ place: 'store', rows: await store.query([sql], 'none', DEADLINE_MS) }];
+      for (const file of await archive.list({ series }))
+        sources.push({ place: 'archive', rows: await archive.query(file, [sql]) });
       for (const { id } of await this.#read(sql)) {
         const holders = sources.filter(({ rows }) => rows.some((row) => row['id'] === id));
         located.push({ row: String(id), places: holders.map(({ place }) => place).join() });
