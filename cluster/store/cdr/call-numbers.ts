@@ -93,9 +93,14 @@ export function endingIn(dataKey: DataKeyPort, number: string): Statement {
   const digits = lastDigits(number);
   if (digits === '') return ['0'];
   const hashes = dataKey.hashes(digits);
-  const isHashed = hashes.map(() => 'instr(number_hashes, ?) > 0').join(' OR ');
-  const isPlain = 'number_hashes IS NULL AND (instr(caller, ?) > 0 OR instr(dialled, ?) > 0)';
-  return [`(${isHashed} OR (${isPlain}))`, ...hashes, digits, digits];
+  // A hash has no wildcards, and GLOB finds it faster than `instr`.
+  const isHashed = hashes.map(() => "number_hashes GLOB '*' || ? || '*'").join(' OR ');
+  // SQLite checks the first term in the index `calls_opened`, and reads only the rows that pass it.
+  const terms = [
+    `(${isHashed} OR number_hashes IS NULL)`,
+    '(number_hashes IS NOT NULL OR instr(caller, ?) > 0 OR instr(dialled, ?) > 0)',
+  ];
+  return [`(${terms.join(' AND ')})`, ...hashes, digits, digits];
 }
 
 /** Returns the values by which the archive finds the files for `endingIn`. */

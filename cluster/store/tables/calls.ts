@@ -121,6 +121,11 @@ export const CALLS_TABLES = defineTables({
       `CREATE TRIGGER voicemail_deleted AFTER DELETE ON call_steps WHEN OLD.kind = 'voicemailStarted'
   BEGIN DELETE FROM open_voicemails WHERE call_id = OLD.call_id; END`,
     ],
+    49: [
+      // A search by number checks every call of its period, and needs only this index for that. Release 1.0 uses its name.
+      'DROP INDEX calls_opened',
+      'CREATE INDEX calls_opened ON calls (opened_wall_ms, call_id, number_hashes)',
+    ],
   },
   tables: {
     calls: {
