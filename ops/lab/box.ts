@@ -49,6 +49,20 @@ import { stateFolderOf } from './state-folder.js';
 import type { Impairment } from './wan/impairment.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 
+export interface SiteSecrets {
+  readonly ca: DerivedCertificate;
+  /** The content of the site data key's file. */
+  readonly dataKey: string;
+}
+
+/** The data that a lab site starts with, instead of empty disks. */
+export interface ExistingData {
+  /** The secrets with which the data was signed and encrypted. */
+  readonly secrets: SiteSecrets;
+  /** Returns the host's folder that a machine mounts as its disk, or undefined for an empty disk. Not for single mode. */
+  readonly folderOf: (hostId: string) => string | undefined;
+}
+
 export interface BoxOptions {
   readonly boxId: string;
   readonly site: Site;
@@ -66,6 +80,7 @@ export interface BoxOptions {
   readonly isManaged?: boolean | undefined;
   /** Enables speech recognition on every node. A model is read from the host's folder. */
   readonly speech?: RecogniserSetting | undefined;
+  readonly existingData?: ExistingData | undefined;
   /** The state of the WAN links without a fault. Defaults to a round trip of 30 ms. */
   readonly wan?: Impairment;
   readonly clock: Clock;
@@ -118,10 +133,10 @@ export class Box {
   readonly plan: BoxPlan;
   readonly network: BoxNetwork;
   readonly stateFolder: string;
-  /** The cluster CA, which is new for each lab site. Only the nodes of a managed site get its key. */
+  /** The cluster CA, which is new unless the site has existing data. Only the nodes of a managed site get its key. */
   readonly ca: DerivedCertificate;
   /** The content of the site data key's file. */
-  readonly dataKey = createDataKeyFile();
+  readonly dataKey: string;
   readonly #options: BoxOptions;
   readonly #machines: ReadonlyMap<string, Machine>;
   /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
@@ -149,7 +164,8 @@ export class Box {
     });
     this.#faults = new NetworkFaults(this.plan, this.network);
     this.#calls = options.calls ?? demonstrationHospital(options);
-    this.ca = createClusterCa(options.site.siteId);
+    this.ca = options.existingData?.secrets.ca ?? createClusterCa(options.site.siteId);
+    this.dataKey = options.existingData?.secrets.dataKey ?? createDataKeyFile();
     const secrets = { ca: this.ca, dataKey: this.dataKey, sharedSecret: this.#calls.telephony.sharedSecret };
     if (options.isManaged === true) this.#members = createMembers(this.site, secrets, options.clock.wallMs());
     this.#machines = new Map(hostsOf(options.site).map(({ id }) => [id, this.#makeMachine(id, id)]));
@@ -583,6 +599,7 @@ export class Box {
       id: spaceId,
       namespace: getSpace(this.plan, spaceId).namespace,
       stateFolder: `${this.stateFolder}/${spaceId}`,
+      dataFolder: this.#options.existingData?.folderOf(spaceId),
       supervisorProgram: program('./machine/machine-main.js'),
       nodeProgram,
       configs: {

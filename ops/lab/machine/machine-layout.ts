@@ -49,8 +49,8 @@ export function machineLayout(stateFolder: string): MachineLayout {
 }
 
 /**
- * Boot script of a machine, run by sh as PID 1 of new PID and mount namespaces (docs/adr/0001). `$1` is the disk image;
- * the remaining arguments are the supervisor command. sh remains as init and reaps orphans.
+ * Boot script of a machine, run by sh as PID 1 of new PID and mount namespaces (docs/adr/0001). `$1` is the disk image
+ * or a folder; the remaining arguments are the supervisor command. sh remains as init and reaps orphans.
  */
 export const BOOT_SCRIPT = `
 set -e
@@ -61,7 +61,7 @@ for folder in etc var/lib; do
   mount -t overlay overlay -o lowerdir=/$folder,upperdir=/run/overlay/$folder/upper,workdir=/run/overlay/$folder/work /$folder
 done
 mkdir -p /etc/wardline /var/lib/wardline /run/wardline
-mount -o loop "$1" /var/lib/wardline
+if [ -d "$1" ]; then mount --bind "$1" /var/lib/wardline; else mount -o loop "$1" /var/lib/wardline; fi
 shift
 "$@"
 exit $?

@@ -26,6 +26,8 @@ export interface MachineOptions {
   readonly id: string;
   readonly namespace: string;
   readonly stateFolder: string;
+  /** A folder of the host that the machine mounts instead of its disk image. */
+  readonly dataFolder?: string | undefined;
   /** Path of the compiled machine-main.js. */
   readonly supervisorProgram: string;
   readonly nodeProgram: string;
@@ -85,10 +87,10 @@ export class Machine {
    * connected.
    */
   async powerOn(): Promise<void> {
-    const { namespace, supervisorProgram, nodeProgram, stateFolder } = this.#options;
+    const { namespace, supervisorProgram, nodeProgram, stateFolder, dataFolder } = this.#options;
     await writeFile(this.#layout.configs, JSON.stringify(this.#options.configs));
     const supervisor = [nodeProgram, '--enable-source-maps', supervisorProgram, stateFolder];
-    const boot = ['sh', '-c', BOOT_SCRIPT, 'init', this.#layout.disk, ...supervisor];
+    const boot = ['sh', '-c', BOOT_SCRIPT, 'init', dataFolder ?? this.#layout.disk, ...supervisor];
     const isolate = [
       'unshare',
       '--pid',

@@ -5,7 +5,7 @@ import { waitFor } from '#test/support/wait.js';
 
 const REDIAL_MS = 1000;
 
-export async function untilWritable({ box }: DrSite): Promise<number> {
+export async function untilWritable({ box }: DrSite, deadlineMs = SLOW.deadlineMs): Promise<number> {
   const write = {
     path: 'db/execute',
     user: 'admin' as const,
@@ -14,10 +14,7 @@ export async function untilWritable({ box }: DrSite): Promise<number> {
   await waitFor(
     'the store is writable',
     async () => (await requestStore(box, 'd', write)).includes('"rows_affected":1'),
-    {
-      deadlineMs: SLOW.deadlineMs,
-      intervalMs: 200,
-    },
+    { deadlineMs, intervalMs: 200 },
   );
   return clock.monotonicMs();
 }

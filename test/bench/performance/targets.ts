@@ -340,6 +340,45 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   {
+    title: 'A site with a year of calls',
+    text:
+      'The site has 3.65 million generated calls and no audio. Other work kept both cores busy, with a load average of 7 to 15. The run was stopped ' +
+      'after ten minutes, during the backup, so the figures come from its logs and from a second measurement on the same data. ' +
+      '[The benchmark of an aged site](developer/aged-benchmark.md) has the details, and the growth from a month to a year.',
+    targets: [
+      { source: 'aged', metric: 'storeGiB', what: 'Size of the store', unit: 'GiB', atMost: { max: 3 } },
+      {
+        source: 'aged',
+        metric: 'firstCallMs',
+        what: 'From confirming a promotion to an answered call',
+        unit: 'ms',
+        atMost: { max: 30_000 },
+      },
+      {
+        source: 'aged',
+        metric: 'storeWritableMs',
+        what: 'From confirming it to a writable store',
+        unit: 'ms',
+        atMost: { max: 60_000 },
+      },
+      {
+        source: 'aged',
+        metric: 'numberSearchMs',
+        what: 'Search by number over the year',
+        unit: 'ms',
+        atMost: { p95: 1000 },
+      },
+      { source: 'aged', metric: 'reportMs', what: 'Report of the year', unit: 'ms', atMost: { p95: 1000 } },
+      {
+        source: 'aged',
+        metric: 'backupRssMiB',
+        what: 'Memory of the panel during a backup',
+        unit: 'MiB',
+        atMost: { max: 300 },
+      },
+    ],
+  },
+  {
     title: 'Installation and upgrade',
     text: 'A pair of containers is installed from the package.',
     targets: [

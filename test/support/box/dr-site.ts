@@ -48,7 +48,7 @@ export interface DrSiteOptions {
   readonly hasRecordingPolicy?: boolean;
   readonly hasRelaxedTimers?: boolean;
   readonly extensions?: readonly string[];
-  readonly box?: Pick<TestBoxOptions, 'hasSteppedClock' | 'logArchive'>;
+  readonly box?: Pick<TestBoxOptions, 'hasSteppedClock' | 'logArchive' | 'existingData'>;
 }
 
 export interface Call {

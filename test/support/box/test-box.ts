@@ -8,7 +8,7 @@ import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
 import { lanOf } from '#ops/lab/box-plan.js';
-import { Box } from '#ops/lab/box.js';
+import { Box, type ExistingData } from '#ops/lab/box.js';
 import { linkDemoAgent } from '#ops/lab/demo-login.js';
 import { RQLITED } from '../store/test-rqlited.js';
 import type { MachineInspection } from '#ops/lab/machine/inspection.js';
@@ -72,6 +72,7 @@ export interface TestBoxOptions {
   readonly site?: object;
   /** Enables speech recognition on every node. */
   readonly speech?: RecogniserSetting;
+  readonly existingData?: ExistingData | undefined;
   /** Returns the folder from which a machine runs its programs, instead of this checkout. */
   readonly releaseOf?: (hostId: string) => string;
 }
@@ -110,6 +111,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     isManaged: options.isManaged,
     speech: options.speech,
     releaseOf: options.releaseOf,
+    existingData: options.existingData,
     clock,
     rqlited: rqlited ?? RQLITED,
     nodeProgram: process.execPath,

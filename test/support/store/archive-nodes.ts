@@ -95,7 +95,7 @@ export class ArchiveNodes {
   readonly #issue = createTestCa();
 
   constructor(
-    t: TestContext,
+    t: Pick<TestContext, 'defer'>,
     store: StorePort,
     nodeIds = ['a', 'b', 'd'],
     changes: Partial<ArchiveOptions> = {},

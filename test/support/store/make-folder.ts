@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { TestContext } from '../spec.js';
 
 /** Creates an empty directory that is removed when the test ends. */
-export function makeFolder(t: TestContext): string {
+export function makeFolder(t: Pick<TestContext, 'defer'>): string {
   const folder = mkdtempSync(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true, force: true }));
   return folder;

@@ -20,13 +20,17 @@ export class Rqlited {
   readonly #arguments: readonly string[];
   #child: ChildProcess | undefined;
 
-  constructor(t: TestContext, id: string, port: number, more: readonly string[] = []) {
+  constructor(t: Pick<TestContext, 'defer'>, id: string, port: number, more: readonly string[] = []) {
     this.port = port;
     this.folder = makeFolder(t);
     this.client = new RqliteClient({ host: HOST, port, access: 'plain', clock });
     const addresses = ['-http-addr', `${HOST}:${String(port)}`, '-raft-addr', `${HOST}:${String(port + 1)}`];
     this.#arguments = ['-node-id', id, ...addresses, ...more, this.folder];
     t.defer(() => this.kill());
+  }
+
+  get pid(): number | undefined {
+    return this.#child?.pid;
   }
 
   start(): void {
