@@ -86,8 +86,8 @@ spec('a site that grows from the package', (it, before) => {
       site.addMachine('v', VAULT_HOST.address, built),
     ]);
     for (const [name, content] of Object.entries(KIT))
-      await a.run(`mkdir -p /root/ca && cat > /root/ca/${name}`, content);
-    const keepCa = GUIDE_COMMANDS.keepCa.replace('FOLDER', '/root/ca');
+      await a.run(`mkdir -p /tmp/ca && cat > /tmp/ca/${name}`, content);
+    const keepCa = GUIDE_COMMANDS.keepCa.replace('FOLDER', '/tmp/ca');
     operator = await Operator.initialise(site, a, { ...ANSWERS, keys: undefined }, keepCa);
     await addAgents(farm, operator, 1);
   });

@@ -74,8 +74,8 @@ export class Operator {
     answers: object = ANSWERS,
     options = '',
   ): Promise<Operator> {
-    await machine.run('cat > /root/answers.json', JSON.stringify(answers));
-    const init = GUIDE_COMMANDS.initUnattended.replace('FILE', '/root/answers.json');
+    await machine.run('cat > /tmp/answers.json', JSON.stringify(answers));
+    const init = GUIDE_COMMANDS.initUnattended.replace('FILE', '/tmp/answers.json');
     return Operator.logIn(site, await machine.run(`${init} ${options}`));
   }
 
