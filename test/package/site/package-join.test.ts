@@ -152,22 +152,25 @@ spec('a site that grows from the package', (it, before) => {
     };
     await waitFor('the old node has stopped its services', isStopped, SLOW);
 
-    const connect = (port: number, name: string, ca: string, request: string) =>
+    const connect = (target: string, name: string, ca: string, request: string) =>
       b.start(
-        `openssl s_client -quiet -connect 10.77.0.1:${String(port)} -CAfile ${PKI}/${ca}.pem ` +
+        `openssl s_client -quiet -connect ${target} -CAfile ${PKI}/${ca}.pem ` +
           `-cert ${PKI}/${name}.pem -key ${PKI}/${name}-key.pem`,
         request,
       );
     const post = (path: string, header = '') =>
       `POST ${path} HTTP/1.1\r\nHost: a\r\nConnection: close\r\n${header}Content-Length: 2\r\n\r\n{}`;
     const password = await b.run(`printf admin:%s $(cat ${PKI}/admin-store-password) | base64 -w 0`);
-    await waitForOutput(connect(7445, 'admin', 'ca', post('/status')), /(PKI_REVOKED)/);
-    await waitForOutput(connect(7446, 'admin', 'ca', post('/status')), /(PKI_REVOKED)/);
+    await waitForOutput(connect('10.77.0.1:7445', 'admin', 'ca', post('/status')), /(PKI_REVOKED)/);
     await waitForOutput(
-      connect(4001, 'admin', 'ca', post('/db/query', `Authorization: Basic ${password}\r\n`)),
+      connect(`${VAULT_HOST.address}:7446`, 'admin', 'ca', post('/status')),
+      /(PKI_REVOKED)/,
+    );
+    await waitForOutput(
+      connect('10.77.0.1:4001', 'admin', 'ca', post('/db/query', `Authorization: Basic ${password}\r\n`)),
       /(401 Unauthorized)/,
     );
-    const raft = connect(4002, 'raft', 'raft-ca', '');
+    const raft = connect('10.77.0.1:4002', 'raft', 'raft-ca', '');
     await raft.exitCode;
     assert.match(raft.output(), /verify error/);
     const secretOf = (machine: Container) => machine.run('grep sharedSecret /etc/wardline/telephony.json');
