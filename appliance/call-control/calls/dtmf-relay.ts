@@ -4,12 +4,12 @@
  * not keep across a transfer or a restore (docs/developer/media-relay.md, "DTMF").
  */
 import { isOperatingError } from '#cluster/base/errors.js';
-import { codecOf, hasOneEventType, needsConversion } from '../media/sdp.js';
+import { codecOf, hasOneEventType, needsConversion, offerOwnEventType } from '../media/sdp.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';
 import { staysConnected } from './model/call-draft.js';
-import { connectedLegs, isCallerWaiting } from './model/call-media.js';
+import { connectedLegs, isCallerWaiting, isTwoWayAudio } from './model/call-media.js';
 import type { Leg } from './model/call-types.js';
 
 export interface Digit {
@@ -45,6 +45,8 @@ export class DtmfRelay {
   #playsFor = '';
   /** The legs that have sent digits in RTP. */
   readonly #rtpSenders = new Set<string>();
+  /** The legs whose event type has been compared with the one that they were offered. */
+  readonly #compared = new Set<string>();
   /** The leg whose telephone events are hidden from rtpengine while its INFO digits are played (trap Y). */
   #eventlessLegId: string | undefined;
   /** The session in which the waiting caller's digits are detected. */
@@ -101,6 +103,20 @@ export class DtmfRelay {
     const before = this.#detectsIn;
     this.#detectsIn = isAlone ? mediaCallId : undefined;
     if (isAlone && before !== mediaCallId) void this.#call.logOnError(() => this.detectCallerDigits());
+    if (this.#options.media.needsOneEventType === true) this.#agreeOnEventTypes();
+  }
+
+  /** Between different codecs, rtpengine converts digits whatever their types. */
+  #agreeOnEventTypes(): void {
+    const state = this.#call.state();
+    const legs = isTwoWayAudio(state) ? connectedLegs(state) : [];
+    for (const { legId, sdp } of legs.filter((leg) => !this.#compared.has(leg.legId))) {
+      this.#compared.add(legId);
+      const isDifferent =
+        offerOwnEventType(this.#options.signalling.lastSentSdp(legId) ?? '', sdp) !== undefined;
+      const codecs = new Set(legs.map((leg) => codecOf(this.#call.agreed(leg))));
+      if (isDifferent && codecs.size === 1) this.#recovery.agreeOnEventType(legId);
+    }
   }
 
   /** Records that the caller has just been given the placeholder peer. */

@@ -13,6 +13,7 @@ import {
   isSameKey,
   isSrtpPassthrough,
   needsConversion,
+  offerOwnEventType,
   profileOf,
   withOfferedEvents,
   withoutEvents,
@@ -181,6 +182,23 @@ export class MediaRecovery {
       isRenewed = true;
     });
     return isRenewed;
+  }
+
+  /**
+   * Offers a connected party the event type with which it has answered, so that it uses only that one
+   * (docs/developer/media-relay.md, "Differences in 12.5"). A party that refuses keeps its media.
+   */
+  agreeOnEventType(legId: string): void {
+    const { signalling } = this.#options;
+    void this.#renew(async () => {
+      const leg = connectedLegs(this.#call.state()).find((one) => one.legId === legId);
+      const offer = leg && offerOwnEventType(signalling.lastSentSdp(legId) ?? '', leg.sdp);
+      if (offer === undefined) return;
+      const sdp = await signalling.renegotiate(legId, offer, true);
+      if (sdp === '' || !this.#call.isHere(legId)) return;
+      this.#call.apply({ kind: 'mediaRenewed', mediaCallId: this.#call.state().mediaCallId, legId, sdp });
+      if (connectedLegs(this.#call.state()).length > 0) await this.#restoreBridge(true);
+    });
   }
 
   /** Rebuilds the current rtpengine session once earlier renewals have finished. */

@@ -190,6 +190,11 @@ export class RtpengineMedia implements MediaPort {
     return this.#ng.isHung;
   }
 
+  /** The version is known once a call has needed conversion. */
+  get needsOneEventType(): boolean {
+    return this.#isVersion12 === true;
+  }
+
   readSlownessMs(): number {
     return this.#ng.readSlownessMs();
   }

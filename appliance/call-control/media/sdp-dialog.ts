@@ -36,12 +36,14 @@ export function withOrigin(sdp: string, previous: string | undefined): string {
  * Makes an offer fit its dialog: every earlier m-line keeps its position, and no dynamic payload type changes its
  * meaning (RFC 3264 8.3.2).
  * @param previous The SDP last sent in the dialog.
+ * @param hasNewTypes Keeps the offer's payload types.
  */
-export function asLaterOffer(offer: string, previous: string): string {
+export function asLaterOffer(offer: string, previous: string, hasNewTypes = false): string {
   const [now, before] = [parse(offer), parse(previous)];
   const [audio, past] = [findAudio(now), findAudio(before)];
   if (audio === undefined || past === undefined || offer === previous) return offer;
-  const media = before.media.map((one) => (one === past ? renumber(audio, past) : rejected(one)));
+  const fitted = hasNewTypes ? audio : renumber(audio, past);
+  const media = before.media.map((one) => (one === past ? fitted : rejected(one)));
   return write(now.session, ...media);
 }
 

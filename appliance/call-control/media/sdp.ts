@@ -119,6 +119,18 @@ export function withOfferedEvents(sdp: string, localSdp: string | undefined): st
   return missing.length === 0 ? sdp : editAudio(sdp, (audio) => withCodecs(audio, new Map(missing)));
 }
 
+/**
+ * Builds an offer with the agreed codec and the party's own payload type for telephone events.
+ * @param localSdp The offer that the party has answered.
+ * @returns undefined unless the answer has another type than it was offered.
+ */
+export function offerOwnEventType(localSdp: string, answer: string): string | undefined {
+  if (withOfferedEvents(answer, localSdp) === answer) return undefined;
+  const theirs = [...codecsOf(findAudio(parse(answer)))].filter(([, codec]) => isTelephoneEvent(codec));
+  const offer = withoutEvents(withAgreedCodec(localSdp, answer));
+  return editAudio(offer, (audio) => withCodecs(audio, new Map(theirs)));
+}
+
 /** Whether a party has exactly one payload type for telephone events. */
 export function hasOneEventType(sdp: string): boolean {
   return eventTypesOf(findAudio(parse(sdp))).length === 1;

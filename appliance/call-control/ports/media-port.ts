@@ -101,6 +101,8 @@ export interface MediaPort {
   readonly taps: TapPort;
   /** True if rtpengine is connected but not responding. Calls that can be served elsewhere should be sent there. */
   readonly isHung: boolean;
+  /** True if rtpengine cannot convert digits for a party that has two payload types for them. */
+  readonly needsOneEventType?: boolean;
   /**
    * Returns the duration of the slowest command, finished or pending, since the previous read. Supports only one
    * reader.

@@ -357,10 +357,11 @@ export interface SignallingPort {
   /**
    * Sends a re-INVITE.
    * @param sdp The offer; defaults to the SDP last sent.
+   * @param hasNewTypes Keeps the offer's payload types instead of giving its codecs their earlier ones.
    * @returns The SDP answer.
    * @throws SIGNALLING_REFUSED with the status, or SIGNALLING_GONE.
    */
-  renegotiate(legId: string, sdp: string | undefined): Promise<string>;
+  renegotiate(legId: string, sdp: string | undefined, hasNewTypes?: boolean): Promise<string>;
   /** Checks that the remote party still has the dialog, without changing it. If not, the leg is reported as `ended`. */
   probeDialog(legId: string): void;
   /**

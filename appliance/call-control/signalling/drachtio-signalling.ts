@@ -242,8 +242,8 @@ export class DrachtioSignalling implements SignallingPort {
     return this.#legs.get(legId)?.dialog?.local.sdp;
   }
 
-  renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
-    return this.#inDialog.renegotiate(legId, newSdp);
+  renegotiate(legId: string, newSdp: string | undefined, hasNewTypes = false): Promise<string> {
+    return this.#inDialog.renegotiate(legId, newSdp, hasNewTypes);
   }
 
   probeDialog(legId: string): void {

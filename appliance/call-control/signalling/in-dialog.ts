@@ -221,19 +221,21 @@ export class InDialogRequests {
     if (credentials !== undefined) dialog.auth = answerOnce(credentials);
   }
 
-  renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
+  renegotiate(legId: string, newSdp: string | undefined, hasNewTypes: boolean): Promise<string> {
     const leg = this.#legs.get(legId);
-    const asked = (leg?.negotiation ?? Promise.resolve()).then(() => this.#renegotiate(legId, newSdp));
+    const asked = (leg?.negotiation ?? Promise.resolve()).then(() =>
+      this.#renegotiate(legId, newSdp, hasNewTypes),
+    );
     if (leg !== undefined) leg.negotiation = asked.catch(() => undefined);
     return asked;
   }
 
-  async #renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
+  async #renegotiate(legId: string, newSdp: string | undefined, hasNewTypes: boolean): Promise<string> {
     const leg = this.#legs.get(legId);
     const dialog = leg?.dialog;
     if (leg === undefined || dialog?.connected !== true)
       throw signallingErrors.SIGNALLING_GONE({ leg: legId });
-    const sdp = stampSdp(leg, asLaterOffer(newSdp ?? dialog.local.sdp, dialog.local.sdp));
+    const sdp = stampSdp(leg, asLaterOffer(newSdp ?? dialog.local.sdp, dialog.local.sdp, hasNewTypes));
     const headers = { Contact: dialog.local.contact, ...leg.identity };
     // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
     const { status, body = '' } = await this.#requestWithin(legId, dialog, {

@@ -34,6 +34,8 @@ interface Call {
 
 async function connect(lab: SipLab, [callerKind, agentKind]: readonly [Kind, Kind]): Promise<Call> {
   const [caller, agent] = await lab.connect({ ...callerKind, hz: 450 }, { ...agentKind, hz: 550 });
+  // With rtpengine 12.5, an agent who has answered with another event type is then offered that type.
+  if (lab.media.needsOneEventType) await sleep(SETTLE_MS);
   return { lab, caller, agent };
 }
 

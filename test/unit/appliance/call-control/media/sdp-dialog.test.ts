@@ -1,4 +1,5 @@
 import { answerEarlyOffer, asLaterOffer, withOrigin } from '#appliance/call-control/media/sdp-dialog.js';
+import { offerOwnEventType } from '#appliance/call-control/media/sdp.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const sdp = (origin: string, ...lines: string[]): string =>
@@ -19,6 +20,14 @@ spec('the SDPs of one dialog', (it) => {
     const offer = sdp('- 1 1', `${PCMU} 96 101`, 'a=rtpmap:96 opus/48000/2', events(101), 'a=fmtp:101 0-15');
     const expected = sdp('- 1 1', 'm=video 0 RTP/AVP 31', `${PCMU} 96`, events(96), 'a=fmtp:96 0-15');
     assert.is(asLaterOffer(offer, previous), expected);
+  });
+
+  it('can offer a party the event type with which it has answered', () => {
+    const previous = sdp('- 1 1', `${PCMA} 0 96`, events(96), 'a=fmtp:96 0-15');
+    const offer = offerOwnEventType(previous, sdp('- 2 2', `${PCMA} 101`, events(101)));
+    assert.is(asLaterOffer(offer ?? '', previous, true), sdp('- 1 1', `${PCMA} 101`, events(101)));
+    assert.is(offerOwnEventType(previous, sdp('- 2 2', `${PCMA} 96`, events(96))), undefined);
+    assert.is(offerOwnEventType(previous, sdp('- 2 2', PCMA)), undefined);
   });
 });
 
