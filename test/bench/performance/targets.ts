@@ -342,8 +342,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: 'A site with a year of calls',
     text:
-      'The site has 3.65 million generated calls and no audio. Other work kept both cores busy, with a load average of 7 to 15. The run was stopped ' +
-      'after ten minutes, during the backup, so the figures come from its logs and from a second measurement on the same data. ' +
+      'The site has 3.65 million generated calls and no audio. ' +
       '[The benchmark of an aged site](developer/aged-benchmark.md) has the details, and the growth from a month to a year.',
     targets: [
       { source: 'aged', metric: 'storeGiB', what: 'Size of the store', unit: 'GiB', atMost: { max: 3 } },
