@@ -20,7 +20,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = '12a09ff8377b3291';
+const SCHEMAS_OF_RELEASE = 'e278cd3b36692b01';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
