@@ -120,19 +120,24 @@ spec('safeguards of the appointment desk', { deadlineMs: 60_000 }, (it, before) 
     assert.equal([await move(), await listCancellations()], ['unknown', []]);
   });
 
-  it('books once if another booking of the slot ends between the check and the claim', async (t) => {
-    const { a, his, book } = await open(t);
-    const overtaken: StorePort = {
-      query: (...request) => store.query(...request),
-      execute: async (statements, deadlineMs) => {
-        if (statements.some(([sql]) => sql.startsWith('INSERT INTO his_outbox'))) await book(a, 'faster');
-        await store.execute(statements, deadlineMs);
-      },
-    };
-    const node = new BusinessNode(t, overtaken, async () => his.createAdapter(false));
-    await node.tick();
-    assert.equal([await book(node), his.appointments.length], ['refused', 2]);
-  });
+  for (const slower of ['book', 'move'] as const)
+    it(`refuses to ${slower} if a booking of the slot ends between the check and the claim`, async (t) => {
+      const desk = await open(t);
+      const { a, his, book } = desk;
+      const overtaken: StorePort = {
+        query: (...request) => store.query(...request),
+        execute: async (statements, deadlineMs) => {
+          if (statements.some(([sql]) => sql.startsWith('INSERT INTO his_outbox'))) await book(a, 'faster');
+          await store.execute(statements, deadlineMs);
+        },
+      };
+      const node = new BusinessNode(t, overtaken, async () => his.createAdapter(false));
+      await node.tick();
+      assert.equal(
+        [await desk[slower](node), his.appointments.length, await listCancellations()],
+        ['refused', 2, []],
+      );
+    });
 
   it('does not let the IVR book a slot that the patient has already', async (t) => {
     const { scene, a, his, book } = await open(t);
