@@ -57,11 +57,7 @@ export function readSource(answer: Fields, legTag: string): string | undefined {
   return typeof address === 'string' ? `${address}:${String(count(port))}` : undefined;
 }
 
-/** Tells rtpengine 12.5 from 10.5 by the response to a query for a call that has had an offer. */
+/** Tells rtpengine 12.5 from 10.5, which report no version, by the response to `statistics`. */
 export function isVersion12(answer: Fields): boolean {
-  return Object.values(fieldsOf(answer['tags'])).some((tagInfo) =>
-    list(fieldsOf(tagInfo)['medias']).some((media) =>
-      list(media['streams']).some((stream) => 'ingress SSRCs' in stream),
-    ),
-  );
+  return 'voip_metrics' in fieldsOf(answer['statistics']);
 }

@@ -9,6 +9,7 @@ declare module 'rtpengine-client' {
     | 'list'
     | 'query'
     | 'ping'
+    | 'statistics'
     | 'playDTMF'
     | 'playMedia'
     | 'stopMedia'

@@ -84,6 +84,8 @@ const COMMON = {
  */
 const LEARNING_FLAGS = ['trust-address', 'port-latching', 'strict-source'] as const;
 const PINNED_FLAGS = [...LEARNING_FLAGS, 'asymmetric'] as const;
+/** In rtpengine 12.5, `asymmetric` ties a stream for good to the source of its first packet, whatever the SDP says. */
+const PINNED_FLAGS_12 = [...LEARNING_FLAGS, 'endpoint-learning-off'] as const;
 /** Makes rtpengine decode the audio even if both parties use the same codec, so that it can insert digits. */
 const CONVERSION_FLAGS = ['inject-DTMF'] as const;
 
@@ -190,7 +192,7 @@ export class RtpengineMedia implements MediaPort {
     return this.#ng.isHung;
   }
 
-  /** The version is known once a call has needed conversion. */
+  /** The version is known from the first offer on. */
   get needsOneEventType(): boolean {
     return this.#isVersion12 === true;
   }
@@ -280,7 +282,7 @@ export class RtpengineMedia implements MediaPort {
       codec: { transcode: ['telephone-event'] },
     };
     // rtpengine 12.5 does not detect tones for an event type that it has restored, so remove that type first.
-    if (withoutEvents(own) === own && this.#open.has(mediaCallId) && (await this.#hasVersion12(leg)))
+    if (withoutEvents(own) === own && this.#open.has(mediaCallId) && (await this.#hasVersion12(rankOf(leg))))
       await this.#offer(mediaCallId, { ...toRtp, codec: {} }, rankOf(leg));
     const answered = placeholderAnswer(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
     const answer = await this.#negotiate(
@@ -465,19 +467,14 @@ export class RtpengineMedia implements MediaPort {
       codec: { accept: ['all'], transcode: withoutEvents(answer) === answer ? [] : ['telephone-event'] },
       flags: CONVERSION_FLAGS,
     };
-    const offers = (await this.#hasVersion12(leg)) ? planConversionOffers(offer, sdp, answer) : [offer];
+    const offers = (await this.#hasVersion12(rankOf(leg)))
+      ? planConversionOffers(offer, sdp, answer)
+      : [offer];
     for (const one of offers) await this.#negotiate('offer', one, rankOf(leg));
   }
 
-  /** Queries the leg's call once. Returns false, and asks again next time, if rtpengine does not have the call. */
-  async #hasVersion12(leg: MediaLeg): Promise<boolean> {
-    try {
-      const call = { 'call-id': leg.mediaCallId };
-      return (this.#isVersion12 ??= isVersion12(await this.#ng.send('query', call, rankOf(leg))));
-    } catch (error) {
-      if (isOperatingError(error, 'MEDIA_REFUSED')) return false;
-      throw error;
-    }
+  async #hasVersion12(rank: Rank | undefined): Promise<boolean> {
+    return (this.#isVersion12 ??= isVersion12(await this.#ng.send('statistics', {}, rank)));
   }
 
   /**
@@ -576,10 +573,12 @@ export class RtpengineMedia implements MediaPort {
   }
 
   /** Sends an offer or answer. Its flags apply to the streams of the party that wrote the SDP. */
-  #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<NgAnswer> {
+  async #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<NgAnswer> {
     const endpoint = findEndpoint(message.sdp);
     const isPinned = endpoint === undefined || this.#options.isPinned(endpoint.address);
-    const flags = [...(isPinned ? PINNED_FLAGS : LEARNING_FLAGS), ...(message.flags ?? [])];
+    const pinnedFlags =
+      (this.#isVersion12 ?? (await this.#hasVersion12(rank))) ? PINNED_FLAGS_12 : PINNED_FLAGS;
+    const flags = [...(isPinned ? pinnedFlags : LEARNING_FLAGS), ...(message.flags ?? [])];
     return this.#ng.send(command, { ...message, flags }, rank);
   }
 

@@ -11,7 +11,7 @@ import {
   withOneCodec,
 } from '#appliance/call-control/media/sdp.js';
 import { parseDtmfEvent } from '#appliance/call-control/media/dtmf-listener.js';
-import { isVersion12, readStatistics } from '#appliance/call-control/media/read-statistics.js';
+import { readStatistics } from '#appliance/call-control/media/read-statistics.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { seededRng } from '#cluster/base/rng.js';
 import { cpuTimeMs } from '#test/support/cpu-time.js';
@@ -273,6 +273,5 @@ spec('parsing rtpengine output', (it) => {
     const listed = { flags: stream.flags, stats: stream.stats, 'ingress SSRCs': [{ SSRC: 7 }] };
     const ofVersion12 = { ...answer, tags: { a: { medias: [{ streams: [listed] }] } } };
     assert.is(readStatistics(ofVersion12)['a']?.quality?.mos, 4.3);
-    assert.equal([isVersion12(answer), isVersion12(ofVersion12)], [false, true]);
   });
 });
