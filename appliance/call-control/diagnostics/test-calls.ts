@@ -12,6 +12,7 @@
  *
  * A PBX or carrier may also replace the caller ID. Until a test has passed, any other call to the number therefore waits
  * unanswered for a second, while the test is hung up. The test is then repeated, and expects that call's caller ID.
+ * A call that ended during the wait was a real caller (`onMissedCaller`), unless the repeated test suggests otherwise.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
@@ -90,6 +91,13 @@ export interface TestReturn {
   readonly callerId?: string | undefined;
 }
 
+/** The end of a test, as sent to the partner. */
+export interface TestResult {
+  readonly status: TestCallStatus;
+  /** The caller IDs of the unrecognised calls that may have been the test itself. */
+  readonly ownCallerIds?: readonly string[];
+}
+
 /** An RTP endpoint that sends and detects tones (media/tone-party.ts). */
 export interface TonePartyPort {
   readonly sdp: string;
@@ -114,7 +122,7 @@ export interface TestCallsOptions {
     message:
       | ({ kind: 'testNotice' } & TestNotice)
       | ({ kind: 'testReturn' } & TestReturn)
-      | { kind: 'testResult'; status: TestCallStatus },
+      | ({ kind: 'testResult' } & TestResult),
   ) => void;
   /** Waits until the partner has handled what was sent; false if it may receive calls but does not respond. */
   readonly flushPartner: () => Promise<boolean>;
@@ -123,6 +131,8 @@ export interface TestCallsOptions {
    * @param isAnswered Whether the INVITE has already been answered.
    */
   readonly onUnknownCaller: (incoming: IncomingCall, peer: Peer, isAnswered: boolean) => void;
+  /** Called for a real caller who hung up while a test kept the call waiting, and who must be called back. */
+  readonly onMissedCaller: (incoming: IncomingCall, peer: Peer) => void;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
@@ -162,6 +172,8 @@ const HANGUP_TIMEOUT_MS = TONE_TIMEOUT_MS + 1500;
 const MARKED_TIMEOUT_MS = ANSWER_TIMEOUT_MS + TONE_TIMEOUT_MS;
 /** The time for a hang-up to pass through the carrier. The SIP engine's fallback would take the call after 2 s. */
 const UNKNOWN_CALL_WAIT_MS = 1000;
+/** The longest that a repeated test takes. Without a result by then, its node has failed. */
+const RESULT_TIMEOUT_MS = NOTICE_MS + TONE_TIMEOUT_MS + 2500;
 const POLL_INTERVAL_MS = 50;
 
 /** A test is overdue after this many intervals. */
@@ -174,6 +186,7 @@ export class TestCalls {
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
   readonly #returns = new Map<string, TestReturn>();
+  #lastResult: TestResult | undefined;
   #isRunning = false;
   #startedWallMs: number;
 
@@ -279,9 +292,9 @@ export class TestCalls {
   }
 
   /** Stores a result from the partner if it is newer. */
-  onResult(status: TestCallStatus): void {
-    const { number, trunkId, atWallMs = 0 } = status;
-    if (atWallMs > (this.#statusOf(number, trunkId).atWallMs ?? 0)) this.#keepResult(status);
+  onResult(result: TestResult): void {
+    const { number, trunkId, atWallMs = 0 } = result.status;
+    if (atWallMs > (this.#statusOf(number, trunkId).atWallMs ?? 0)) this.#keepResult(result);
   }
 
   /**
@@ -329,13 +342,20 @@ export class TestCalls {
     );
   }
 
-  /** Has the test hung up. The call was the test if it ends too, and is otherwise routed normally. */
+  /** Has the test hung up. A call that stays is routed normally; one that ends too may have been the test. */
   async #awaitHangUp(testId: string, incoming: IncomingCall, peer: TrunkPeer): Promise<void> {
     const ended = this.#listen(incoming.legId);
+    const earlier = this.#lastResult;
     this.#reportReturn({ testId, state: 'unknown', callerId: incoming.claimedNumber });
     await this.#until(ended.isOver, UNKNOWN_CALL_WAIT_MS);
     ended.stop();
-    if (!ended.isOver()) this.#options.onUnknownCaller(incoming, peer, false);
+    if (!ended.isOver()) {
+      this.#options.onUnknownCaller(incoming, peer, false);
+      return;
+    }
+    const hasResult = await this.#until(() => this.#lastResult !== earlier, RESULT_TIMEOUT_MS);
+    const wasTest = hasResult && this.#lastResult?.ownCallerIds?.includes(incoming.claimedNumber) === true;
+    if (!wasTest) this.#options.onMissedCaller(incoming, peer);
   }
 
   #statusOf(number: string, trunkId: string): TestCallStatus {
@@ -344,17 +364,25 @@ export class TestCalls {
     return known ?? { number, trunkId, ...nothing, failuresInARow: 0, dueWallMs: 0 };
   }
 
-  #keepResult(status: TestCallStatus): void {
+  #keepResult(result: TestResult): void {
+    const { status } = result;
     this.#statuses.set(`${status.number} ${status.trunkId}`, status);
+    this.#lastResult = result;
   }
 
   async #test(number: string, trunk: TelephonyTrunk): Promise<TestCallStatus> {
     const { clock, telephony } = this.#options;
     const before = this.#statusOf(number, trunk.id);
     const isUnproven = before.outcome !== 'ok';
-    let dialled = await this.#dial(number, trunk, { isUnproven, returnsAs: before.returnsAs });
-    if (dialled.unknownCaller !== undefined)
-      dialled = await this.#dial(number, trunk, { isUnproven, returnsAs: dialled.unknownCaller });
+    const first = await this.#dial(number, trunk, { isUnproven, returnsAs: before.returnsAs });
+    const dialled =
+      first.unknownCaller === undefined
+        ? first
+        : await this.#dial(number, trunk, { isUnproven, returnsAs: first.unknownCaller });
+    // Two unrecognised calls in a row suggest a carrier that presents another caller ID each time.
+    const ownCallerIds = (
+      dialled.unknownCaller === undefined ? [dialled.returnsAs] : [first.unknownCaller, dialled.unknownCaller]
+    ).filter((callerId) => callerId !== undefined);
     const { outcome, status, returnedMs } = dialled;
     const failuresInARow = outcome === 'ok' ? 0 : before.failuresInARow + 1;
     const atWallMs = clock.wallMs();
@@ -370,8 +398,8 @@ export class TestCalls {
       dueWallMs,
       returnsAs: outcome === 'ok' ? dialled.returnsAs : before.returnsAs,
     };
-    this.#keepResult(result);
-    this.#options.sendToPartner({ kind: 'testResult', status: result });
+    this.#keepResult({ status: result, ownCallerIds });
+    this.#options.sendToPartner({ kind: 'testResult', status: result, ownCallerIds });
     this.#log[outcome === 'ok' ? 'info' : 'warn'](result, 'test call');
     return result;
   }
@@ -418,7 +446,7 @@ export class TestCalls {
       const { state, callerId: returnsAs } = returned();
       if (isBack) return { outcome: 'ok', status: undefined, returnedMs, returnsAs };
       const outcome = state === 'silent' ? 'notReturned' : state === 'heard' ? 'silentOut' : 'silentIn';
-      return { outcome, status: undefined, returnedMs };
+      return { outcome, status: undefined, returnedMs, returnsAs };
     } catch (error) {
       this.#log.warn({ err: error }, 'failed to place a test call');
       return { outcome: 'notSent', status: undefined, returnedMs };
@@ -458,6 +486,7 @@ export class TestCalls {
     const { signalling, openParty, newMediaCallId, clock } = this.#options;
     const { testId, isMarked } = candidate;
     const { legId, callId } = received;
+    const callerId = isMarked ? undefined : received.claimedNumber;
     const mediaCallId = newMediaCallId(callId);
     const ended = this.#listen(legId);
     const party = await openParty(BACK_HZ).catch(() => undefined);
@@ -465,7 +494,7 @@ export class TestCalls {
     let isGone = false;
     try {
       if (party !== undefined) {
-        this.#reportReturn({ testId, state: 'returned' });
+        this.#reportReturn({ testId, state: 'returned', callerId });
         sdp = await this.#answer(received, peer, party, mediaCallId);
         isGone = sdp === undefined;
       }
@@ -480,7 +509,7 @@ export class TestCalls {
     if (isHeard) {
       // Until now the notice had to stay, because this call might have been a real caller ahead of the test.
       this.#notices.delete(testId);
-      this.#reportReturn({ testId, state: 'heard', callerId: isMarked ? undefined : received.claimedNumber });
+      this.#reportReturn({ testId, state: 'heard', callerId });
     }
     if (sdp !== undefined || isMarked) await this.#until(isOver, untilMs - clock.monotonicMs());
     const isTest = isOver() || (isMarked && isHeard);

@@ -97,13 +97,23 @@ export class InboundHandler {
     });
   }
 
+  /** Gives a caller who hung up while a test call kept them waiting a CDR, an alarm and a callback. Never throws. */
+  onMissedDuringTestCall(incoming: IncomingCall, peer: Peer): void {
+    this.#safely(incoming.legId, () => {
+      this.#recordUnserved(incoming, peer, 487);
+    });
+  }
+
   /** Gives an emergency call that the SIP engine has rejected a CDR, an alarm and a callback. Ignores other calls. */
   onEngineRejected(received: IncomingCall, status: number): void {
     const peer = this.#options.peers.find(received);
     if (peer === undefined) return;
     const incoming = { ...received, dialled: dialledOf(received, peer) };
     // A test call reports its own failure, and its callback would ring an emergency seat.
-    if (this.#options.tests.acceptsMark(incoming)) return;
+    if (!this.#options.tests.acceptsMark(incoming)) this.#recordUnserved(incoming, peer, status);
+  }
+
+  #recordUnserved(incoming: IncomingCall, peer: Peer, status: number): void {
     const plan = this.#plan(incoming, peer);
     if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) return;
     this.#recordRejected(incoming, peer, status);

@@ -7,7 +7,7 @@ import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
 import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
-import type { TestCallStatus, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
+import type { TestResult, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
 import type { SeatMessage } from '../agents/model/seat-messages.js';
@@ -60,7 +60,7 @@ export type PartnerMessage =
   /**
    * The latest result for a number and trunk, from either node, so that consecutive failures are counted across both.
    */
-  | { readonly kind: 'testResult'; readonly status: TestCallStatus };
+  | ({ readonly kind: 'testResult' } & TestResult);
 
 /** Messages about rtpengine replicas. */
 export type ReplicaMessage = Extract<

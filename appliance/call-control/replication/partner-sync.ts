@@ -336,7 +336,7 @@ export class Partner {
         tests.onReturn(message);
         break;
       case 'testResult':
-        tests.onResult(message.status);
+        tests.onResult(message);
     }
   }
 

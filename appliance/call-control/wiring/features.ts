@@ -181,6 +181,9 @@ export function wireTestCalls(
     onUnknownCaller: (incoming, peer, isAnswered) => {
       later().inbound.routeAfterTestCall(incoming, peer, isAnswered);
     },
+    onMissedCaller: (incoming, peer) => {
+      later().inbound.onMissedDuringTestCall(incoming, peer);
+    },
     clock,
     log,
   });

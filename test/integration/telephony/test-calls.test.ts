@@ -101,6 +101,32 @@ spec('test calls', { deadlineMs: 90_000 }, (it, before) => {
     assert.not.equal((await tested).outcome, 'ok');
   });
 
+  it('have a real caller called back who hangs up while a failed test is being repeated', async (t) => {
+    await lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'ring' } });
+    t.defer(() => lab.reset([urgent]));
+    const tested = test('main');
+    await waitFor('the test call rings', async () =>
+      (await lab.trunk.calls('carrier')).some(({ progress }) => progress === 'ringing'),
+    );
+    const patient = await lab.trunk.call('carrier', '01065129120', '13800138077');
+    await lab.trunk.command({ do: 'hangUp', call: patient });
+    assert.is((await tested).outcome, 'notAnswered');
+    await lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'answer', afterMs: 0 } });
+    await waitFor('the call has a CDR', async () => {
+      const [row = []] = await lab.query("SELECT count(*) FROM calls WHERE end_reason = 'refused'");
+      return Number(row[0]) === 1;
+    });
+    const { id } = await lab.until(
+      lab.phones,
+      urgent.extension,
+      undefined,
+      ({ progress }) => progress === 'ringing',
+      'the emergency seat rings for the callback',
+      30_000,
+    );
+    await lab.phones.command({ do: 'answer', call: id });
+  });
+
   it('are ended by the partner without ringing a seat when their node fails, and then run on the partner', async () => {
     // One-way audio keeps the test call in progress.
     const policy = { kind: 'return', deafness: 'toCaller' } as const;

@@ -84,6 +84,9 @@ class Bench {
       onUnknownCaller: (_incoming, _peer, isAnswered) => {
         format(`stranger, ${isAnswered ? 'answered' : 'not answered'}`);
       },
+      onMissedCaller: ({ claimedNumber }) => {
+        format(`missed ${claimedNumber}`);
+      },
     });
     this.tests.onNotice({ testId: 't', number: NUMBER, callerId: trunk?.callerId ?? '', forMs: 5000 });
   }
@@ -247,7 +250,14 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
     await bench.take(200);
     bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
-    assert.not.match(await bench.take(5000), 'stranger');
+    assert.not.match(await bench.take(30_000), /stranger|missed/);
+  }
+
+  /** A real caller who hangs up while the test is being hung up. */
+  async function callAndHangUp(bench: Bench): Promise<void> {
+    assert.ok(bench.comesBack('13800138000', { callId: 'real', legId: 'real-0' }));
+    await bench.take(200);
+    bench.legs.onLeg({ kind: 'ended', legId: 'real-0', cause: 'cancelled' });
   }
 
   it('rings no seat the first time, and is recognised at once from then on', async () => {
@@ -283,9 +293,35 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
       assert.ok(bench.comesBack(caller));
       await bench.take(200);
       bench.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'cancelled' });
-      assert.not.match(await bench.take(2000), 'stranger');
+      assert.not.match(await bench.take(2000), /stranger|missed/);
     }
     assert.is((await running).outcome, 'notReturned');
+    assert.is(await bench.take(30_000), '');
+  });
+
+  it('reports a real caller who hung up during that second, once the repeated test has come back', async () => {
+    const bench = new Bench();
+    await dial(bench);
+    await callAndHangUp(bench);
+    bench.isHeard = true;
+    assert.ok(bench.comesBack());
+    bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
+    assert.match(await bench.take(500), 'missed 13800138000');
+  });
+
+  it('reports such a caller when the trunk rejects every test', async () => {
+    const bench = new Bench();
+    await dial(bench);
+    await callAndHangUp(bench);
+    bench.legs.onLeg({ kind: 'failed', legId: 'n-0', status: 503 });
+    assert.match(await bench.take(500), 'missed 13800138000');
+  });
+
+  it('reports such a caller on the partner, even if the dialling node sends no result', async () => {
+    const bench = new Bench();
+    bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: '', isUnproven: true, forMs: 5000 });
+    await callAndHangUp(bench);
+    assert.is(await bench.take(30_000), 'missed 13800138000');
   });
 
   it('is reported by the partner that receives it', async () => {
