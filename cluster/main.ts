@@ -31,7 +31,7 @@ import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
 import { restartFolder } from '#firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
-import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
+import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
@@ -56,6 +56,7 @@ import { QuorumMonitor } from './health/quorum-monitor.js';
 import { ReplicaMonitor } from './health/replica-monitor.js';
 import { describeNode, writeNodeReport } from './health/node-report.js';
 import { requestRestart } from './health/restart-command.js';
+import { FollowerStallDetector } from './health/follower-stall.js';
 import { RelayStallDetector } from './health/stuck-relay.js';
 import { ReplicaGuard } from './live-state/retained-replica.js';
 import { RedisConnection, type RedisAccess } from './live-state/redis-connection.js';
@@ -452,16 +453,16 @@ async function restart({ site, node, clock }: NodeContext, service: string): Pro
   return { restarted: service };
 }
 
-async function restartRelay(context: NodeContext): Promise<void> {
+async function restartStalled(context: NodeContext, service: RestartableService, why: string): Promise<void> {
   const { log } = context;
-  log.error('rtpengine has stalled and its calls have no audio; restarting it');
+  log.error(`${why}; restarting it`);
   for (let triesLeft = RESTART_TRIES; triesLeft > 0; triesLeft -= 1) {
     try {
-      await restart(context, 'rtpengine');
+      await restart(context, service);
       return;
     } catch (error) {
       // A node that has just been stalled as a whole picks up restart requests late.
-      log.error({ err: error, triesLeft }, 'could not restart rtpengine');
+      log.error({ err: error, triesLeft }, `could not restart ${service}`);
     }
   }
 }
@@ -476,6 +477,7 @@ async function keepReporting(
   const path = reportFile(context.node);
   const { clock, log } = context;
   const relay = new RelayStallDetector(clock);
+  const followers = new FollowerStallDetector(context.own.id, clock);
   let isFailing = false;
   for (;;) {
     await Promise.all([
@@ -486,7 +488,11 @@ async function keepReporting(
     failure.observe(monitors.health.last);
     monitors.majority.observe(monitors.health.last);
     monitors.handOver?.check(failure);
-    if (relay.observe(monitors.health.last)) void restartRelay(context);
+    if (relay.observe(monitors.health.last))
+      void restartStalled(context, 'rtpengine', 'rtpengine has stalled and its calls have no audio');
+    const starved = followers.observe(monitors.replicas.responding).join(', ');
+    if (starved !== '')
+      void restartStalled(context, 'rqlited', `rqlited has stopped replicating to node ${starved}`);
     try {
       writeNodeReport(path, describe(context, monitors));
       isFailing = false;

@@ -53,6 +53,12 @@ export class ReplicaMonitor {
     }));
   }
 
+  /** The latest status of each store that responds, by node. */
+  get responding(): ReadonlyMap<string, RaftStatus> {
+    const nowMs = this.#clock.monotonicMs();
+    return new Map([...this.#answers].filter(([, { atMs }]) => nowMs - atMs < RESPONDING_MS));
+  }
+
   /**
    * Measures what a replica lacks of the writes of other nodes. If one of them still responds, the loss is taken to be now.
    * @returns Undefined if none of them has responded since this process started.

@@ -27,6 +27,8 @@ export interface RaftStatus {
   /** Empty while there is no leader. */
   readonly leaderId: string;
   readonly appliedIndex: number;
+  /** The last entry received, which may not be committed yet. */
+  readonly lastLogIndex: number;
 }
 
 export interface StoreCredentials {
@@ -142,6 +144,7 @@ export class RqliteClient implements StorePort {
       term: Number(raft['term'] ?? 0),
       leaderId: nodeIdOf(fieldsOf(store['leader'])['node_id']),
       appliedIndex: Number(raft['applied_index'] ?? 0),
+      lastLogIndex: Number(raft['last_log_index'] ?? 0),
     };
   }
 

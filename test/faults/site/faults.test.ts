@@ -11,13 +11,7 @@ import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { PingMonitor, longestSilenceMs } from '#test/support/box/ping-watch.js';
 import { StoreWriter } from '#test/support/box/store-writer.js';
-import {
-  clock,
-  findLeader,
-  isEverythingInSync,
-  makeTestBox,
-  SERVICE_ADDRESSES,
-} from '#test/support/box/test-box.js';
+import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { logArchive } from '#test/support/daemon-logs.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -71,7 +65,7 @@ async function findUnexpectedErrors(nodeId: string): Promise<string[]> {
     .map((line) => line.slice(0, 600));
 }
 
-spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
+spec('component failures', { deadlineMs: 120_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
     await box.start();
@@ -120,9 +114,10 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
       await box.kill('a');
       await box.powerOn('a');
     }
-    // A leader whose entries were rejected may never send any again (docs/adr/0009), so force a new election.
-    const leader = await findLeader(box);
-    if (leader !== undefined) await box.killService(leader.id, 'rqlited');
+    // A leader whose entries were rejected may send none again until its node restarts it (docs/adr/0009).
+    const readIndex = async (id: string): Promise<number> => (await box.inspect(id)).raft?.appliedIndex ?? 0;
+    const written = await readIndex('b');
+    await waitFor('a has caught up', async () => (await readIndex('a')) >= written, { deadlineMs: 60_000 });
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
     warnings.length = 0;
   });

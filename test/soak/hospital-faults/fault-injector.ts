@@ -2,7 +2,7 @@
 import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
 import type { Box } from '#ops/lab/box.js';
 import { failuresOf, findingOf, type DrSite } from '#test/support/box/dr-site.js';
-import { clock, findLeader, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';
+import { clock, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { SLOW, type Day } from '../hospital/day.js';
 import type { SiteLoss } from './checker.js';
@@ -12,8 +12,6 @@ import type { SiteAccess } from './site-access.js';
 /** A client on a busy machine notices an answer this late. A promotion takes much longer. */
 const ANSWER_DELAY_MS = 2000;
 const CLOCK_TOLERANCE_MS = 30_000;
-/** A follower that has not caught up this long after a full disk is stalled (docs/adr/0009). */
-const CATCH_UP_MS = 20_000;
 const FAILBACK = { deadlineMs: 180_000, intervalMs: 1000 };
 
 interface Clients {
@@ -47,7 +45,7 @@ export class FaultInjector {
       await this.#burst(fault.leadMs);
       await this.#disturb(fault);
     } finally {
-      await this.#untilInSync(SLOW.deadlineMs);
+      await this.#untilInSync();
     }
   }
 
@@ -92,9 +90,9 @@ export class FaultInjector {
     });
   }
 
-  async #untilInSync(deadlineMs: number): Promise<void> {
+  async #untilInSync(): Promise<void> {
     const probe = async () => (await this.#box.failBackAll()) && isEverythingInSync(this.#box);
-    await waitFor('everything is in sync', probe, { ...SLOW, deadlineMs });
+    await waitFor('everything is in sync', probe, SLOW);
   }
 
   async #fillDisk(node: string, forMs: number): Promise<void> {
@@ -113,11 +111,6 @@ export class FaultInjector {
       await box.kill(node);
       await this.#powerOn(node);
     }
-    await this.#untilInSync(CATCH_UP_MS).catch(async () => {
-      const leader = (await findLeader(box))?.id.split('.')[0];
-      this.#day.log(`  not in sync: restarting the store's leader, node ${leader ?? 'unknown'}`);
-      if (leader !== undefined) await box.killService(leader, 'rqlited');
-    });
   }
 
   async #stepClock(node: string, offsetMs: number, forMs: number): Promise<void> {

@@ -21,6 +21,7 @@ spec('the replica monitor', (it) => {
             term: 1,
             leaderId: 'a',
             appliedIndex,
+            lastLogIndex: appliedIndex,
           };
         },
       },
@@ -65,7 +66,14 @@ spec('the replica monitor', (it) => {
     const raftStatus = async (deadlineMs: number) => {
       deadlines.push(deadlineMs);
       if (!isUp) throw new Error('no answer');
-      return { nodeId: 'a', state: 'Leader', term: 1, leaderId: 'a', appliedIndex: deadlines.length };
+      return {
+        nodeId: 'a',
+        state: 'Leader',
+        term: 1,
+        leaderId: 'a',
+        appliedIndex: deadlines.length,
+        lastLogIndex: 0,
+      };
     };
     const replica = { id: 'a', store: { raftStatus } };
     const monitor = new ReplicaMonitor([replica], clock);

@@ -20,7 +20,7 @@ const inspection: MachineInspection = {
   services: ['redis-own', 'redis-partner', 'rqlited', 'keepalived'].map(up),
   addresses: ['10.77.0.1', '10.77.0.11'],
   serviceAddresses: [address('a', 'MASTER', 'Settled'), address('b', 'BACKUP', 'Other')],
-  raft: { nodeId: 'a', state: 'Leader', term: 7, leaderId: 'a', appliedIndex: 42 },
+  raft: { nodeId: 'a', state: 'Leader', term: 7, leaderId: 'a', appliedIndex: 42, lastLogIndex: 42 },
   redisOwn: { role: 'master', followers: 1, behindSeconds: 0, behindBytes: 0 },
   redisPartner: { role: 'replica', of: '10.77.0.2', isLinkUp: false },
   disk: { usedPercent: 100, freeBytes: 0 },
