@@ -12,6 +12,8 @@ const STALLED_MS = 30_000;
  * may be receiving a snapshot, which takes long and which a restart would abort.
  */
 const BEHIND_MAX = 10_000;
+/** A follower whose disk is still full looks the same, and each restart interrupts the writes. */
+const RESTART_INTERVAL_MS = 10 * 60_000;
 
 function awaitsEntries(follower: RaftStatus, leader: RaftStatus): boolean {
   const behind = leader.lastLogIndex - follower.lastLogIndex;
@@ -26,6 +28,7 @@ export class FollowerStallDetector {
   #waiting = new Map<string, { readonly index: number; readonly sinceMs: number }>();
   /** The index at which each follower was last reported. If a restart has not helped, another will not either. */
   readonly #reported = new Map<string, number>();
+  #reportedMs = -Infinity;
 
   constructor(ownId: string, clock: Clock) {
     this.#ownId = ownId;
@@ -50,10 +53,11 @@ export class FollowerStallDetector {
       const known = before.get(id);
       const sinceMs = known?.index === index ? known.sinceMs : nowMs;
       this.#waiting.set(id, { index, sinceMs });
-      if (nowMs - sinceMs < STALLED_MS) continue;
+      if (nowMs - sinceMs < STALLED_MS || nowMs - this.#reportedMs < RESTART_INTERVAL_MS) continue;
       this.#reported.set(id, index);
       stalled.push(id);
     }
+    if (stalled.length > 0) this.#reportedMs = nowMs;
     return stalled;
   }
 }

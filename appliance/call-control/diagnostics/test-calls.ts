@@ -76,6 +76,8 @@ export interface TestNotice {
   readonly callerId: string;
   /** Another caller ID that the returning call may have. */
   readonly returnsAs?: string | undefined;
+  /** The caller ID that earlier tests had, while this one expects a new one. */
+  readonly returnedAs?: string | undefined;
   /** Whether it is unknown how the test comes back, so that any call to the number may be it. */
   readonly isUnproven?: boolean | undefined;
   /** How long the notice is valid; 0 means that the test has ended. */
@@ -151,7 +153,7 @@ interface Candidate {
 
 type TrunkPeer = Extract<Peer, { readonly kind: 'trunk' }>;
 
-type Expected = Pick<TestNotice, 'returnsAs' | 'isUnproven'>;
+type Expected = Pick<TestNotice, 'returnsAs' | 'returnedAs' | 'isUnproven'>;
 
 interface DialResult extends Pick<TestCallStatus, 'status' | 'returnedMs' | 'returnsAs'> {
   readonly outcome: TestOutcome;
@@ -186,6 +188,8 @@ export class TestCalls {
   readonly #statuses = new Map<string, TestCallStatus>();
   readonly #notices = new Map<string, Notice>();
   readonly #returns = new Map<string, TestReturn>();
+  /** The unrecognised caller ID that the previous test of each number and trunk has met. */
+  readonly #unknownCallers = new Map<string, string | undefined>();
   #lastResult: TestResult | undefined;
   #isRunning = false;
   #startedWallMs: number;
@@ -378,11 +382,12 @@ export class TestCalls {
     const dialled =
       first.unknownCaller === undefined
         ? first
-        : await this.#dial(number, trunk, { isUnproven, returnsAs: first.unknownCaller });
-    // Two unrecognised calls in a row suggest a carrier that presents another caller ID each time.
-    const ownCallerIds = (
-      dialled.unknownCaller === undefined ? [dialled.returnsAs] : [first.unknownCaller, dialled.unknownCaller]
-    ).filter((callerId) => callerId !== undefined);
+        : await this.#dial(number, trunk, {
+            isUnproven,
+            returnsAs: first.unknownCaller,
+            returnedAs: before.returnsAs,
+          });
+    const ownCallerIds = this.#findOwnCallerIds(`${number} ${trunk.id}`, first, dialled);
     const { outcome, status, returnedMs } = dialled;
     const failuresInARow = outcome === 'ok' ? 0 : before.failuresInARow + 1;
     const atWallMs = clock.wallMs();
@@ -402,6 +407,16 @@ export class TestCalls {
     this.#options.sendToPartner({ kind: 'testResult', status: result, ownCallerIds });
     this.#log[outcome === 'ok' ? 'info' : 'warn'](result, 'test call');
     return result;
+  }
+
+  /** Decides which unrecognised calls of a test and its repetition may have been the test itself. */
+  #findOwnCallerIds(key: string, first: DialResult, repeated: DialResult): readonly string[] {
+    // A caller ID that turns up in every test must not be called back every time.
+    const previous = this.#unknownCallers.get(key);
+    this.#unknownCallers.set(key, first.unknownCaller);
+    // Two unrecognised calls in a row suggest a carrier that presents another caller ID each time.
+    const varying = repeated.unknownCaller === undefined ? [] : [first.unknownCaller, repeated.unknownCaller];
+    return [repeated.returnsAs, previous, ...varying].filter((callerId) => callerId !== undefined);
   }
 
   async #dial(number: string, trunk: TelephonyTrunk, expected: Expected = {}): Promise<DialResult> {
@@ -435,7 +450,8 @@ export class TestCalls {
       await this.#until(() => answered.isSettled() || isUnknown(), ANSWER_TIMEOUT_MS);
       if (isUnknown()) return giveUp();
       const answer = answered.result();
-      if (typeof answer === 'number') return { outcome: 'notAnswered', status: answer, returnedMs };
+      if (typeof answer === 'number')
+        return { outcome: 'notAnswered', status: answer, returnedMs, returnsAs: returned().callerId };
       party.sendToneTo(await media.joinTo(own, party.sdp, far, answer, undefined));
       const isBack = await this.#until(() => {
         const { state } = returned();
@@ -605,10 +621,10 @@ export class TestCalls {
 }
 
 function expectsCaller(
-  { callerId, returnsAs = callerId }: TestNotice,
+  { callerId, returnsAs = callerId, returnedAs = callerId }: TestNotice,
   { claimedNumber }: IncomingCall,
   plan: NumberPlan,
 ): boolean {
   const caller = normaliseNumber(claimedNumber, plan);
-  return [callerId, returnsAs].some((one) => normaliseNumber(one, plan) === caller);
+  return [callerId, returnsAs, returnedAs].some((one) => normaliseNumber(one, plan) === caller);
 }

@@ -41,6 +41,11 @@ spec('a follower that receives no entries', (it) => {
     );
   });
 
+  it('causes no series of elections if it stores an entry now and then', async () => {
+    const at = (second: number) => ({ ...STALLED, lastLogIndex: 19_000 + Math.floor(second / 40) });
+    assert.equal(await findRestarts('a', at), [30]);
+  });
+
   const HEALTHY: Readonly<Record<string, (second: number) => Partial<RaftStatus>>> = {
     'has caught up': () => ({ lastLogIndex: LEADER.lastLogIndex }),
     'is catching up slowly': (second) => ({ lastLogIndex: 19_000 + Math.floor(second / 20) }),

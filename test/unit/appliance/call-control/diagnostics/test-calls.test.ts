@@ -317,6 +317,31 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     assert.match(await bench.take(500), 'missed 13800138000');
   });
 
+  it('reports such a caller when the repeated test comes back with the caller ID that it had before', async () => {
+    const bench = new Bench();
+    const failed = { ...bench.tests.list()[0]!, outcome: 'notAnswered', atWallMs: 1 } as const;
+    bench.tests.onResult({ status: { ...failed, returnsAs: REPLACED } });
+    const { running } = await dial(bench);
+    await callAndHangUp(bench);
+    bench.isHeard = true;
+    assert.ok(bench.comesBack(REPLACED));
+    bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
+    assert.match(await bench.take(500), 'missed 13800138000');
+    assert.is((await running).outcome, 'ok');
+  });
+
+  it('is mistaken for a real caller only once if the trunk rejects every repeated test', async () => {
+    const bench = new Bench();
+    const areMissed: boolean[] = [];
+    for (let turn = 0; turn < 3; turn += 1) {
+      await dial(bench);
+      await callAndHangUp(bench);
+      bench.legs.onLeg({ kind: 'failed', legId: 'n-0', status: 486 });
+      areMissed.push((await bench.take(30_000)).includes('missed'));
+    }
+    assert.equal(areMissed, [true, false, false]);
+  });
+
   it('reports such a caller on the partner, even if the dialling node sends no result', async () => {
     const bench = new Bench();
     bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: '', isUnproven: true, forMs: 5000 });
