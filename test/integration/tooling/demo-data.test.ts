@@ -15,13 +15,20 @@ const TABLES =
   `article_versions tickets ticket_events ticket_attachments consent_templates consents licences courses
   course_attempts quality_reviews risk_events risk_packs survey_responses report_segments agent_states rosters
   sharing_partners sharing_agreements sharing_consents`.split(/\s+/);
+/** The site adds report segments of its own for the demo's tickets and surveys, in the background. */
+const SEEDED_ROWS: Readonly<Record<string, string>> = {
+  report_segments: "period_wall_ms IS NULL AND kind <> 'rating'",
+};
 
 spec('the demo data', { deadlineMs: 90_000 }, (it, before) => {
   const { box, warnings } = makeTestBox({ hasDemoLogin: true, hasPublicListener: true });
   const hospital = new Hospital(box);
 
   async function countRows(tables: readonly string[]): Promise<Record<string, number>> {
-    const body = [`SELECT ${tables.map((table) => `(SELECT COUNT(*) FROM ${table}) AS ${table}`).join()}`];
+    const counts = tables.map(
+      (table) => `(SELECT COUNT(*) FROM ${table} WHERE ${SEEDED_ROWS[table] ?? 'TRUE'}) AS ${table}`,
+    );
+    const body = [`SELECT ${counts.join()}`];
     const answer = await requestStore(box, 'a', { path: 'db/query?associative', user: 'admin', body });
     assert.match(answer, '"rows"');
     return (JSON.parse(answer) as { results: [{ rows: [Record<string, number>] }] }).results[0].rows[0];
