@@ -86,6 +86,26 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     await box.start();
   });
 
+  // These come first, because for five minutes after a stall a crash leaves its node damped until the failback.
+  for (const service of ['keepalived', 'node', 'redis-own', 'redis-partner']) {
+    it(`settles with one owner per address after ${service} crashes on a`, async () => {
+      await box.killService('a', service);
+      await waitFor('the service has restarted', async () => {
+        const { services } = await box.status('a');
+        const seen = services.find(({ name }) => name === service);
+        return (seen?.state === 'Up' && seen.restarts > 0) || notYet(seen);
+      });
+      await waitUntilSettled();
+      await assertOneAnswererEach(`${service} has crashed`);
+      assert.is(warnings.length, 1, warnings.join(' / '));
+      assert.match(
+        warnings.splice(0)[0] ?? '',
+        new RegExp(`^node a: ${service} ended and is being restarted`),
+      );
+      await waitForFailback();
+    });
+  }
+
   for (const [what, freeze] of STALLS) {
     for (const forMs of FREEZES_MS) {
       it(`has one owner per address 200 ms after stalling ${what} for ${String(forMs)} ms`, async () => {
@@ -142,25 +162,6 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     assert.ok(Math.max(...moves) <= 1, `generations raised: ${moves.join(', ')}`);
     await assertOneAnswererEach('VRRP advertisements are lost and the node services stall repeatedly');
   });
-
-  for (const service of ['keepalived', 'node', 'redis-own', 'redis-partner']) {
-    it(`settles with one owner per address after ${service} crashes on a`, async () => {
-      await box.killService('a', service);
-      await waitFor('the service has restarted', async () => {
-        const { services } = await box.status('a');
-        const seen = services.find(({ name }) => name === service);
-        return (seen?.state === 'Up' && seen.restarts > 0) || notYet(seen);
-      });
-      await waitUntilSettled();
-      await assertOneAnswererEach(`${service} has crashed`);
-      assert.is(warnings.length, 1, warnings.join(' / '));
-      assert.match(
-        warnings.splice(0)[0] ?? '',
-        new RegExp(`^node a: ${service} ended and is being restarted`),
-      );
-      await waitForFailback();
-    });
-  }
 
   it('loses no ping during a manual move and failback', async (t) => {
     const ping = new PingMonitor(box, SERVICE_ADDRESSES.a);
