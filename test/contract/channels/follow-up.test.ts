@@ -360,6 +360,19 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(scene.tokensOf(WANG).length, 1);
   });
 
+  it('include a discharge that is being checked against the old version while a new one is approved', async (t) => {
+    const scene = await open(t, { diagnoses: ['J18'] });
+    await scene.sendAdt('A03', WANG);
+    let approval: Promise<void> | undefined;
+    for (const node of [scene.nodes.site.a, scene.nodes.site.b])
+      node.beforeWrite = (statements) =>
+        statements.some(([sql]) => sql.startsWith('DELETE FROM follow_up_checks'))
+          ? (approval ??= scene.approve())
+          : undefined;
+    await scene.until('the plan is approved', () => approval?.then(() => true));
+    assert.equal(await scene.readStatuses(), ['王珅 active']);
+  });
+
   it('enrol no one until a clinician of the department approves, and then include the discharges of that day', async (t) => {
     const scene = await open(t);
     const [supervisor, clinician] = [await scene.user('supervisor'), await scene.user('clinician')];

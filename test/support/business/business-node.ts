@@ -16,7 +16,7 @@ import { confirmClock } from '#cluster/store/clock-guard.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import type { StorePort } from '#cluster/store/store-port.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
@@ -131,6 +131,8 @@ export class BusinessNode {
   /** `replicaOnly` is a store without a leader. `lost` also stands for a node that has died. */
   storeState: 'up' | 'replicaOnly' | 'lost' = 'up';
   transactions = 0;
+  /** Lets a test act between what the node has read and what it then writes. */
+  beforeWrite: ((statements: readonly Statement[]) => Promise<void> | undefined) | undefined;
 
   constructor(
     t: TestContext,
@@ -144,8 +146,9 @@ export class BusinessNode {
     const fail = (): Promise<never> => Promise.reject(clusterErrors.STORE_CLOSED());
     const faulty: StorePort = {
       ...(store.archive && { archive: store.archive }),
-      execute: (...request) => {
+      execute: async (...request) => {
         this.transactions += 1;
+        await this.beforeWrite?.(request[0]);
         return this.storeState === 'up' ? store.execute(...request) : fail();
       },
       query: (statement, level, deadlineMs) =>

@@ -31,6 +31,9 @@ const ASSERT_PENDING = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL
   WHERE (SELECT COUNT(*) FROM follow_up_checks WHERE ${OF_CHECKS}) < json_array_length(?1)`;
 const ENROLLING = `SELECT p.id AS planId, version_id AS versionId, content, enrols_since_wall_ms AS sinceWallMs
   FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE enrols_since_wall_ms IS NOT NULL`;
+/** Violates NOT NULL if a version has begun to enrol meanwhile. Its catch-up relies on the checks that were pending. */
+const ASSERT_VERSIONS = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM (${ENROLLING})
+  WHERE versionId NOT IN ${LISTED}`;
 const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content ->> 'trigger' AS "trigger", day, end_reason AS endReason,
     ends_wall_ms AS endsWallMs,
     (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress
@@ -125,6 +128,7 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
   const handled = JSON.stringify(checks.map(({ kind, key, wallMs }) => [kind, key, wallMs]));
   await store.write([
     [ASSERT_PENDING, handled],
+    [ASSERT_VERSIONS, JSON.stringify(plans.map(({ versionId }) => versionId))],
     [`DELETE FROM follow_up_checks WHERE ${OF_CHECKS}`, handled],
     ...statements,
   ]);
