@@ -379,15 +379,14 @@ export class Box {
 
   /** Stalls the whole node for `forMs`, like a virtual machine during a snapshot. */
   async freeze(nodeId: string, forMs: number): Promise<void> {
-    const machine = this.#getOn(nodeId);
-    await machine.signalAll('SIGSTOP');
+    const resume = await this.#getOn(nodeId).freeze();
     await this.#options.clock.sleep(forMs);
-    await machine.signalAll('SIGCONT');
+    resume();
   }
 
   /** Stalls the whole node until it is powered off. Resolves once its processes have been stopped. */
   async hang(nodeId: string): Promise<void> {
-    await this.#getOn(nodeId).signalAll('SIGSTOP');
+    await this.#getOn(nodeId).freeze();
   }
 
   /** Stalls one service of a node for `forMs`. */

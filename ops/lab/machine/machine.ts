@@ -185,15 +185,20 @@ export class Machine {
     this.request('askBusiness', { method, params }, NODE_DEADLINE_MS),
   );
 
-  /** Sends a signal to every process of the machine: SIGSTOP freezes, SIGCONT thaws. */
-  async signalAll(signal: 'SIGSTOP' | 'SIGCONT'): Promise<number> {
+  /**
+   * Stops every process of the machine.
+   * @returns A function that resumes them at once. Listing them again would prolong a short stall by half or more.
+   */
+  async freeze(): Promise<() => void> {
     const init = this.#process === undefined ? undefined : await this.#findInit(this.#process);
-    if (init === undefined) return 0;
+    if (init === undefined) return () => undefined;
     const pids = this.#isIsolated
       ? await processesIn(await readlink(`/proc/${String(init)}/ns/pid`))
       : await descendants(init);
-    for (const pid of pids) sendSignal(pid, signal);
-    return pids.length;
+    for (const pid of pids) sendSignal(pid, 'SIGSTOP');
+    return () => {
+      for (const pid of pids) sendSignal(pid, 'SIGCONT');
+    };
   }
 
   /** Returns the command that runs `command` in the machine's mount and network namespaces. */
