@@ -1,11 +1,11 @@
 /** Decides whether a promotion or a failback may proceed. The panel and the node service both check. Pure. */
+import { SPARE_DISK_BYTES } from '../base/store-reserve.js';
 import type { DrStatus, PeerStatus } from '../contracts/node-service.js';
 import { drErrors } from './errors.js';
 
 const MIB = 1024 * 1024;
 /** Recovery writes a working copy of the database and a snapshot of it. */
 const STORE_COPIES = 2;
-const SPARE_BYTES = 32 * MIB;
 const CLOCK_TOLERANCE_MS = 30_000;
 
 /** @throws DR_WRONG_NODE, DR_LAYOUT_UNSUPPORTED */
@@ -26,7 +26,7 @@ export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
   const isFailbackBroken = !isAutomatic && !hasLeader && ['returning', 'handingBack'].includes(own.phase);
   if (own.phase !== 'waiting' && !isFailbackBroken) throw drErrors.DR_ALREADY_PROMOTED();
   if (isAutomatic && !hasLeader) throw drErrors.DR_NO_QUORUM({});
-  const neededBytes = (isAutomatic ? 0 : STORE_COPIES * storeBytes) + SPARE_BYTES;
+  const neededBytes = (isAutomatic ? 0 : STORE_COPIES * storeBytes) + SPARE_DISK_BYTES;
   if (freeBytes < neededBytes)
     throw drErrors.DR_DISK_FULL({
       freeMib: Math.floor(freeBytes / MIB),

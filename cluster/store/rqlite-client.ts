@@ -64,6 +64,8 @@ function nodeIdOf(raftId: unknown): string {
 
 /** Anchored at the start, because an error about a column may contain the same words. */
 const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not current|timeout)/i;
+/** Only the leader has failed to apply such a write. It is in the Raft log, so the other replicas apply it. */
+const DISK_FAILURE = /^(database or disk is full|disk I\/O error)/;
 const STATEMENT_CHARACTERS_MAX = 100;
 /** rqlited never closes an idle connection, but a firewall on the way may forget it. */
 const IDLE_MS = 30_000;
@@ -211,6 +213,7 @@ export class RqliteClient implements StorePort {
 
   #refused(statement: Statement | undefined, problem: string): Error {
     if (WITHOUT_LEADER.test(problem)) return this.#noLeader(new Error(problem));
+    if (DISK_FAILURE.test(problem)) return this.#unavailable(problem);
     return refusalOf(shortened(statement?.[0] ?? '(any)'), problem);
   }
 

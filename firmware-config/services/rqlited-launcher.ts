@@ -1,9 +1,10 @@
 /**
  * Starts rqlited with the identity of the node's epoch (continuity rule 22). The first line of the epoch file names the
  * Raft directory, the peers to recover with, and flags that override the configured ones (cluster/dr/epoch-state.ts).
- * Without the file, rqlited starts as configured. Pure.
+ * Without the file, rqlited starts as configured. It runs only while its disk has room (docs/adr/0088). Pure.
  */
 import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
+import { STORE_RESERVE } from '#cluster/base/store-reserve.js';
 import type { Command } from './service-spec.js';
 
 /**
@@ -20,14 +21,34 @@ const GUARD = [
   'rm "$log"',
 ].join('; ');
 
+/** Succeeds if the free space is at least the given percentage of the reserve. */
+const HAS_ROOM = [
+  'set -- "$1" $(stat -f -c "%a %b %S" "$data")',
+  `reserve=$(($3 * $4 * ${String(STORE_RESERVE.percent)} / 100))`,
+  `[ $reserve -lt ${String(STORE_RESERVE.bytesMax)} ] || reserve=${String(STORE_RESERVE.bytesMax)}`,
+  '[ $(($2 * $4)) -ge $((reserve * $1 / 100)) ]',
+].join('; ');
+
+/**
+ * Waits for free space, and kills rqlited as soon as that runs low or can no longer be measured. A clean stop could take a
+ * snapshot, which would make a skipped write permanent. The next start applies the Raft log again.
+ */
+const WATCH_DISK = [
+  'has_room 150 || { echo "the disk of the store is almost full; waiting for free space in $data" >&2; ' +
+    'until has_room 150; do sleep 0.5; done; }',
+  `(trap 'kill -KILL $$ 2>&-' EXIT; while has_room 100; do sleep 0.5; kill -0 $$ 2>&- || exit; done; ` +
+    'echo "the disk of the store is almost full; stopping rqlited" >&2) & :',
+].join('; ');
+
 /** The script is one line, because systemd allows no line breaks. */
 const SCRIPT = [
   'set -e; file=$1; launched=$2; data=$3; shift 3; folder=; peers=; flags=',
-  `guard() { ${GUARD}; }`,
+  `guard() { ${GUARD}; }; has_room() { ${HAS_ROOM}; }`,
   '[ ! -e "$file" ] || read -r folder peers flags <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',
-  'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"',
+  'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"; mkdir -p "$data"',
+  WATCH_DISK,
   '[ -n "$folder" ] || { guard "$1"; exec "$@" "$data"; }',
   'data=$data/$folder; mkdir -p "$data/raft"',
   // Recover only once per identity: a second recovery would drop the members that have joined since.

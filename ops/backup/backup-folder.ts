@@ -7,20 +7,19 @@ import { mkdir, open, readdir, readFile, rename, rm, stat, statfs } from 'node:f
 import { basename, dirname } from 'node:path';
 import { replaceFile } from '#cluster/base/durable-file.js';
 import { hashFile } from '#cluster/base/sha256.js';
+import { SPARE_DISK_BYTES } from '#cluster/base/store-reserve.js';
 import { CHUNK_BYTES, type BackupInfo } from './contract.js';
 import { backupErrors } from './errors.js';
 
 export const ID_PATTERN = /^[0-9a-z][0-9a-z-]{0,63}$/;
 
 const MB = 1024 * 1024;
-/** The store and the recorder share the disk, and backups never take its last space. */
-const RESERVE_BYTES = 512 * MB;
 const UPLOAD_KEPT_MS = 86_400_000;
 const UPLOAD_PREFIX = 'upload-';
 
 /** @throws BACKUP_DISK_FULL */
 export function assertSpace(node: string, freeBytes: number, neededBytes: number): void {
-  const needed = neededBytes + RESERVE_BYTES;
+  const needed = neededBytes + SPARE_DISK_BYTES;
   if (freeBytes >= needed) return;
   const [neededMb, freeMb] = [Math.ceil(needed / MB), Math.floor(freeBytes / MB)];
   throw backupErrors.BACKUP_DISK_FULL({ node, neededMb, freeMb });

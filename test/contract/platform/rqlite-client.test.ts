@@ -55,6 +55,16 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     assert.ok(status.term >= 1 && status.appliedIndex > 0);
   });
 
+  it('takes a failure of the disk for an unknown outcome, because other replicas apply the write', async (t) => {
+    for (const error of ['database or disk is full', 'disk I/O error: no space left on device']) {
+      const store = await startServer(t, (_, response) =>
+        response.end(JSON.stringify({ results: [{ error }] })),
+      );
+      const failure = await store.execute([['DELETE FROM note']], 2000).catch((thrown: unknown) => thrown);
+      assert.ok(isOperatingError(failure, 'STORE_UNAVAILABLE'), String(failure));
+    }
+  });
+
   it('times out on a server that is silent or only trickles bytes', async (t) => {
     const silent = await startServer(t, () => undefined);
     await assertRejects(silent.raftStatus(200), /no answer|timeout/);

@@ -1,6 +1,7 @@
 /** Forecasts when a node runs out of disk space, from one sample for each day (docs/adr/0079). Pure. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';
+import { SPARE_DISK_BYTES } from '#cluster/base/store-reserve.js';
 
 /** `other` is the rest of the data disk, including the Raft log and snapshots, which the panel may not read. */
 export const KINDS = [
@@ -50,7 +51,6 @@ const SAMPLES_MIN = 4;
 const PERIODS_DAYS = [7, 31];
 /** A backup is made and tried out in temporary copies of the store (ops/backup/backup-plans.ts). */
 const BACKUP_STORE_COPIES = 4;
-const BACKUP_SPARE_BYTES = 512 * 2 ** 20;
 const DAYS_MAX = 3650;
 
 type Measure = (sample: DiskSample) => number;
@@ -105,7 +105,7 @@ export function forecastStorage(earlier: readonly DiskSample[], latest: DiskSamp
   const recordingRate = sharing === null || !isKnown ? 0 : sharing.freeBytes / Math.max(1, recordingDays);
   const otherRate = estimate((sample) => sum(Object.values(sample.bytes)) - sample.bytes.recordings);
 
-  const backupRoomBytes = freeBytes - BACKUP_STORE_COPIES * bytes.database - BACKUP_SPARE_BYTES;
+  const backupRoomBytes = freeBytes - BACKUP_STORE_COPIES * bytes.database - SPARE_DISK_BYTES;
   const roomBytes = Math.max(0, Math.min(backupRoomBytes, sharing?.freeBytes ?? Infinity));
   const dataDiskDays = roomBytes === 0 ? 0 : roomBytes / Math.max(0, recordingRate + otherRate);
   const volumeDays = hasRecordingVolume && (isKnown || recordingDays === 0) ? recordingDays : Infinity;
