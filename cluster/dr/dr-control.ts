@@ -34,6 +34,8 @@ export class DrControl {
   readonly #options: DrControlOptions;
   #inSyncAtMs: number | undefined;
   #promotingSinceMs: number | undefined;
+  /** The last known size, because rqlited does not run while its disk is full. */
+  #storeBytes = 0;
   #publishedRole: string | undefined;
   #publishing: Promise<unknown> = Promise.resolve();
 
@@ -99,6 +101,7 @@ export class DrControl {
       readFreeBytes(),
     ]);
     const newest = rows[0]?.['newest'];
+    this.#storeBytes = Number(rows[0]?.['bytes'] ?? this.#storeBytes);
     const loss = measureLoss();
     return {
       nodeId,
@@ -111,7 +114,7 @@ export class DrControl {
       ...(loss === undefined ? {} : { loss }),
       outOfSyncMs: this.#inSyncAtMs === undefined ? null : Math.round(clock.monotonicMs() - this.#inSyncAtMs),
       newestCallWallMs: typeof newest === 'number' ? newest : null,
-      storeBytes: Number(rows[0]?.['bytes'] ?? 0),
+      storeBytes: this.#storeBytes,
       freeBytes,
     };
   }

@@ -68,8 +68,9 @@ export class ReplicaMonitor {
     const known = [...this.#answers].filter(([id]) => lostIds.includes(id));
     if (known.length === 0) return undefined;
     const lostMs = Math.max(...known.map(([id]) => this.#missedMs.get(id) ?? nowMs));
-    const applied = this.#answers.get(replicaId)?.appliedIndex ?? -1;
-    const missing = this.#heads.find(({ index }) => index > applied);
+    // A promotion replays the whole log, most of which a replica that has restarted without a leader has not applied.
+    const stored = this.#answers.get(replicaId)?.lastLogIndex ?? -1;
+    const missing = this.#heads.find(({ index }) => index > stored);
     const completeMs = missing === undefined ? this.#leaderAskedMs : missing.afterMs;
     return {
       respondedMs: Math.round(nowMs - Math.max(...known.map(([, { atMs }]) => atMs))),

@@ -55,16 +55,11 @@ export function planBatch(
  */
 export type StoreFailure = 'unavailable' | 'schema' | 'content';
 
-/** SQLite and rqlite errors that indicate an unhealthy store rather than a bad statement. */
-const UNHEALTHY_STORE =
-  /disk is full|disk I\/O|database is locked|database table is locked|busy|readonly|out of memory|malformed|interrupted|not a database|unable to open/i;
-
 /**
  * Classifies a store error. A rejection that is not known to be transient counts as `content`: setting the entry aside
  * with its reason is better than blocking the queue.
  */
 export function decideFailure(error: unknown): StoreFailure {
   if (isOperatingError(error, 'STORE_NO_TABLES')) return 'schema';
-  if (!isOperatingError(error, 'STORE_REFUSED')) return 'unavailable';
-  return UNHEALTHY_STORE.test(String(error.details['problem'])) ? 'unavailable' : 'content';
+  return isOperatingError(error, 'STORE_REFUSED') ? 'content' : 'unavailable';
 }

@@ -64,8 +64,12 @@ function nodeIdOf(raftId: unknown): string {
 
 /** Anchored at the start, because an error about a column may contain the same words. */
 const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not current|timeout)/i;
-/** Only the leader has failed to apply such a write. It is in the Raft log, so the other replicas apply it. */
-const DISK_FAILURE = /^(database or disk is full|disk I\/O error)/;
+/**
+ * SQLite's messages (`sqlite3_errstr`) for a failure of one replica, not of the statement. Such a write is in the Raft
+ * log, so the other replicas apply it.
+ */
+const REPLICA_FAILURE =
+  /^(database or disk is full|disk I\/O error|database (table )?is locked|attempt to write a readonly|out of memory|database disk image is malformed|interrupted|file is not a database|unable to open database)/;
 const STATEMENT_CHARACTERS_MAX = 100;
 /** rqlited never closes an idle connection, but a firewall on the way may forget it. */
 const IDLE_MS = 30_000;
@@ -213,7 +217,7 @@ export class RqliteClient implements StorePort {
 
   #refused(statement: Statement | undefined, problem: string): Error {
     if (WITHOUT_LEADER.test(problem)) return this.#noLeader(new Error(problem));
-    if (DISK_FAILURE.test(problem)) return this.#unavailable(problem);
+    if (REPLICA_FAILURE.test(problem)) return this.#unavailable(problem);
     return refusalOf(shortened(statement?.[0] ?? '(any)'), problem);
   }
 

@@ -48,6 +48,8 @@ const SCRIPT = [
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',
   'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"; mkdir -p "$data"',
+  // A recovery would replay the log on top of what an interrupted one has left. The others are copies that only take up room.
+  'for name in recovery.db rqlite-restore- rqlite-backup- rqlite-boot- rqlite-vacuum-; do rm -f "$data/$folder/$name"*; done',
   WATCH_DISK,
   '[ -n "$folder" ] || { guard "$1"; exec "$@" "$data"; }',
   'data=$data/$folder; mkdir -p "$data/raft"',

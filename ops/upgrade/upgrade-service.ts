@@ -3,11 +3,13 @@
  * starts the job. It trusts neither the panel nor another host with the choice of the code.
  */
 import { createReadStream } from 'node:fs';
-import { appendFile, rename, rm, stat } from 'node:fs/promises';
+import { appendFile, rename, rm, stat, statfs } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Client, Handlers } from '#cluster/base/contract.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
+import { SPARE_DISK_BYTES } from '#cluster/base/store-reserve.js';
 import type { UpgradeContract, UpgradeRequest, UpgradeStatus } from '#cluster/contracts/upgrade.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { UpgradePeerContract } from '../membership/contract.js';
@@ -91,6 +93,8 @@ export class UpgradeService {
       const size = (await stat(this.#partPath).catch(() => undefined))?.size ?? 0;
       if (offset !== size) throw new Error(`"offset" must be ${String(size)}`);
       if (size > PACKAGE_BYTES_MAX) throw new Error('it is too large');
+      const { bavail, bsize } = await statfs(dirname(this.#partPath));
+      if (bavail * bsize < SPARE_DISK_BYTES) throw new Error('the disk is almost full');
       await appendFile(this.#partPath, Buffer.from(base64, 'base64'), { mode: 0o600 });
     });
   }

@@ -55,13 +55,18 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     assert.ok(status.term >= 1 && status.appliedIndex > 0);
   });
 
-  it('takes a failure of the disk for an unknown outcome, because other replicas apply the write', async (t) => {
-    for (const error of ['database or disk is full', 'disk I/O error: no space left on device']) {
-      const store = await startServer(t, (_, response) =>
-        response.end(JSON.stringify({ results: [{ error }] })),
-      );
+  it('takes a failure of the replica for an unknown outcome, and only a bad statement for a refusal', async (t) => {
+    for (const [error, code] of [
+      ['database or disk is full', 'STORE_UNAVAILABLE'],
+      ['disk I/O error: no space left on device', 'STORE_UNAVAILABLE'],
+      ['database disk image is malformed', 'STORE_UNAVAILABLE'],
+      ['malformed JSON', 'STORE_REFUSED'],
+      ['NOT NULL constraint failed: calls.interrupted', 'STORE_REFUSED'],
+    ] as const) {
+      const answer = JSON.stringify({ results: [{ error }] });
+      const store = await startServer(t, (_, response) => response.end(answer));
       const failure = await store.execute([['DELETE FROM note']], 2000).catch((thrown: unknown) => thrown);
-      assert.ok(isOperatingError(failure, 'STORE_UNAVAILABLE'), String(failure));
+      assert.ok(isOperatingError(failure, code), String(failure));
     }
   });
 

@@ -1,7 +1,7 @@
 /** Fills the disk of one of three real rqlited processes, which run with a node's launcher (docs/adr/0088). */
 import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { rm } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
@@ -82,6 +82,17 @@ async function insert({ store }: Replica, id: number): Promise<void> {
 }
 
 spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
+  it('leaves no working copy of a killed rqlited for the next one to find', async (t) => {
+    const folder = makeFolder(t);
+    const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+    await writeFile(files.epoch, 'epoch-1 -\n');
+    await mkdir(`${folder}/data/epoch-1`, { recursive: true });
+    for (const name of ['raft.db', 'recovery.db', 'recovery.db-wal', 'rqlite-restore-123'])
+      await writeFile(`${folder}/data/epoch-1/${name}`, '');
+    const [program, ...args] = launchRqlited(files, ['ls', `${folder}/data`]);
+    assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\n');
+  });
+
   for (const state of ['Follower', 'Leader'])
     it(`leaves no row out of the replica of a ${state.toLowerCase()}`, async (t) => {
       const first = await findFreePortRange(6);

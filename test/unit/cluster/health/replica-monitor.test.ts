@@ -9,6 +9,7 @@ spec('the replica monitor', (it) => {
       ['a', 10],
       ['d', 10],
     ]);
+    let hasRestarted = false;
     const watch = (id: string) => ({
       id,
       store: {
@@ -20,7 +21,7 @@ spec('the replica monitor', (it) => {
             state: id === 'a' ? 'Leader' : 'Follower',
             term: 1,
             leaderId: 'a',
-            appliedIndex,
+            appliedIndex: hasRestarted ? 0 : appliedIndex,
             lastLogIndex: appliedIndex,
           };
         },
@@ -56,6 +57,9 @@ spec('the replica monitor', (it) => {
     indexes.set('d', 3);
     await clock.advance(1000);
     assert.is(monitor.measureLoss('d', ['a'])?.rpoMs, 1000, 'a write after the last poll may be missing');
+    hasRestarted = true;
+    await clock.advance(1000);
+    assert.is(monitor.measureLoss('d', ['a'])?.rpoMs, 1000, 'the log counts, even if it is not applied');
     assert.is(monitor.measureLoss('d', ['b']), undefined);
   });
 

@@ -238,17 +238,6 @@ spec('BatchingWriter', (it) => {
     assert.is(writer.backlog().refused, 1);
   });
 
-  it('waits for an unhealthy store instead of setting entries aside', async (t) => {
-    const { clock, store, put, written, writer } = await openBench(t);
-    store.refusal = () => 'database or disk is full';
-    put('a');
-    await clock.advance(10_000);
-    assert.equal([writer.backlog().refused, writer.backlog().entries], [0, 1]);
-    store.refusal = () => undefined;
-    await clock.advance(5100);
-    assert.equal(written(), ['a']);
-  });
-
   it('leaves unwritten entries in the outbox when it is stopped', async (t) => {
     const { clock, store, put, writer, outbox } = await openBench(t);
     store.state = 'unavailable';

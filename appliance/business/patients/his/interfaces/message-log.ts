@@ -53,7 +53,9 @@ export class MessageLog {
   add(entry: MessageEntry): void {
     try {
       if (this.#pending.length >= PENDING_MAX) throw businessErrors.HIS_OVERLOADED({ count: PENDING_MAX });
-      this.#pending.push(this.planInsert(randomUUID(), entry));
+      const [sql, ...values] = this.planInsert(randomUUID(), entry);
+      // A write whose outcome is unknown is sent again.
+      this.#pending.push([`${sql} ON CONFLICT DO NOTHING`, ...values]);
       void this.#writer.run();
     } catch (error) {
       this.#noteLoss(error);
