@@ -25,6 +25,10 @@ function shouldFailOver(error: unknown): boolean {
   return isOperatingError(error, 'STORE_UNAVAILABLE') || isOperatingError(error, 'STORE_NO_LEADER');
 }
 
+function isStopped(error: unknown): boolean {
+  return isOperatingError(error, 'STORE_UNAVAILABLE') && error.message.includes('ECONNREFUSED');
+}
+
 /** Tracks which store is currently in use. */
 interface Selection {
   index: number;
@@ -63,7 +67,10 @@ export class FailoverStore implements StorePort {
     return this.#attempt(selection, (store) => store.query(statement, level, deadlineMs), isScan);
   }
 
-  /** Makes one attempt at one store. The calling code decides whether to retry, and a retry goes to the next store. */
+  /**
+   * Makes one attempt at one store. The calling code decides whether to retry, and a retry goes to the next store. A
+   * request that the local store has not even received goes there at once, because that store may be stopped for hours.
+   */
   async #attempt<T>(selection: Selection, act: (store: StorePort) => Promise<T>, isScan = false): Promise<T> {
     const { stores, clock, returnMs = RETURN_MS } = this.#options;
     if (selection.index > 0 && clock.monotonicMs() - selection.leftFirstMs >= returnMs) selection.index = 0;
@@ -76,6 +83,8 @@ export class FailoverStore implements StorePort {
       const isSlowScan = isScan && clock.monotonicMs() - startedMs > BATCHED_DEADLINE_MS_MAX;
       if (shouldFailOver(error) && !isSlowScan && index === selection.index)
         this.#selectNext(selection, error);
+      if (index === 0 && selection.index > 0 && isStopped(error))
+        return this.#attempt(selection, act, isScan);
       // Unavailable peers are the reason why there is no leader. Report the same error each time, whichever store was
       // tried.
       const isCause = index > 0 && isOperatingError(error, 'STORE_UNAVAILABLE');

@@ -1,4 +1,5 @@
 import { FakeClock } from '#cluster/base/clock.js';
+import { clusterErrors } from '#cluster/errors.js';
 import { FailoverStore } from '#cluster/store/failover-store.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -19,6 +20,23 @@ spec('FailoverStore', (it) => {
     await clock.advance(1);
     await store.execute([['C']], 100);
     assert.equal(own.statements, [['C']]);
+  });
+
+  it('fails no request while the local store is stopped, unless all are', async () => {
+    const clock = new FakeClock();
+    const problem = 'connect ECONNREFUSED 127.0.0.1:4001';
+    const refuse = () => Promise.reject(clusterErrors.STORE_UNAVAILABLE({ host: 'a', port: 4001, problem }));
+    const [stopped, partner] = [{ execute: refuse, query: refuse }, new FakeStore()];
+    const store = new FailoverStore({ stores: [stopped, partner], clock, returnMs: 1000 });
+    for (const sql of ['A', 'B']) {
+      await Promise.all([store.execute([[sql]], 100), store.query([sql], 'none', 100)]);
+      await clock.advance(1000);
+    }
+    assert.equal(partner.statements, [['A'], ['B']]);
+    await assertRejects(
+      new FailoverStore({ stores: [stopped, stopped], clock }).execute([['C']], 100),
+      /REFUSED/,
+    );
   });
 
   it('keeps the other reads on the local replica when a scan runs out of time', async () => {
