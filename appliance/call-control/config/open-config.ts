@@ -305,8 +305,19 @@ class StoredRuntimeConfig implements RuntimeConfig {
   async #checkFlows({ config, hasPrompt }: ImportedFlows, routingText: string): Promise<string> {
     const { given, site, check } = this.#options;
     const text = await check({ kind: 'flows', config, telephony: given.telephony, site });
-    const { departments } = openSealed('routing', JSON.parse(routingText)).config as Routing;
-    this.flows.assertReferences(openSealed('flows', JSON.parse(text)).config as Flows, {
+    const { departments, numbers } = openSealed('routing', JSON.parse(routingText)).config as Routing;
+    const imported = openSealed('flows', JSON.parse(text)).config as Flows;
+    const problems = numbers.flatMap(({ flowId }, index) =>
+      flowId === undefined || imported.flows.some(({ id }) => id === flowId)
+        ? []
+        : {
+            path: `numbers[${String(index)}].flowId`,
+            problem: `the file has no flow "${flowId}"`,
+            fix: 'Add the flow to the file, or remove it from this number.',
+          },
+    );
+    if (problems.length > 0) throw invalidConfig('routing', problems);
+    this.flows.assertReferences(imported, {
       hasPrompt,
       hasDepartment: (departmentId) => departments.some(({ id }) => id === departmentId),
     });

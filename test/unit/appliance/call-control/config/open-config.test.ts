@@ -284,7 +284,10 @@ spec('the export of the configuration', (it) => {
   /** Exports a site in which every flow has been copied under a new ID. */
   async function exportEdited(folder: string) {
     const { runtimeConfig, methods } = await openSite(folder);
-    const flows = runtimeConfig.flows.accepted.config.flows.map((flow) => ({ ...flow, id: `${flow.id}-2` }));
+    const flows = runtimeConfig.flows.accepted.config.flows.flatMap((flow) => [
+      flow,
+      { ...flow, id: `${flow.id}-2` },
+    ]);
     const { version } = await runtimeConfig.flows.propose({ version: 1, flows }, 'li');
     await runtimeConfig.flows.activate(version, 'li');
     return { flows, file: { ...(await methods.exportConfig({})), by: 'li' } };
@@ -299,11 +302,13 @@ spec('the export of the configuration', (it) => {
     assert.equal(runtimeConfig.flows.accepted.config.flows, flows);
   });
 
-  it('is not imported at all if a flow is invalid or needs a prompt that the site lacks', async (t) => {
+  it('is not imported at all if a flow is invalid, is missing for a number, or needs a prompt that the site lacks', async (t) => {
     const { file } = await exportEdited(makeFolder(t));
     const { runtimeConfig, methods } = await openSite(makeFolder(t), false);
     for (const flows of [file.flows, [{ id: 'broken' }]])
       await assertRejects(Promise.resolve(methods.importConfig({ ...file, flows })), /flows\[\d+\]/);
+    const withoutFlows = Promise.resolve(methods.importConfig({ ...file, flows: [] }));
+    await assertRejects(withoutFlows, /numbers\[\d+\]\.flowId.*no flow "hospital"/);
     assert.is((await runtimeConfig.devices.versions()).length, 1);
   });
 });
