@@ -10,6 +10,7 @@ import {
   printResult,
   type PanelOptions,
 } from './panel.js';
+import { RELEASE_FOLDER } from './release-folder.js';
 
 const MARKS: Readonly<Partial<Record<GoLiveLine['state'], string>>> = {
   passed: 'ok',
@@ -23,7 +24,11 @@ function formatLine({ state, title, findings, problems, guide }: GoLiveLine, pan
   const details =
     problems.length === 0
       ? [findings.join('; ')].filter(Boolean)
-      : [...problems.map(({ text, code }) => `${text} (${code})`), ...pages, `Guide: ${guide}`];
+      : [
+          ...problems.map(({ text, code }) => `${text} (${code})`),
+          ...pages,
+          `Guide: ${RELEASE_FOLDER}${guide}`,
+        ];
   const indented = details.map((detail) => `${' '.repeat(MARK_WIDTH)}${detail}`);
   return [`${(MARKS[state] ?? '').padEnd(MARK_WIDTH)}${title}`, ...indented].join('\n');
 }
@@ -60,7 +65,7 @@ export function addDoctorCommand(program: Command): void {
   addPanelCommand(program, 'doctor', 'run the go-live check; exits with 1 unless every line passes')
     .addHelpText(
       'after',
-      '\nIt places test calls that ring no seat, and sends a test alert through every channel.',
+      '\nRun it on a node that has a panel. It places test calls that ring no seat, and sends a test alert through every channel.',
     )
     .action(doctor);
 }

@@ -1,7 +1,6 @@
 /** `wardline triage`: scores labelled sentences, and installs the learned layer (docs/developer/triage.md). */
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -16,6 +15,7 @@ import { removeOtherModels } from '../speech/model-folder.js';
 import { DEFAULT_ENCODER, installTriageModel } from '../triage/install-model.js';
 import { checkoutSettingFile, openTriageModel } from '../triage/open-model.js';
 import { readSentences } from '../triage/sentence-file.js';
+import { RELEASE_FOLDER } from './release-folder.js';
 
 interface Options {
   readonly config: string;
@@ -25,17 +25,12 @@ interface Options {
   readonly training?: string;
 }
 
-/** The folder that contains `artefacts`, seen from the bundled program or from this file in `dist`. */
-const WARDLINE = fileURLToPath(
-  new URL(import.meta.url.endsWith('/cli/triage.js') ? '../../..' : '../..', import.meta.url),
-);
-
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
 async function locateSetting({ config }: Options): Promise<string> {
-  if (!existsSync(`${config}/node.json`)) return checkoutSettingFile(WARDLINE);
+  if (!existsSync(`${config}/node.json`)) return checkoutSettingFile(RELEASE_FOLDER);
   const { node } = await readConfigs(['--site', `${config}/site.json`, '--node', `${config}/node.json`]);
   return triageSettingFile(node);
 }
@@ -45,7 +40,10 @@ async function score(file: string, options: Options): Promise<void> {
   const settingFile = await locateSetting(options);
   const hasModel = options.rulesOnly !== true && existsSync(settingFile);
   const model = hasModel ? await openTriageModel(settingFile) : undefined;
-  const policy = { rules: parseRouting(exampleRouting).keywords, readings: await readReadings(WARDLINE) };
+  const policy = {
+    rules: parseRouting(exampleRouting).keywords,
+    readings: await readReadings(RELEASE_FOLDER),
+  };
   const judged = [];
   for (const sentence of sentences) {
     const { verdict, words } = triage(policy, sentence.text, await model?.(sentence.text));

@@ -85,7 +85,13 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   const context = { release: folder, scratch, clock };
   const node = await addNode(options.node, context);
   const rqlited = await addRqlited(options.rqlited, project, context);
-  for (const path of ['artefacts/programs', 'artefacts/panel', 'artefacts/prompts', 'ops/monitoring'])
+  for (const path of [
+    'artefacts/programs',
+    'artefacts/panel',
+    'artefacts/prompts',
+    'docs/administrator',
+    'ops/monitoring',
+  ])
     await cp(join(project, path), join(folder, path), { recursive: true });
   await addModules(project, folder);
   const packages = await listPackages(project);

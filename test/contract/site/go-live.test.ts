@@ -55,7 +55,42 @@ function moveAddressOfB(site: Site): void {
   site.snapshot = { ...site.snapshot, addresses };
 }
 
+function raiseAlarm(site: Site, code: string, severity: 'warning' | 'critical', params = {}): void {
+  const alarm = { alarmId: code, code, severity, params: { node: 'b', ...params }, sinceWallMs: NOW };
+  site.snapshot = { ...site.snapshot, alarms: [alarm] };
+}
+
 const FAULTS: readonly Fault[] = [
+  {
+    line: 'nodes',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /disk on node b is 99% full/,
+    cause: (site) => raiseAlarm(site, 'diskFull', 'critical', { percent: '99' }),
+  },
+  {
+    line: 'nodes',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /Node b .*the longest 2\.5 s/,
+    cause: (site) => raiseAlarm(site, 'nodeStalling', 'warning', { count: '3', longest: '2.5' }),
+  },
+  {
+    line: 'recordings',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /Node b cannot write recordings to its disk/,
+    cause: (site) => raiseAlarm(site, 'recorder.recordingDiskFull', 'critical'),
+  },
+  {
+    line: 'certificates',
+    code: 'NODE_SILENT',
+    page: 'nodes',
+    advice: /Node d does not respond.*WAN/,
+    isUntested: true,
+    also: ['nodes', 'trunks', 'emergency', 'clock', 'firewall', 'store'],
+    cause: (site) => site.changeNode('d', { state: 'silent', certificates: [] }),
+  },
   {
     line: 'nodes',
     code: 'DRILL_NODE_UNHEALTHY',

@@ -82,7 +82,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
     for (const expected of [
       /^ok +Nodes$/m,
       /^FAILED +Trunks\n +Trunk backup does not answer node a\./m,
-      /Panel: https:\/\/10\.77\.0\.1:8443\/#\/trunks\n +Guide: docs\/administrator\/go-live\.md#trunks$/m,
+      /Panel: https:\/\/10\.77\.0\.1:8443\/#\/trunks\n +Guide: \/\S*docs\/administrator\/go-live\.md#trunks$/m,
       /^FAILED +Phones\n +These phones are not registered: 8001, /m,
       /No emergency seat would ring for \+861065129120/,
       /was not called over trunk main/,

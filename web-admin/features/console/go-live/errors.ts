@@ -7,6 +7,16 @@ export const goLiveErrors = defineErrors({
     action: 'Check that the machine and its services are running, then run the check again.',
     retryable: false,
   },
+  GO_LIVE_NODE_SILENT: {
+    message: 'node {node} does not respond, so it was not tested',
+    action: 'Check its power and its network, and for a DR node the WAN. Then run the check again.',
+    retryable: false,
+  },
+  GO_LIVE_ALARM: {
+    message: 'node {node} has the alarm {alarm}',
+    action: 'Do what the alarm says under Overview.',
+    retryable: false,
+  },
   GO_LIVE_HOST_UNMANAGED: {
     message:
       'machine {host} could not be tested: it has no panel, and this site was not installed with "wardline init"',

@@ -63,6 +63,8 @@ export const en: Record<keyof typeof zh, string> = {
   'finding.lastDrillWallMs': 'Passed on {value}',
   'finding.lastDrDrillWallMs': 'DR drill passed on {value}',
   'error.GO_LIVE_NOT_TESTED': '{message}. {action}',
+  'error.GO_LIVE_NODE_SILENT': '{message}. {action}',
+  'error.GO_LIVE_ALARM': '{reason}. {action}',
   'error.GO_LIVE_HOST_UNMANAGED': '{message}. {action}',
   'error.GO_LIVE_NO_ADDRESS': '{message}. {action}',
   'error.GO_LIVE_NODE_DRAINING': '{message}. {action}',

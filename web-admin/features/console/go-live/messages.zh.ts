@@ -60,6 +60,9 @@ export const zh = {
   'finding.lastDrDrillWallMs': '灾备演练于 {value} 通过',
   'error.GO_LIVE_NOT_TESTED':
     '无法在机器 {host} 上完成检查（{problem}）。请确认该机器及其服务正在运行，然后重新检查。',
+  'error.GO_LIVE_NODE_SILENT':
+    '节点 {node} 无响应，未能检查。请检查其电源和网络（灾备节点还需检查广域网链路），然后重新检查。',
+  'error.GO_LIVE_ALARM': '{reason}。请按“总览”页中该告警的提示处理。',
   'error.GO_LIVE_HOST_UNMANAGED':
     '无法检查机器 {host}：它没有管理面板，且本站点不是用“wardline init”安装的。请按指南手工检查。',
   'error.GO_LIVE_NO_ADDRESS': '节点 {node} 未持有虚拟IP，无法发起测试。请回切其虚拟IP。',
@@ -134,6 +137,6 @@ export const zh = {
   'error.GO_LIVE_NO_ALERT_CHANNEL':
     '没有启用任何通知渠道，夜间的告警将无人知晓。请添加邮件、短信或企业微信等渠道。',
   'error.GO_LIVE_ALERT_UNDELIVERED': '节点 {node} 无法向“{channel}”发送测试告警。{reason}',
-  'error.GO_LIVE_NO_DRILL': '最近 30 天内没有执行过“{reason}”演练。请执行一次。',
-  'error.GO_LIVE_DRILL_FAILED': '最近一次“{reason}”演练未通过。请查看其报告，修复发现的问题后重新演练。',
+  'error.GO_LIVE_NO_DRILL': '最近 30 天内没有执行过“{reason}”。请执行一次该演练。',
+  'error.GO_LIVE_DRILL_FAILED': '最近一次“{reason}”未通过。请查看其报告，修复发现的问题后重新演练。',
 };

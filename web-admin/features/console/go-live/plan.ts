@@ -1,10 +1,16 @@
 /** The go-live check as an operation, which gives it progress, a history and a signed report. */
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Plan, Step } from '#ops/runner/plan.js';
-import { checkRecordings } from '../../site/drills/health-check.js';
 import { checkEmergencyPath, checkPhones, checkTrunks } from './checks/calls.js';
 import { Problems, type Check, type GoLiveSite } from './checks/check.js';
-import { checkCertificates, checkClocks, checkFirewalls, checkNodes, checkStore } from './checks/machines.js';
+import {
+  checkCertificates,
+  checkClocks,
+  checkFirewalls,
+  checkNodes,
+  checkRecordings,
+  checkStore,
+} from './checks/machines.js';
 import { checkAlerts, checkBackup, checkCustodians, checkLastDrill } from './checks/recovery.js';
 import { LINES, stepIdOf, type LineId } from './model/lines.js';
 
@@ -34,7 +40,7 @@ function stepOf(site: GoLiveSite, id: LineId): Step {
     deadlineMs: id === 'backup' ? TRIAL_RESTORE_MS : DEADLINE_MS,
     continuesOnFailure: true,
     run: async (context) => {
-      const problems = new Problems(context.signal);
+      const problems = new Problems(site, context.signal);
       const findings = await problems.attempt(site.node, () => CHECKS[id](site, problems, context));
       if (findings === undefined || problems.all.length > 0) throw new AggregateError(problems.all);
       return findings;

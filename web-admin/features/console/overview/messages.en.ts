@@ -171,7 +171,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.dataKeyWrong.next':
     'Calls are not affected. Do not delete any key: put all of them into the data-key files of every node, one per line, and restart the services.',
   'alarm.daemonDown': '{daemon} on node {node} is down',
-  'alarm.daemonDown.next': 'It restarts automatically. See Nodes for details.',
+  'alarm.daemonDown.next': 'It restarts automatically, unless the disk is full. See Nodes for details.',
   'alarm.trunkDown': 'Trunk {trunk} is unreachable (nodes: {nodes})',
   'alarm.trunkDown.next': 'Calls use the remaining trunks. Contact the carrier.',
   'alarm.phoneMediaBlocked':
@@ -221,7 +221,7 @@ export const en: Record<keyof typeof zh, string> = {
     'They are buffered safely on the node’s disk. Check that a majority of nodes is online.',
   'alarm.diskFull': 'The disk on node {node} is {percent}% full',
   'alarm.diskFull.next':
-    'Calls are not affected, but call records need space. Free up space or install a larger disk.',
+    'Calls are not affected, but recordings need space, and the node’s database stops when the disk is almost full. Free up space or install a larger disk.',
   'alarm.certificateExpiring': 'The {of} certificate on node {node} expires in {days} days',
   'alarm.certificateExpiring.next':
     'Install a new certificate, then restart admin (panel) or sip-engine (SIP TLS) under Nodes. After expiry, browsers show warnings and TLS phones cannot register.',

@@ -139,7 +139,7 @@ export const zh = {
   'alarm.dataKeyWrong.next':
     '通话不受影响。请勿删除任何密钥：将所有密钥逐行写入各节点的 data-key 文件后重启服务。',
   'alarm.daemonDown': '节点 {node} 的 {daemon} 服务已停止',
-  'alarm.daemonDown.next': '服务将自动重启，详见“系统 → 节点”页。',
+  'alarm.daemonDown.next': '除非磁盘已满，服务将自动重启。详见“系统 → 节点”页。',
   'alarm.trunkDown': '中继 {trunk} 不可达（节点 {nodes}）',
   'alarm.trunkDown.next': '通话将改走其他中继，请联系运营商。',
   'alarm.phoneMediaBlocked': '坐席 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
@@ -177,7 +177,7 @@ export const zh = {
   'alarm.storeBehind': '节点 {node} 的记录超过 1 分钟未入库',
   'alarm.storeBehind.next': '记录已暂存在该节点的磁盘上，不会丢失。请确认多数节点在线。',
   'alarm.diskFull': '节点 {node} 的磁盘使用率达 {percent}%',
-  'alarm.diskFull.next': '通话不受影响，但保存记录需要空间。请清理磁盘或扩容。',
+  'alarm.diskFull.next': '通话不受影响，但录音需要空间，且磁盘将满时该节点的数据库会停止。请清理磁盘或扩容。',
   'alarm.certificateExpiring': '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   'alarm.certificateExpiring.next':
     '请更换证书，然后在“系统 → 节点”页重启 admin（管理面板）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',

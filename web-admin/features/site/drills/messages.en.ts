@@ -125,9 +125,9 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DRILL_BAD_NODE': 'Choose one of the nodes that the drill offers.',
   'error.DRILL_BAD_DAY': 'Choose a day of the week from Monday to Sunday.',
   'error.DRILL_NODE_UNHEALTHY':
-    'Node {node} is not healthy: {parts}. Repair it as its alarms say, then repeat the drill.',
+    'Node {node} is not healthy: {parts}. Repair it as its alarms say, then try again.',
   'error.DRILL_ADDRESS_MISPLACED':
-    'The service address {address} is not on node {node}. Find out under System → Nodes why it has moved and fail it back, then repeat the drill.',
+    'The service address {address} is not on node {node}. Find out under System → Nodes why it has moved and fail it back, then try again.',
   'error.DRILL_CALLS_LOST':
     "Calls lost while the service address moved: {lost}. Look up the calls that ended at that time, call the callers back, and keep both nodes' logs.",
   'error.DRILL_CERTIFICATE_EXPIRING':

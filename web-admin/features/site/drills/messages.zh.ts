@@ -121,9 +121,9 @@ export const zh = {
   'alarm.drillOverdue.next': '请在“容灾恢复 → 演练”页执行该演练。',
   'error.DRILL_BAD_NODE': '请从该演练提供的节点中选择。',
   'error.DRILL_BAD_DAY': '请选择周一至周日中的一天。',
-  'error.DRILL_NODE_UNHEALTHY': '节点 {node} 状态异常：{parts}。请按告警提示修复后重新演练。',
+  'error.DRILL_NODE_UNHEALTHY': '节点 {node} 状态异常：{parts}。请按告警提示修复后重试。',
   'error.DRILL_ADDRESS_MISPLACED':
-    '虚拟IP {address} 不在节点 {node} 上。请在“系统 → 节点”页查明原因并回切，然后重新演练。',
+    '虚拟IP {address} 不在节点 {node} 上。请在“系统 → 节点”页查明原因并回切，然后重试。',
   'error.DRILL_CALLS_LOST':
     '切换过程中有 {lost} 路通话中断。请查询当时结束的通话并回拨，同时保留两个节点的日志。',
   'error.DRILL_CERTIFICATE_EXPIRING': '{node} 的证书缺失、无效或将在 30 天内到期。请更新告警中指出的证书。',

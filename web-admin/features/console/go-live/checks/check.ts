@@ -2,6 +2,7 @@
 import { describeErrorChain, isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import type { Findings, StepContext } from '#ops/runner/plan.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
+import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 import type { AlertService } from '../../../platform/alerts/alert-service.js';
 import type { Operations } from '../../../platform/operations/operations.js';
 import type { Backups } from '../../../site/backups/routes.js';
@@ -36,9 +37,11 @@ export function listText(names: readonly string[]): string {
 /** Collects the problems of a line, so that the user sees them all at once. */
 export class Problems {
   readonly #found = new Map<string, OperatingError>();
+  readonly #site: GoLiveSite;
   readonly #signal: AbortSignal;
 
-  constructor(signal: AbortSignal) {
+  constructor(site: GoLiveSite, signal: AbortSignal) {
+    this.#site = site;
     this.#signal = signal;
   }
 
@@ -51,6 +54,14 @@ export class Problems {
     this.#found.set(`${error.code} ${error.message}`, error);
   }
 
+  /** Adds those of the site's open alarms that must not be open when it goes live. */
+  addAlarms(isBlocking: (alarm: Alarm) => boolean): void {
+    for (const { code, params } of this.#site.snapshot().alarms.filter(isBlocking)) {
+      const details = { ...params, node: params['node'] ?? '', alarm: code, reasonKey: `alarm.${code}` };
+      this.add(goLiveErrors.GO_LIVE_ALARM(details));
+    }
+  }
+
   /**
    * Runs a test on a machine, and notes its verdict, or that it could not be made.
    * @returns Undefined if `work` has thrown.
@@ -59,6 +70,9 @@ export class Problems {
   async attempt<T>(host: string, work: () => Promise<T>): Promise<T | undefined> {
     this.#signal.throwIfAborted();
     try {
+      // Each request to it would wait for its whole deadline.
+      if (this.#site.snapshot().nodes.some(({ nodeId, state }) => nodeId === host && state === 'silent'))
+        throw goLiveErrors.GO_LIVE_NODE_SILENT({ node: host });
       return await work();
     } catch (error) {
       const isVerdict = isOperatingError(error) && VERDICT.test(error.code);

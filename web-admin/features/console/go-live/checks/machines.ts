@@ -1,4 +1,4 @@
-/** The lines that test every machine: its services, clock, certificates, firewall and store. */
+/** The lines that test every machine: its services, clock, certificates, firewall, store and recorder. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { sum } from '#cluster/base/lists.js';
@@ -40,15 +40,29 @@ async function testHosts<T>(
 }
 
 export const checkNodes: Check = async (site, problems, context) => {
-  const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
-  const found = await testHosts(nodes, problems, (node) => health.checkServices(site, node, context));
+  // This node's own polls are the test, so a silent node fails it.
+  const found = await Promise.all(
+    site
+      .snapshot()
+      .nodes.map(({ nodeId }) =>
+        problems.attempt(site.node, () => health.checkServices(site, nodeId, context)),
+      ),
+  );
   const primary = site.snapshot().nodes.filter(({ location }) => location === 'site');
   for (const { address, homeNodeId: node, holder } of site.snapshot().addresses)
     if (holder !== node && primary.some(({ nodeId }) => nodeId === node))
       problems.add(drillErrors.DRILL_ADDRESS_MISPLACED({ address, node }));
   for (const { nodeId: node, isDraining } of primary)
     if (isDraining) problems.add(goLiveErrors.GO_LIVE_NODE_DRAINING({ node }));
-  return { servicesUp: sum(found.map(({ servicesUp }) => Number(servicesUp))) };
+  problems.addAlarms(
+    ({ code, severity }) => code === 'nodeStalling' || (code === 'diskFull' && severity === 'critical'),
+  );
+  return { servicesUp: sum(found.map((findings) => Number(findings?.['servicesUp'] ?? 0))) };
+};
+
+export const checkRecordings: Check = (site, problems) => {
+  problems.addAlarms(({ code, severity }) => severity === 'critical' && /record/i.test(code));
+  return health.checkRecordings(site);
 };
 
 /**
@@ -94,7 +108,9 @@ export const checkCertificates: Check = async (site, problems) => {
   });
   // Each panel makes a TLS handshake with its own ports once a minute.
   const { nodes } = await site.poll();
-  for (const { nodeId: node, location, certificates } of nodes.filter(({ role }) => role === 'full'))
+  for (const { nodeId: node, location, certificates } of nodes.filter(
+    ({ role, state }) => role === 'full' && state !== 'silent',
+  ))
     for (const port of ['panel', 'phones'] as const) {
       const reasonKey = `goLive.port.${port}`;
       const served = certificates.find(({ of }) => of === port);

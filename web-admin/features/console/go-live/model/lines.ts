@@ -35,6 +35,8 @@ export type LineId = (typeof LINES)[number]['id'];
 /** The problems that are not fixed on their line's page. */
 const PAGES: Readonly<Record<string, string>> = {
   GO_LIVE_NOT_TESTED: 'nodes',
+  GO_LIVE_NODE_SILENT: 'nodes',
+  GO_LIVE_ALARM: 'overview',
   GO_LIVE_NO_VAULT: 'nodes',
   GO_LIVE_NO_ADDRESS: 'nodes',
   GO_LIVE_NO_EMERGENCY_NUMBER: 'routing',
@@ -48,6 +50,7 @@ const PAGES: Readonly<Record<string, string>> = {
 /** These say that a part could not be tested, and not that it is broken. */
 const UNTESTED: ReadonlySet<string> = new Set([
   'GO_LIVE_NOT_TESTED',
+  'GO_LIVE_NODE_SILENT',
   'GO_LIVE_NO_ADDRESS',
   'GO_LIVE_HOST_UNMANAGED',
   'GO_LIVE_TRUNK_NOT_PROBED',

@@ -42,7 +42,7 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
 /** Says what is wrong and what to do. */
 export function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
   const reasonKey = details?.['reasonKey'];
-  const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey) ?? reasonKey };
+  const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey, details) ?? reasonKey };
   return texts.find(`error.${code}`, { ...details, ...reason, message, action }) ?? `${message}. ${action}`;
 }
 
