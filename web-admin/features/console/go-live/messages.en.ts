@@ -64,7 +64,7 @@ export const en: Record<keyof typeof zh, string> = {
   'finding.lastDrDrillWallMs': 'DR drill passed on {value}',
   'error.GO_LIVE_NOT_TESTED': '{message}. {action}',
   'error.GO_LIVE_NODE_SILENT': '{message}. {action}',
-  'error.GO_LIVE_ALARM': '{reason}. {action}',
+  'error.GO_LIVE_ALARM': '{reason}. Do what the alarm says under Overview.',
   'error.GO_LIVE_HOST_UNMANAGED': '{message}. {action}',
   'error.GO_LIVE_NO_ADDRESS': '{message}. {action}',
   'error.GO_LIVE_NODE_DRAINING': '{message}. {action}',
