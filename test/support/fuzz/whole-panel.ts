@@ -41,6 +41,7 @@ export async function openWholePanel(
     ...setup,
     database,
     clock,
+    archiveFolder: makeFolder(t),
     attachmentFolder: makeFolder(t),
     dataFolder,
     serve: async (service, method, params) => {
