@@ -195,39 +195,6 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
     });
   }
 
-  it('rings a colleague again within the same call after the SIP engine is killed', async (t) => {
-    t.defer(reset);
-    const id = await lab.phones.call(first.extension, second.extension);
-    const old = await lab.until(lab.phones, second.extension, undefined, rings, 'the colleague rings');
-    const before = await callIds();
-    await box.killService('a', 'sip-engine');
-    const isNew = (call: CallReport): boolean => rings(call) && call.id !== old.id;
-    const again = await lab.until(
-      lab.phones,
-      second.extension,
-      undefined,
-      isNew,
-      'the colleague rings again',
-      20_000,
-    );
-    assert.equal(await callIds(), before);
-    await lab.phones.command({ do: 'answer', call: again.id });
-    await lab.waitForTwoWayAudio(party(first, id), party(second, again.id));
-  });
-
-  it('answers a caller after the SIP engine is killed just before the answer was due', async (t) => {
-    t.defer(reset);
-    const patient = await lab.trunk.call('carrier', MAIN, PATIENT);
-    await findRinging();
-    const before = await callIds();
-    // The caller is answered three seconds after the seat starts ringing.
-    await clock.sleep(2700);
-    await box.killService('a', 'sip-engine');
-    const isUp = ({ progress }: CallReport): boolean => progress === 'up';
-    await lab.until(lab.trunk, 'carrier', patient, isUp, 'the caller is answered', 20_000);
-    assert.equal(await callIds(), before);
-  });
-
   it('restores two-way audio and music on hold after rtpengine is killed', async (t) => {
     t.defer(reset);
     const { patient, phone, seat } = await talk();
@@ -360,6 +327,40 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
     await reset();
     const { patient: again } = await talk();
     await lab.trunk.command({ do: 'hangUp', call: again });
+  });
+
+  // These are apart from the other kills of the SIP engine, because five slow restarts in a row move the address.
+  it('rings a colleague again within the same call after the SIP engine is killed', async (t) => {
+    t.defer(reset);
+    const id = await lab.phones.call(first.extension, second.extension);
+    const old = await lab.until(lab.phones, second.extension, undefined, rings, 'the colleague rings');
+    const before = await callIds();
+    await box.killService('a', 'sip-engine');
+    const isNew = (call: CallReport): boolean => rings(call) && call.id !== old.id;
+    const again = await lab.until(
+      lab.phones,
+      second.extension,
+      undefined,
+      isNew,
+      'the colleague rings again',
+      20_000,
+    );
+    assert.equal(await callIds(), before);
+    await lab.phones.command({ do: 'answer', call: again.id });
+    await lab.waitForTwoWayAudio(party(first, id), party(second, again.id));
+  });
+
+  it('answers a caller after the SIP engine is killed just before the answer was due', async (t) => {
+    t.defer(reset);
+    const patient = await lab.trunk.call('carrier', MAIN, PATIENT);
+    await findRinging();
+    const before = await callIds();
+    // The caller is answered three seconds after the seat starts ringing.
+    await clock.sleep(2700);
+    await box.killService('a', 'sip-engine');
+    const isUp = ({ progress }: CallReport): boolean => progress === 'up';
+    await lab.until(lab.trunk, 'carrier', patient, isUp, 'the caller is answered', 20_000);
+    assert.equal(await callIds(), before);
   });
 
   it('uses the backup trunk when the primary trunk is down', async (t) => {
