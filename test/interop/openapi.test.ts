@@ -55,6 +55,8 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
       checks: CHECKS.join(),
       phases: 'fuzzing',
       'max-examples': EXAMPLES,
+      // Checking a PDF starts a signer process, which can outlast the default of 10 s on a busy machine.
+      'request-timeout': 60,
       seed: t.rng.integer(0, 1e9),
       // Schemathesis cannot generate audio.
       'exclude-name-regex': `${LEFT_OUT}|^POST /api/prompts/`,
