@@ -16,6 +16,7 @@ import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { makeCertificate } from '#firmware-config/services/own-certificate.js';
 import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
+import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
 import { diesWithParent, run } from '#ops/lab/shell.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -86,12 +87,10 @@ async function waitForOutput(program: ReturnType<typeof startIsolated>, expected
 /** Runs keepalived's config test with an eth0 present, and returns its output, which is empty on success. */
 async function checkKeepalived(t: TestContext, change: (text: string) => string): Promise<string> {
   const directory = await folder(t);
-  await mkdir(join(directory, 'vrrp'));
+  const node = parseNode({ version: 1, nodeId: 'a', paths: { run: directory } });
+  await mkdir(vrrpFiles(node).folder);
   const file = join(directory, 'keepalived.conf');
-  await writeFile(
-    file,
-    change(renderKeepalivedConf(site, parseNode({ version: 1, nodeId: 'a', paths: { run: directory } }))),
-  );
+  await writeFile(file, change(renderKeepalivedConf(site, node)));
   const script =
     'ip link add eth0 type veth peer name peer0 && ip link set eth0 up && exec keepalived --config-test --use-file "$0" 2>&1';
   return run(['unshare', '--net', 'sh', '-c', script, file], { clock });
