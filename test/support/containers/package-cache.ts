@@ -18,6 +18,7 @@ const INPUTS = [
   'artefacts/programs',
   'artefacts/panel',
   'artefacts/prompts',
+  'docs/administrator',
   'ops/monitoring',
   'ops/package',
   'package.json',
