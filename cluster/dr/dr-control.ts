@@ -79,7 +79,8 @@ export class DrControl {
     // A drill becomes a real promotion when the primary site stops responding.
     const isSiteRunning = isDrill === true && (await readOtherSite()).some(({ report }) => report !== null);
     if (isSiteRunning) return 'drill';
-    return mustHoldWork === true ? 'recovering' : 'serving';
+    if (mustHoldWork === true) return 'recovering';
+    return phase === 'handingBack' ? phase : 'serving';
   }
 
   async status(): Promise<DrStatus> {

@@ -42,6 +42,9 @@ const START_ALONE_MS = 5000;
 /** A node accepts calls for this long after the DR site has begun to, because the carrier must first learn of that. */
 const OVERLAP_MS = 4000;
 
+/** What the role file of a DR node contains while it accepts all calls. */
+const SERVING_ROLES = ['serving', 'recovering', 'drill', 'handingBack'];
+
 const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
   full: 'this node is fully operational',
   isolated: 'this node is isolated: neither its partner nor the DR site has confirmed its site role',
@@ -56,7 +59,7 @@ const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
 export function findSiteRole(file: string): SiteRole | undefined {
   try {
     const text = readFileSync(file, 'utf8');
-    if (['serving', 'recovering', 'drill', 'waiting'].includes(text)) return 'full';
+    if (text === 'waiting' || SERVING_ROLES.includes(text)) return 'full';
     return text === 'full' || text === 'fenced' ? text : 'isolated';
   } catch {
     return undefined;
@@ -68,17 +71,20 @@ export function findSiteRole(file: string): SiteRole | undefined {
  * its phase. It changes while processes run, in both directions, so read it each time.
  */
 export function isDrServing(file: string): boolean {
-  return ['serving', 'recovering', 'drill'].includes(readRoleText(file));
+  return SERVING_ROLES.includes(readRoleText(file));
 }
 
-/** Returns whether this DR node serves in a drill, during which the primary site keeps its calls and callbacks. */
-export function isDrDrill(file: string): boolean {
-  return readRoleText(file) === 'drill';
+/**
+ * Returns whether this DR node serves beside a running primary site: in a drill, or once a failback has lifted the fence.
+ * The primary site's open CDRs and callback requests are then its own.
+ */
+export function isPrimarySiteRunning(file: string): boolean {
+  return ['drill', 'handingBack'].includes(readRoleText(file));
 }
 
 /** Returns whether this DR node may send messages. It may accept calls earlier, while its store is being recovered. */
 export function isDrSending(file: string): boolean {
-  return readRoleText(file) === 'serving';
+  return ['serving', 'handingBack'].includes(readRoleText(file));
 }
 
 function readRoleText(file: string): string {

@@ -1,6 +1,6 @@
 /** Wires site recovery to the site role file, live state and the store. */
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
-import { findSiteRole, isDrDrill, isDrServing } from '#cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isDrServing, isPrimarySiteRunning } from '#cluster/site-role/site-role-monitor.js';
 import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
@@ -33,7 +33,7 @@ export function openSiteRecovery(
     node: own.id,
     lostNodeIds: isDrSite ? primaryNodeIds : [],
     isInService: () => (isDrSite ? isDrServing(file) : (findSiteRole(file) ?? 'full') === 'full'),
-    isDrill: () => isDrDrill(file),
+    isPrimarySiteRunning: () => isPrimarySiteRunning(file),
     wasSiteOff: async () => {
       if (!(await past).wasEmpty) return false;
       if (partnerRecords === undefined) return true;

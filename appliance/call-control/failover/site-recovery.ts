@@ -35,8 +35,8 @@ export interface SiteRecoveryOptions {
   readonly lostNodeIds: readonly string[];
   /** Whether this site serves the hospital: a promoted DR site, or a primary site that is neither isolated nor fenced. */
   readonly isInService: () => boolean;
-  /** Whether the DR site serves in a drill. The primary site then keeps its calls and callback requests. */
-  readonly isDrill: () => boolean;
+  /** Whether the DR site serves in a drill or a failback. The primary site then keeps its calls and callback requests. */
+  readonly isPrimarySiteRunning: () => boolean;
   /** Whether this node has just booted and no partner kept its calls; undefined while that is unknown. */
   readonly wasSiteOff: () => Promise<boolean | undefined>;
   readonly control: {
@@ -106,7 +106,7 @@ export class SiteRecovery {
   #isInService: boolean;
   /** The DR site is on standby again but still has agents for its last calls. */
   #isFinishing = false;
-  #wasDrill = false;
+  #wasPrimarySiteRunning = false;
   #registerAgainMs = Infinity;
   #isReadDue = true;
   /** The calls that a power cut may have ended are not all known yet. */
@@ -150,10 +150,10 @@ export class SiteRecovery {
   }
 
   #followRole(): void {
-    const { isInService, isDrill, lostNodeIds, control, clock, log } = this.#options;
+    const { isInService, isPrimarySiteRunning, lostNodeIds, control, clock, log } = this.#options;
     // The primary site may have failed during a drill.
-    if (this.#wasDrill && !isDrill()) this.#isReadDue = true;
-    this.#wasDrill = isDrill();
+    if (this.#wasPrimarySiteRunning && !isPrimarySiteRunning()) this.#isReadDue = true;
+    this.#wasPrimarySiteRunning = isPrimarySiteRunning();
     if (clock.monotonicMs() >= this.#registerAgainMs) {
       this.#registerAgainMs = Infinity;
       control.registrar.refresh();
@@ -215,8 +215,8 @@ export class SiteRecovery {
   }
 
   async #read(): Promise<void> {
-    const { store, control, isDrill, node, clock } = this.#options;
-    const lostNodeIds = isDrill() ? [] : this.#options.lostNodeIds;
+    const { store, control, isPrimarySiteRunning, node, clock } = this.#options;
+    const lostNodeIds = isPrimarySiteRunning() ? [] : this.#options.lostNodeIds;
     // One node of the site takes the calls over: the holder of its first address.
     const [firstNodeId = node] = control.seats.nodes;
     const isFirst = control.seats.isHolder(firstNodeId);

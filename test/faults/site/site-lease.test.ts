@@ -11,8 +11,9 @@ import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
 import { SiteLease } from '#cluster/site-role/site-lease.js';
 import {
   findSiteRole,
-  isDrDrill,
+  isDrSending,
   isDrServing,
+  isPrimarySiteRunning,
   SiteRoleMonitor,
 } from '#cluster/site-role/site-role-monitor.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
@@ -165,14 +166,22 @@ spec('the site lease on a real store', { deadlineMs: 90_000 }, (it, before) => {
     await untilRoles('off serving serving');
     await start(NODES[0]);
     await untilRoles('fenced serving serving');
-    await run(t, failbackSteps(services));
+    const { roleFile } = get('d');
+    assert.is(isPrimarySiteRunning(roleFile), false);
+    const steps = failbackSteps(services);
+    const standby = steps.findIndex(({ id }) => id === 'returnToStandby');
+    await run(t, steps.slice(0, standby));
+    await untilRoles('full serving serving');
+    // The primary site now writes the calls that it took while fenced. They must not be called back as cut off.
+    assert.equal([isPrimarySiteRunning(roleFile), isDrSending(roleFile)], [true, true]);
+    await run(t, steps.slice(standby));
     await untilRoles('full waiting waiting');
   });
 
   it('promotes and fails back with the steps of the full-site drill', async (t) => {
     await run(t, promotionSteps(services, { isOverride: true, isDrill: true }));
     await untilRoles('fenced serving serving');
-    assert.is(isDrDrill(get('e').roleFile), true);
+    assert.is(isPrimarySiteRunning(get('e').roleFile), true);
     await run(t, failbackSteps(services));
     await untilRoles('full waiting waiting');
   });

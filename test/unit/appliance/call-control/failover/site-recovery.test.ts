@@ -25,7 +25,7 @@ class Bench {
   orphans: CutOffCall[] = [];
   isStoreDown = false;
   wasSiteOff: boolean | undefined = false;
-  isDrill = false;
+  isPrimarySiteRunning = false;
 
   constructor(id: 'a' | 'd') {
     const { clock } = this;
@@ -34,7 +34,7 @@ class Bench {
       node: id,
       lostNodeIds: id === 'd' ? ['a', 'b'] : [],
       isInService: () => !this.node.isStandby && !this.node.isFenced,
-      isDrill: () => this.isDrill,
+      isPrimarySiteRunning: () => this.isPrimarySiteRunning,
       wasSiteOff: () => Promise.resolve(this.wasSiteOff),
       control: this.node.control,
       store: {
@@ -118,11 +118,11 @@ spec('call control at the DR site', (it) => {
   it('leaves the calls of the primary site alone in a drill, unless that site fails', async () => {
     const bench = new Bench('d');
     bench.open = [bench.cutOff('talking', PATIENT)];
-    bench.isDrill = true;
+    bench.isPrimarySiteRunning = true;
     await bench.setStandby(false);
     await bench.clock.advance(35_000);
     assert.equal([bench.closed, bench.callbackNumbers], [[], []]);
-    bench.isDrill = false;
+    bench.isPrimarySiteRunning = false;
     await bench.clock.advance(3000);
     assert.equal([bench.closed.length, bench.callbackNumbers.length], [1, 1]);
   });
