@@ -9,6 +9,7 @@
  * - Power cut of a whole site: each node restores logins and calls back the callers that it had. A node that comes back
  *   alone also calls back its partner's callers.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
@@ -70,6 +71,16 @@ interface Recovered {
   logins: number;
   callbacks: number;
   closedCdrs: number;
+}
+
+/** Whose work this node takes over from the store at the moment. */
+interface Scope {
+  /** The home nodes of the callback requests. */
+  readonly requestNodeIds: readonly string[];
+  /** The nodes of a lost primary site. */
+  readonly lostNodeIds: readonly string[];
+  /** The partner, if it has stayed off since a power cut. */
+  readonly offNodeIds: readonly string[];
 }
 
 const POLL_INTERVAL_MS = 250;
@@ -214,28 +225,41 @@ export class SiteRecovery {
     );
   }
 
-  async #read(): Promise<void> {
-    const { store, control, isPrimarySiteRunning, node, clock } = this.#options;
+  #findScope(wasSiteOff: boolean): Scope {
+    const { control, isPrimarySiteRunning, node } = this.#options;
+    const { areAllOurs, nodes } = control.seats;
     const lostNodeIds = isPrimarySiteRunning() ? [] : this.#options.lostNodeIds;
     // One node of the site takes the calls over: the holder of its first address.
-    const [firstNodeId = node] = control.seats.nodes;
-    const isFirst = control.seats.isHolder(firstNodeId);
-    const isLossOurs = isFirst && lostNodeIds.length > 0;
+    const isFirst = control.seats.isHolder(nodes[0] ?? node);
+    const isAlone = wasSiteOff && areAllOurs && !control.partner.isUp;
+    return {
+      requestNodeIds: isFirst ? [...lostNodeIds, ANY_HOME_NODE] : [],
+      lostNodeIds: isFirst ? lostNodeIds : [],
+      offNodeIds: isAlone ? nodes.filter((id) => id !== node) : [],
+    };
+  }
+
+  async #read(): Promise<void> {
+    const { store, control, clock } = this.#options;
     const wasSiteOff = this.#isPowerCutOpen && (await this.#options.wasSiteOff());
-    const { areAllOurs, nodes } = control.seats;
-    const isAlone = wasSiteOff === true && areAllOurs && !control.partner.isUp;
-    const goneNodeIds = [
-      ...(isLossOurs ? lostNodeIds : []),
-      ...(isAlone ? nodes.filter((id) => id !== node) : []),
-    ];
-    const [logins, requests, open, lostWallMs, orphans] = await Promise.all([
+    const scope = this.#findScope(wasSiteOff === true);
+    const { requestNodeIds, lostNodeIds, offNodeIds } = scope;
+    const goneNodeIds = [...lostNodeIds, ...offNodeIds];
+    const [logins, requests, lostSiteCalls, partnerCalls, lostWallMs, orphans] = await Promise.all([
       store.findLogins(),
-      isFirst ? store.findCallbacksOf([...lostNodeIds, ANY_HOME_NODE]) : [],
-      goneNodeIds.length > 0 ? store.findOpenCalls(goneNodeIds) : [],
+      requestNodeIds.length > 0 ? store.findCallbacksOf(requestNodeIds) : [],
+      lostNodeIds.length > 0 ? store.findOpenCalls(lostNodeIds) : [],
+      offNodeIds.length > 0 ? store.findOpenCalls(offNodeIds) : [],
       goneNodeIds.length > 0 ? store.findLastWriteWallMs(goneNodeIds) : 0,
       wasSiteOff === true ? this.#findOrphans() : [],
     ]);
-    if (!this.#isInService) return;
+    // A read can outlast a partition, and then returns calls that are still connected on the other node.
+    if (!this.#isInService || !isDeepStrictEqual(scope, this.#findScope(wasSiteOff === true))) return;
+    // The power cut ended no call that began after this process.
+    const open = [
+      ...lostSiteCalls,
+      ...partnerCalls.filter(({ openedWallMs }) => openedWallMs <= this.#startedWallMs),
+    ];
     if (this.#isReadDue && this.#hasRoleChanged) this.#readUntilMs = clock.monotonicMs() + READ_WINDOW_MS;
     this.#isReadDue = false;
     // The orphans' CDRs take a moment to reach the store, and the address of a partner that stays off to arrive here.
@@ -246,7 +270,7 @@ export class SiteRecovery {
       open.filter(({ callId }) => !control.calls.sessions.has(callId) && this.#take(callId)),
       orphans.filter(({ callId }) => this.#take(callId)),
       // The partner failed no earlier than this node, which would otherwise have taken over its calls.
-      Math.max(lostWallMs, isAlone ? this.#options.lastAliveWallMs : 0),
+      Math.max(lostWallMs, offNodeIds.length > 0 ? this.#options.lastAliveWallMs : 0),
     );
     for (const login of logins) this.#logins.set(login.seatId, login);
     this.#restoreLogins();
@@ -280,8 +304,13 @@ export class SiteRecovery {
   /** Finds the calls that this node had when the site lost power. Restart recovery has closed their CDRs. */
   #findOrphans(): Promise<readonly CutOffCall[]> {
     const { store, node, clock } = this.#options;
-    const startedWallMs = clock.wallMs() - (clock.monotonicMs() - this.#options.startedMs);
-    return store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, startedWallMs);
+    return store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, this.#startedWallMs);
+  }
+
+  /** Computed each time, because the wall clock may be stepped after a boot. */
+  get #startedWallMs(): number {
+    const { clock, startedMs } = this.#options;
+    return clock.wallMs() - (clock.monotonicMs() - startedMs);
   }
 
   /** Returns true the first time that it is called with an ID. */

@@ -24,6 +24,8 @@ class Bench {
   open: CutOffCall[] = [];
   orphans: CutOffCall[] = [];
   isStoreDown = false;
+  /** How long a read of the open calls takes. */
+  readMs = 0;
   wasSiteOff: boolean | undefined = false;
   isPrimarySiteRunning = false;
 
@@ -42,7 +44,10 @@ class Bench {
           this.isStoreDown ? Promise.reject(new Error('no leader')) : Promise.resolve(this.logins),
         findCallbacksOf: (ids) =>
           Promise.resolve(this.requests.filter(({ homeNodeId }) => ids.includes(homeNodeId))),
-        findOpenCalls: () => Promise.resolve(this.open),
+        findOpenCalls: async () => {
+          if (this.readMs > 0) await clock.sleep(this.readMs);
+          return this.open;
+        },
         findLastWriteWallMs: () => Promise.resolve(LOST_WALL_MS),
         findOrphans: () => Promise.resolve(this.orphans),
       },
@@ -125,6 +130,16 @@ spec('call control at the DR site', (it) => {
     bench.isPrimarySiteRunning = false;
     await bench.clock.advance(3000);
     assert.equal([bench.closed.length, bench.callbackNumbers.length], [1, 1]);
+  });
+
+  it('leaves the calls of the primary site alone if a failback starts while the store is being read', async () => {
+    const bench = new Bench('d');
+    bench.readMs = 5000;
+    bench.open = [bench.cutOff('talking', PATIENT)];
+    await bench.setStandby(false);
+    bench.isPrimarySiteRunning = true;
+    await bench.clock.advance(10_000);
+    assert.equal([bench.closed, bench.callbackNumbers], [[], []]);
   });
 
   it('calls back each cut-off caller once, emergencies first, when the store responds', async () => {
@@ -272,6 +287,28 @@ spec('a node that has started', (it) => {
     bench.node.control.seats.setHolder('b', 'a', 1);
     await bench.clock.advance(5000);
     assert.equal([bench.callbackNumbers, bench.closed], [[PATIENT], [`waiting ${String(LOST_WALL_MS + 1)}`]]);
+  });
+
+  it("leaves its partner's calls alone if the partner returns while the store is being read", async () => {
+    const bench = new Bench('a');
+    bench.wasSiteOff = true;
+    bench.readMs = 10_000;
+    bench.open = [bench.cutOff('talking', PATIENT)];
+    bench.node.control.seats.setHolder('b', 'a', 1);
+    await bench.clock.advance(5000);
+    bench.node.control.seats.setHolder('b', 'b', 2);
+    await bench.clock.advance(20_000);
+    assert.equal([bench.callbackNumbers, bench.closed], [[], []]);
+  });
+
+  it('does not blame the power cut for a call that its partner accepted afterwards', async () => {
+    const bench = new Bench('a');
+    bench.wasSiteOff = true;
+    await bench.clock.advance(5000);
+    bench.open = [bench.cutOff('talking', PATIENT)];
+    bench.node.control.seats.setHolder('b', 'a', 1);
+    await bench.clock.advance(5000);
+    assert.equal([bench.callbackNumbers, bench.closed], [[], []]);
   });
 
   it('tells a partner that booted earlier from one that kept the calls', () => {
