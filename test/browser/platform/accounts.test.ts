@@ -287,7 +287,11 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     await page.getByLabel('话后处理时长').fill('4000');
     const save = page.getByRole('button', { name: '校验并启用' });
     await save.click();
-    await page.getByText('请输入 0 至 3600').waitFor();
+    const problem = page.getByText('请输入 0 至 3,600');
+    await waitFor(
+      'the problem is shown below the header',
+      async () => ((await problem.boundingBox())?.y ?? 0) > 100,
+    );
     await page.getByLabel('话后处理时长').fill('20');
     await save.click();
     // Only the server checks that the hospital name is given in both languages.

@@ -250,7 +250,8 @@ function SettingsForm(props: {
         keepUnsavedInput('settings', accountId, kept);
       }}
       onFinish={save}
-      scrollToFirstError
+      // By default, a field under the page header counts as visible.
+      scrollToFirstError={{ block: 'center', scrollMode: 'always' }}
     >
       <Fields queues={queues} />
       {notice}
