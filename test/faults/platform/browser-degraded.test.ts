@@ -133,9 +133,15 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await fresh.page.getByRole('button', { name: '申请切换' }).waitFor();
     assert.match(await fresh.page.locator('.served').innerText(), /节点 D/);
     await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 离线` }).waitFor();
+    await fresh.goTo('overview');
+    // This count needs a quorum, so the to-do list must not show it as zero.
+    await fresh.page.getByText('等待随访电话的患者：暂时无法查询').waitFor();
     await fresh.goTo('approvals');
     await fresh.page.getByText('启用灾备站点').waitFor();
     await fresh.screenshot('primary-site-dark-approvals');
-    assert.equal(fresh.errors, []);
+    assert.equal(
+      fresh.errors.filter((error) => !/status of 503.*follow-up\/calls/.test(error)),
+      [],
+    );
   });
 });

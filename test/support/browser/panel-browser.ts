@@ -68,7 +68,8 @@ export class PanelBrowser {
     this.#browser = browser;
     this.page = page;
     page.on('console', (message) => {
-      if (message.type() === 'error') this.errors.push(message.text());
+      // The text of a failed request does not name its URL.
+      if (message.type() === 'error') this.errors.push(`${message.text()} (${message.location().url})`);
     });
     page.on('pageerror', (error) => this.errors.push(error.message));
     page.on('response', (response) => void this.#checkSchema(response));
