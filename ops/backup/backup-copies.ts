@@ -27,6 +27,18 @@ const POLL_INTERVAL_MS = 500;
 const ANSWER_TIMEOUT_MS = 3000;
 const BUSY_ANSWER_TIMEOUT_MS = 12_000;
 
+async function* readChunks(
+  { backupId, bytes }: BackupInfo,
+  readChunk: (offset: number) => Promise<Buffer>,
+): AsyncGenerator<Buffer> {
+  for (let offset = 0; offset < bytes;) {
+    const chunk = await readChunk(offset);
+    if (chunk.length === 0) throw backupErrors.BACKUP_NOT_FOUND({ backupId });
+    offset += chunk.length;
+    yield chunk;
+  }
+}
+
 export class BackupCopies {
   readonly #options: BackupCopiesOptions;
   readonly #files: Collection<ListedBackup>;
@@ -99,25 +111,18 @@ export class BackupCopies {
    * @throws BACKUP_NOT_FOUND
    */
   async readChunk({ backupId, nodeIds }: ListedBackup, offset: number): Promise<Buffer> {
-    const { host, folder, peer, log } = this.#options;
     for (const nodeId of nodeIds) {
       try {
-        if (nodeId === host.nodeId) return await folder.readChunk(backupId, offset);
-        return Buffer.from((await peer(nodeId)('readNodeBackup', { backupId, offset })).base64, 'base64');
+        return await this.#readChunkAt(nodeId, backupId, offset);
       } catch (error) {
-        log.debug({ err: error, nodeId }, 'cannot read a backup');
+        this.#options.log.debug({ err: error, nodeId }, 'cannot read a backup');
       }
     }
     throw backupErrors.BACKUP_NOT_FOUND({ backupId });
   }
 
-  async *read(backup: ListedBackup): AsyncGenerator<Buffer> {
-    for (let offset = 0; offset < backup.bytes;) {
-      const chunk = await this.readChunk(backup, offset);
-      if (chunk.length === 0) throw backupErrors.BACKUP_NOT_FOUND({ backupId: backup.backupId });
-      offset += chunk.length;
-      yield chunk;
-    }
+  read(backup: ListedBackup): AsyncGenerator<Buffer> {
+    return readChunks(backup, (offset) => this.readChunk(backup, offset));
   }
 
   /**
@@ -182,13 +187,19 @@ export class BackupCopies {
     );
   }
 
+  async #readChunkAt(nodeId: string, backupId: string, offset: number): Promise<Buffer> {
+    const { host, folder, peer } = this.#options;
+    if (nodeId === host.nodeId) return folder.readChunk(backupId, offset);
+    return Buffer.from((await peer(nodeId)('readNodeBackup', { backupId, offset })).base64, 'base64');
+  }
+
   async #copy({ nodeIds: _nodeIds, ...info }: ListedBackup, nodeId: string): Promise<boolean> {
     const { folder, log } = this.#options;
     await folder.assertSpace(info.bytes);
     const work = await folder.createWork();
     const file = `${work}/copy`;
     try {
-      const chunks = this.read({ ...info, nodeIds: [nodeId] });
+      const chunks = readChunks(info, (offset) => this.#readChunkAt(nodeId, info.backupId, offset));
       await pipeline(chunks, createWriteStream(file, { mode: 0o600, flush: true }));
       if ((await digestFile(file)).sha256 !== info.sha256) throw new Error('its checksum is wrong');
       await folder.add(file, info);
