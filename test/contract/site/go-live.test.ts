@@ -95,7 +95,7 @@ const FAULTS: readonly Fault[] = [
     line: 'nodes',
     code: 'DRILL_NODE_UNHEALTHY',
     page: 'nodes',
-    advice: /Node b is not healthy: rtpengine/,
+    advice: /Node b is not healthy: Media relay \(rtpengine\)/,
     cause: (site) => site.changeNode('b', { isMediaReachable: false }),
   },
   {
@@ -520,7 +520,7 @@ const FAULTS: readonly Fault[] = [
     line: 'custodians',
     code: 'DRILL_VAULT_NOT_READY',
     page: 'keys',
-    advice: /tokenMissing.*wardline vault status/,
+    advice: /token missing.*wardline vault status/,
     cause: (site) => (site.vault = { state: 'tokenMissing' }),
   },
   {
@@ -616,6 +616,13 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
       assert.is(problems[0]!.page, page);
       assert.match(linesOf(operation, zh).find(({ id }) => id === line)!.problems[0]!.text, /[一-龥]/);
     });
+
+  it('names the faulty parts of a node in Chinese', async () => {
+    const site = new Site(vault);
+    site.changeNode('b', { isMediaReachable: false, aloneSinceWallMs: NOW, unheldSinceWallMs: NOW });
+    const [problem] = linesOf(await site.run(), zh).find(({ id }) => id === 'nodes')!.problems;
+    assert.equal(problem!.text.match(/[a-z]{2,}/g), ['rtpengine']);
+  });
 
   it('has a fault above for each of its error codes and lines', () => {
     const untried = Object.keys(goLiveErrors).filter(

@@ -127,6 +127,8 @@ export const en: Record<keyof typeof zh, string> = {
     'The node has calls or accepts new ones. Drain it under System → Nodes, wait until its calls have ended, and try again.',
   'error.NODE_RESTART_UNSAFE':
     'Restarting the node now would interrupt the service. Repair the other nodes first, or accept the risks that the dialog lists.',
+  'fault.services': 'its services have not restarted',
+  'fault.reboot': 'it has not rebooted',
   'error.NODE_NOT_RECOVERED':
     'Node {node} is not ready: {parts}. Check its alarms and logs. Its calls stay on the partner until you fail back.',
 };

@@ -116,6 +116,8 @@ export const zh = {
   'error.HOST_CAPACITY_FAILED': '通话容量测量失败。请确认媒体中继正常且主机空闲，然后重试。',
   'error.NODE_NOT_IDLE': '该节点仍有通话或仍在受理来电。请在节点页对其暂停接入，等待通话结束后重试。',
   'error.NODE_RESTART_UNSAFE': '现在重启该节点会中断服务。请先修复其他节点，或在对话框中确认接受所列风险。',
+  'fault.services': '服务未重启',
+  'fault.reboot': '主机未重启',
   'error.NODE_NOT_RECOVERED':
     '节点 {node} 尚未就绪：{parts}。请检查其告警和日志。回切之前，通话仍由对端节点承载。',
 };

@@ -72,7 +72,7 @@ export const checkCustodians: Check = async (site, problems) => {
       holders.push(count);
       if (count < KEY_HOLDERS_MIN) problems.add(goLiveErrors.GO_LIVE_TOO_FEW_KEY_HOLDERS({ vault, count }));
       if (!(await canDecrypt(vault, ask, site.clock.wallMs())))
-        throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state: 'its token returned a wrong key' });
+        throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state: 'wrong key' });
     });
   return { vaultsDecrypting: vaults.length, keyHolders: Math.min(...holders) };
 };

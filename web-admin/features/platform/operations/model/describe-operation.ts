@@ -7,6 +7,7 @@
  *     findingValue.<value>    optional, for a finding whose value is a code
  *     error.<code>            a failure, with {message}, {action} and the error's details; {reason} is the text
  *                             that the detail `reasonKey` names
+ *     fault.<name>            an item of the details `parts` and `state`, with hyphens for spaces
  *
  * A finding named `...WallMs` is shown as a time, and any other `...Ms` as seconds. `rtoMs` and `rpoMs` are the
  * measured RTO and RPO in the report.
@@ -39,11 +40,23 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
   return text ?? `${name}: ${value}`;
 }
 
+/** Puts a node's fault into words. A service keeps its own name too, which its logs and restart button use. */
+export function describeFault(name: string, texts: OperationTexts): string {
+  const role = texts.find(`daemonRole.${name}`);
+  if (role !== undefined) return texts.find('fault.service', { role, name }) ?? name;
+  return texts.find(`fault.${name.replaceAll(' ', '-')}`) ?? name;
+}
+
 /** Says what is wrong and what to do. */
 export function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
   const reasonKey = details?.['reasonKey'];
   const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey, details) ?? reasonKey };
-  return texts.find(`error.${code}`, { ...details, ...reason, message, action }) ?? `${message}. ${action}`;
+  const params: Record<string, string> = { ...details, ...reason, message, action };
+  for (const name of ['parts', 'state']) {
+    const faults = details?.[name]?.split(', ');
+    if (faults !== undefined) params[name] = faults.map((fault) => describeFault(fault, texts)).join(', ');
+  }
+  return texts.find(`error.${code}`, params) ?? `${message}. ${action}`;
 }
 
 export function listFailures({ failure }: StepRecord): readonly Failure[] {

@@ -13,7 +13,9 @@ import { ErrorNotice, Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { uploadInChunks } from '#web-admin/ui/upload.ts';
+import { describeFault } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import type { UpgradeView } from '../api.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
@@ -24,12 +26,13 @@ type Machine = UpgradeView['machines'][number];
 
 function Machines({ machines, isManaged }: Pick<UpgradeView, 'machines' | 'isManaged'>): ReactNode {
   const t = useTexts();
+  const texts = useOperationTexts();
   const kindOf = ({ role, location }: Machine) => (role === 'full' && location === 'dr' ? 'dr' : role);
   const healthOf = ({ release, faults }: Machine): ReactNode => {
     if (isManaged && release === null) return <Tag color="error">{t('common.notResponding')}</Tag>;
     return (
       <Tag color={faults.length === 0 ? 'success' : 'warning'}>
-        {faults.join(', ') || t('upgrade.healthy')}
+        {faults.map((fault) => describeFault(fault, texts)).join(', ') || t('upgrade.healthy')}
       </Tag>
     );
   };
