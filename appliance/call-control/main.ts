@@ -222,8 +222,12 @@ interface StoredParts {
   readonly log: Log;
 }
 
-function storedCallbacks({ control, takeover, store, clock, log }: StoredParts): StoredCallbacks {
+function storedCallbacks(
+  { node }: ApplianceConfigs,
+  { control, takeover, store, clock, log }: StoredParts,
+): StoredCallbacks {
   return new StoredCallbacks({
+    isIsolated: () => isIsolated(siteRoleFile(node)),
     store: store.callbacks,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
     settled: () => takeover.settled,
@@ -559,7 +563,7 @@ async function main(): Promise<void> {
     log,
     onTaken: () => void reconciler.shed(),
   });
-  const stored = storedCallbacks({ control, takeover, store, clock, log });
+  const stored = storedCallbacks(configs, { control, takeover, store, clock, log });
   const reconciler = openReconciler({
     site,
     node: own.id,

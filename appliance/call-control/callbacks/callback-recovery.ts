@@ -12,6 +12,8 @@ export interface StoredCallbacksOptions {
   readonly store: CallbackReadPort;
   /** Age in milliseconds of this node's oldest record that has not reached the store; 0 if there is none. */
   readonly oldestUnwrittenMs: () => number;
+  /** Whether the node is isolated or fenced. Its store may then lack what a promoted DR site has done. */
+  readonly isIsolated: () => Promise<boolean>;
   /** Resolves once live state has been read and the adopted calls have resumed. */
   readonly settled: () => Promise<unknown>;
   /** Whether the entry is queued, is being called back, or has been served since this process started. */
@@ -98,8 +100,8 @@ export class StoredCallbacks {
     homeNodeId: string,
     startedWallMs: number,
   ): Promise<readonly CallbackRecord[] | undefined> {
-    const { store, oldestUnwrittenMs, log } = this.#options;
-    if (oldestUnwrittenMs() > this.#ageMs()) return undefined;
+    const { store, oldestUnwrittenMs, isIsolated, log } = this.#options;
+    if (oldestUnwrittenMs() > this.#ageMs() || (await isIsolated())) return undefined;
     try {
       // Anything newer is in live state.
       return await store.findCallbacks(homeNodeId, startedWallMs);

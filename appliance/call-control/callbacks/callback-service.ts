@@ -271,8 +271,9 @@ export class CallbackService implements LegOwner {
   }
 
   /** Leaves the waiting requests in the store for the primary site, on failback. */
-  giveBack(): void {
+  giveBack({ keepsEmergencies }: { readonly keepsEmergencies: boolean }): void {
     for (const kept of [...this.#pending.values()]) {
+      if (keepsEmergencies && kept.queuePosition.trigger !== undefined) continue;
       this.#leaveQueue(kept.entryId);
       this.#record({ ...kept, callback: { ...kept.callback, homeNodeId: ANY_HOME_NODE } }, 'waiting');
     }

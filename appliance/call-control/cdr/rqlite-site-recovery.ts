@@ -67,10 +67,10 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
   async findOrphans(
     nodeId: string,
     openedWallMs: number,
-    closedWallMs: number,
+    endedWallMs: number,
   ): Promise<readonly CutOffCall[]> {
-    const where = "opened_wall_ms >= ? AND revision >= ? AND node = ? AND end_reason = 'processDied'";
-    const values = [Math.floor(openedWallMs), Math.floor(closedWallMs), nodeId];
+    const where = "opened_wall_ms >= ? AND ended_wall_ms >= ? AND node = ? AND end_reason = 'processDied'";
+    const values = [Math.floor(openedWallMs), Math.floor(endedWallMs), nodeId];
     return (await this.#query([`${CUT_OFF} WHERE ${where}`, ...values])).map((row) =>
       cutOffCallOf(row, this.#options.dataKey),
     );

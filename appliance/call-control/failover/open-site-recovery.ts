@@ -2,17 +2,18 @@
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { findSiteRole, isDrServing, isPrimarySiteRunning } from '#cluster/site-role/site-role-monitor.js';
 import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { AddressOwnership } from '../replication/address-ownership.js';
+import { openPowerCut } from './power-cut-file.js';
 import type { LeftCalls } from './restart-recovery.js';
 import { decideSiteOff, SiteRecovery, type SiteRecoveryOptions } from './site-recovery.js';
 import type { TakeoverRecord } from './takeover.js';
 
-interface OpenSiteRecoveryOptions extends Pick<
-  SiteRecoveryOptions,
-  'control' | 'settled' | 'startedMs' | 'clock' | 'log'
-> {
+interface OpenSiteRecoveryOptions extends Pick<SiteRecoveryOptions, 'control' | 'settled' | 'clock' | 'log'> {
+  /** When this process started, on the monotonic clock. */
+  readonly startedMs: number;
   readonly store: OpenedRecords;
   readonly past: Promise<LeftCalls>;
   readonly ownership: Pick<AddressOwnership, 'read'>;
@@ -23,8 +24,9 @@ interface OpenSiteRecoveryOptions extends Pick<
 /** Creates site recovery without starting it. */
 export function openSiteRecovery(
   { site, node, own }: ApplianceConfigs,
-  { store, past, ownership, partnerRecords, ...parts }: OpenSiteRecoveryOptions,
+  { store, past, startedMs, ownership, partnerRecords, ...parts }: OpenSiteRecoveryOptions,
 ): SiteRecovery {
+  const { clock, log } = parts;
   const file = siteRoleFile(node);
   const isDrSite = own.location === 'dr';
   const primaryNodeIds = site.nodes.filter(({ location }) => location === 'site').map(({ id }) => id);
@@ -34,8 +36,16 @@ export function openSiteRecovery(
     lostNodeIds: isDrSite ? primaryNodeIds : [],
     isInService: () => (isDrSite ? isDrServing(file) : (findSiteRole(file) ?? 'full') === 'full'),
     isPrimarySiteRunning: () => isPrimarySiteRunning(file),
+    powerCut: past.then(({ wasEmpty }) =>
+      openPowerCut({
+        path: `${dataPath(node.paths, 'calls')}/power-cut.json`,
+        hasBooted: wasEmpty,
+        lastAliveWallMs: store.lastAliveWallMs,
+        startedWallMs: clock.wallMs() - (clock.monotonicMs() - startedMs),
+        log,
+      }),
+    ),
     wasSiteOff: async () => {
-      if (!(await past).wasEmpty) return false;
       if (partnerRecords === undefined) return true;
       const holdings = await ownership.read();
       const generation = holdings.find(({ homeNodeId }) => homeNodeId === own.id)?.generation;
@@ -44,7 +54,6 @@ export function openSiteRecovery(
     },
     store: store.recovery,
     records: store.records,
-    lastAliveWallMs: store.lastAliveWallMs,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
   });
 }

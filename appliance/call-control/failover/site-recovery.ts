@@ -28,6 +28,7 @@ import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
 import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
+import type { Outage, PowerCut } from './power-cut-file.js';
 import type { TakeoverRecord } from './takeover.js';
 
 export interface SiteRecoveryOptions {
@@ -38,7 +39,9 @@ export interface SiteRecoveryOptions {
   readonly isInService: () => boolean;
   /** Whether the DR site serves in a drill or a failback. The primary site then keeps its calls and callback requests. */
   readonly isPrimarySiteRunning: () => boolean;
-  /** Whether this node has just booted and no partner kept its calls; undefined while that is unknown. */
+  /** This node's last power cut, unless it has been dealt with. */
+  readonly powerCut: Promise<PowerCut | undefined>;
+  /** Whether no partner kept the calls during that power cut; undefined while that is unknown. */
   readonly wasSiteOff: () => Promise<boolean | undefined>;
   readonly control: {
     readonly seats: Pick<
@@ -59,10 +62,6 @@ export interface SiteRecoveryOptions {
   readonly oldestUnwrittenMs: () => number;
   /** Resolves once live state has been read and the adopted calls have resumed. */
   readonly settled: () => Promise<unknown>;
-  /** When the previous process was last known to be running. */
-  readonly lastAliveWallMs: number;
-  /** When this process started, on the monotonic clock. */
-  readonly startedMs: number;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -85,6 +84,8 @@ interface Scope {
 
 const POLL_INTERVAL_MS = 250;
 const READ_INTERVAL_MS = 2000;
+/** The DR site gives its requests back at the end of a failback, which may be long after the fence was lifted. */
+const GIVEN_BACK_INTERVAL_MS = 5000;
 /** After a change of role the store is read repeatedly, because the other site's last writes may still arrive. */
 const READ_WINDOW_MS = 30_000;
 /** Some carriers keep one registration for an account, and remove it when the other site unregisters. */
@@ -125,6 +126,7 @@ export class SiteRecovery {
   #powerCutUntilMs: number | undefined;
   #hasRoleChanged = false;
   #readUntilMs = 0;
+  #nextReadMs = 0;
   #recovered: Recovered | undefined;
 
   constructor(options: SiteRecoveryOptions) {
@@ -141,6 +143,7 @@ export class SiteRecovery {
     every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
       this.#attempt(() => {
         this.#followRole();
+        this.#giveBackRequests();
         this.#finishFailback();
         this.#restoreLogins();
       }),
@@ -160,10 +163,15 @@ export class SiteRecovery {
     }
   }
 
+  #readSoon(): void {
+    this.#isReadDue = true;
+    this.#nextReadMs = 0;
+  }
+
   #followRole(): void {
     const { isInService, isPrimarySiteRunning, lostNodeIds, control, clock, log } = this.#options;
     // The primary site may have failed during a drill.
-    if (this.#wasPrimarySiteRunning && !isPrimarySiteRunning()) this.#isReadDue = true;
+    if (this.#wasPrimarySiteRunning && !isPrimarySiteRunning()) this.#readSoon();
     this.#wasPrimarySiteRunning = isPrimarySiteRunning();
     if (clock.monotonicMs() >= this.#registerAgainMs) {
       this.#registerAgainMs = Infinity;
@@ -171,7 +179,7 @@ export class SiteRecovery {
     }
     if (isInService() === this.#isInService) return;
     this.#isInService = !this.#isInService;
-    this.#isReadDue = true;
+    this.#readSoon();
     this.#hasRoleChanged = true;
     this.#recovered = undefined;
     this.#logins.clear();
@@ -187,7 +195,16 @@ export class SiteRecovery {
     );
     this.#isFinishing = !this.#isInService;
     if (this.#isInService) control.seats.publishLogins();
-    else control.callbacks.giveBack();
+  }
+
+  /**
+   * The standby site has no trunks to call back on. A callback can fail after the failback, or be restored by a process
+   * that missed it. An emergency that arrived on standby stays in view here, because the primary site may be down.
+   */
+  #giveBackRequests(): void {
+    const { lostNodeIds, control } = this.#options;
+    if (lostNodeIds.length === 0 || this.#isInService) return;
+    control.callbacks.giveBack({ keepsEmergencies: !this.#isFinishing });
   }
 
   /** Ends the logins after the last call. Otherwise emergency calls on standby would ring unattended seats first. */
@@ -211,16 +228,15 @@ export class SiteRecovery {
     const { settled, oldestUnwrittenMs, clock } = this.#options;
     await settled();
     const settledMs = clock.monotonicMs();
-    let nextReadMs = 0;
     every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
       this.#attempt(async () => {
         const nowMs = clock.monotonicMs();
-        if (!this.#isInService || nowMs < nextReadMs) return;
-        if (!this.#isReadDue && !this.#isPowerCutOpen && nowMs > this.#readUntilMs) return;
+        if (!this.#isInService || nowMs < this.#nextReadMs) return;
         // The previous process's records must be in the store first; they may show the work as done.
         if (oldestUnwrittenMs() > nowMs - settledMs) return;
-        nextReadMs = nowMs + READ_INTERVAL_MS;
-        await this.#read();
+        const isRecovering = this.#isReadDue || this.#isPowerCutOpen || nowMs <= this.#readUntilMs;
+        this.#nextReadMs = nowMs + (isRecovering ? READ_INTERVAL_MS : GIVEN_BACK_INTERVAL_MS);
+        await (isRecovering ? this.#read() : this.#takeGivenBack());
       }),
     );
   }
@@ -241,7 +257,9 @@ export class SiteRecovery {
 
   async #read(): Promise<void> {
     const { store, control, clock } = this.#options;
-    const wasSiteOff = this.#isPowerCutOpen && (await this.#options.wasSiteOff());
+    const powerCut = this.#isPowerCutOpen ? await this.#options.powerCut : undefined;
+    const wasSiteOff = powerCut !== undefined && (await this.#options.wasSiteOff());
+    const { fromWallMs = 0, untilWallMs = 0 } = powerCut ?? {};
     const scope = this.#findScope(wasSiteOff === true);
     const { requestNodeIds, lostNodeIds, offNodeIds } = scope;
     const goneNodeIds = [...lostNodeIds, ...offNodeIds];
@@ -251,14 +269,14 @@ export class SiteRecovery {
       lostNodeIds.length > 0 ? store.findOpenCalls(lostNodeIds) : [],
       offNodeIds.length > 0 ? store.findOpenCalls(offNodeIds) : [],
       goneNodeIds.length > 0 ? store.findLastWriteWallMs(goneNodeIds) : 0,
-      wasSiteOff === true ? this.#findOrphans() : [],
+      wasSiteOff === true ? this.#findOrphans({ fromWallMs, untilWallMs }) : [],
     ]);
     // A read can outlast a partition, and then returns calls that are still connected on the other node.
     if (!this.#isInService || !isDeepStrictEqual(scope, this.#findScope(wasSiteOff === true))) return;
-    // The power cut ended no call that began after this process.
+    // The power cut ended no call that began after the boot.
     const open = [
       ...lostSiteCalls,
-      ...partnerCalls.filter(({ openedWallMs }) => openedWallMs <= this.#startedWallMs),
+      ...partnerCalls.filter(({ openedWallMs }) => openedWallMs <= untilWallMs),
     ];
     if (this.#isReadDue && this.#hasRoleChanged) this.#readUntilMs = clock.monotonicMs() + READ_WINDOW_MS;
     this.#isReadDue = false;
@@ -270,10 +288,21 @@ export class SiteRecovery {
       open.filter(({ callId }) => !control.calls.sessions.has(callId) && this.#take(callId)),
       orphans.filter(({ callId }) => this.#take(callId)),
       // The partner failed no earlier than this node, which would otherwise have taken over its calls.
-      Math.max(lostWallMs, offNodeIds.length > 0 ? this.#options.lastAliveWallMs : 0),
+      Math.max(lostWallMs, offNodeIds.length > 0 ? fromWallMs : 0),
     );
     for (const login of logins) this.#logins.set(login.seatId, login);
     this.#restoreLogins();
+    if (!this.#isPowerCutOpen) await powerCut?.forget();
+  }
+
+  async #takeGivenBack(): Promise<void> {
+    const isOurs = (): boolean =>
+      this.#isInService && this.#findScope(false).requestNodeIds.includes(ANY_HOME_NODE);
+    if (!isOurs()) return;
+    const requests = await this.#options.store.findCallbacksOf([ANY_HOME_NODE]);
+    if (!isOurs()) return;
+    const untaken = requests.filter(({ entryId }) => this.#take(entryId));
+    this.#takeOver(untaken, [], [], 0);
   }
 
   #takeOver(
@@ -302,15 +331,11 @@ export class SiteRecovery {
   }
 
   /** Finds the calls that this node had when the site lost power. Restart recovery has closed their CDRs. */
-  #findOrphans(): Promise<readonly CutOffCall[]> {
+  async #findOrphans({ fromWallMs, untilWallMs }: Outage): Promise<readonly CutOffCall[]> {
     const { store, node, clock } = this.#options;
-    return store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, this.#startedWallMs);
-  }
-
-  /** Computed each time, because the wall clock may be stepped after a boot. */
-  get #startedWallMs(): number {
-    const { clock, startedMs } = this.#options;
-    return clock.wallMs() - (clock.monotonicMs() - startedMs);
+    if (fromWallMs === 0) return [];
+    const orphans = await store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, fromWallMs);
+    return orphans.filter(({ openedWallMs }) => openedWallMs <= untilWallMs);
   }
 
   /** Returns true the first time that it is called with an ID. */

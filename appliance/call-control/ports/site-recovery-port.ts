@@ -35,6 +35,6 @@ export interface SiteRecoveryPort {
   findOpenCalls(nodeIds: readonly string[]): Promise<readonly CutOffCall[]>;
   /** Returns when these nodes last changed one of their newest CDRs, or 0 if they have written none. */
   findLastWriteWallMs(nodeIds: readonly string[]): Promise<number>;
-  /** Returns the calls opened since `openedWallMs` that this node has closed as orphans since `closedWallMs`. */
-  findOrphans(nodeId: string, openedWallMs: number, closedWallMs: number): Promise<readonly CutOffCall[]>;
+  /** Returns the calls opened since `openedWallMs` that this node has closed as orphans, and that lasted until `endedWallMs`. */
+  findOrphans(nodeId: string, openedWallMs: number, endedWallMs: number): Promise<readonly CutOffCall[]>;
 }

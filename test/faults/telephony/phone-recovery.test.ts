@@ -18,6 +18,7 @@ const SLOW = { deadlineMs: 40_000, intervalMs: 100 };
 const REACHABLE_MS_MAX = 10_000;
 /** The partner learns of a connection within a second (stranded-connections.ts). */
 const CONNECTION_KNOWN_MS = 1500;
+const ORPHANS_CLOSED_MS = 5000;
 const SRTP = ';mediaenc=srtp-mand';
 
 spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => {
@@ -162,8 +163,19 @@ spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => 
     assert.equal(await box.requestCallControl('a', 'queue'), [], 'no callback');
   });
 
-  for (const [how, returning, caller] of [
+  /** Boots b where it cannot reach a store, and cuts its power again once it has closed the CDRs in its journal. */
+  async function failAgain(): Promise<void> {
+    await box.kill('d');
+    await box.powerOn('b');
+    await waitFor('call control runs', () => box.requestCallControl('b', 'calls').catch(notYet), SLOW);
+    await clock.sleep(ORPHANS_CLOSED_MS);
+    await box.kill('b');
+    await box.powerOn('d');
+  }
+
+  for (const [how, returning, caller, meanwhile] of [
     ['one after the other', ['a', 'b'], '13800140041'],
+    ['twice before the store is back', ['a', 'b'], '13800140043', failAgain],
     ['and only the other node returns', ['a'], '13800140042'],
   ] as const)
     it(`restores the login and calls back when both nodes lose power, ${how}`, async () => {
@@ -176,6 +188,7 @@ spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => 
       const lastedMs = clock.monotonicMs() - dialledMs;
       await Promise.all([box.kill('a'), box.kill('b')]);
       await hangUp(call);
+      await meanwhile?.();
       for (const node of returning) {
         await box.powerOn(node);
         await waitFor(

@@ -36,6 +36,7 @@ async function openBench(callbacks: readonly CallbackRecord[], clockWrongByMs = 
     clock,
     records,
     isUnavailable: false,
+    isIsolated: false,
     unwrittenMs: 0,
     known: new Set<string>(),
     recalled: [''],
@@ -51,6 +52,7 @@ async function openBench(callbacks: readonly CallbackRecord[], clockWrongByMs = 
           : records.findCallbacks(homeNodeId, beforeWallMs),
     },
     oldestUnwrittenMs: () => bench.unwrittenMs,
+    isIsolated: () => Promise.resolve(bench.isIsolated),
     settled: () => Promise.resolve(),
     isKnown: (entryId) => bench.known.has(entryId) || bench.recalled.includes(entryId),
     recall: ({ entryId }) => bench.recalled.push(entryId),
@@ -105,6 +107,16 @@ spec('callback recovery from the store', (it) => {
     bench.records.callback({ ...callbackRecord('1'), state: 'done', attempts: 1 });
     bench.unwrittenMs = 0;
     assert.equal(await bench.soon(ASK_MS), []);
+  });
+
+  it('waits until the site is in service, because the DR site may have served the callbacks', async () => {
+    const bench = await openBench([callbackRecord('1'), callbackRecord('2')]);
+    bench.isIsolated = true;
+    bench.stored.onHolder('a', true);
+    assert.equal(await bench.soon(ASK_MS), []);
+    bench.records.callback({ ...callbackRecord('1'), state: 'done' });
+    bench.isIsolated = false;
+    assert.equal(await bench.soon(ASK_MS), ['2']);
   });
 
   it('stops when the address has moved in the meantime', async () => {

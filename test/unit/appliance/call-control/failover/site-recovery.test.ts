@@ -12,6 +12,7 @@ const PATIENT = '13800138000';
 /** Long enough for the role to be noticed and the store to be read. */
 const SOON_MS = 600;
 const LOST_WALL_MS = 7;
+const URGENT = { department: 'emergency', isEmergency: true };
 
 /** A node with site recovery, and a store whose contents never change by themselves. */
 class Bench {
@@ -27,6 +28,7 @@ class Bench {
   /** How long a read of the open calls takes. */
   readMs = 0;
   wasSiteOff: boolean | undefined = false;
+  isPowerCutForgotten = false;
   isPrimarySiteRunning = false;
 
   constructor(id: 'a' | 'd') {
@@ -37,6 +39,11 @@ class Bench {
       lostNodeIds: id === 'd' ? ['a', 'b'] : [],
       isInService: () => !this.node.isStandby && !this.node.isFenced,
       isPrimarySiteRunning: () => this.isPrimarySiteRunning,
+      powerCut: Promise.resolve({
+        fromWallMs: LOST_WALL_MS + 1,
+        untilWallMs: clock.wallMs(),
+        forget: () => Promise.resolve(void (this.isPowerCutForgotten = true)),
+      }),
       wasSiteOff: () => Promise.resolve(this.wasSiteOff),
       control: this.node.control,
       store: {
@@ -56,8 +63,6 @@ class Bench {
       },
       oldestUnwrittenMs: () => 0,
       settled: () => Promise.resolve(),
-      lastAliveWallMs: LOST_WALL_MS + 1,
-      startedMs: clock.monotonicMs(),
       clock,
       log: openLog({ name: 'test', level: 'silent' }),
     });
@@ -80,6 +85,10 @@ class Bench {
       openedWallMs,
       ...more,
     };
+  }
+
+  request(call: CutOffCall): void {
+    assert.ok(this.node.control.callbacks.requestForCutOffCall(call, { trunkId: 'main', homeNodeId: 'd' }));
   }
 
   logIn(extension: string, agentId: string): Promise<string> {
@@ -188,6 +197,40 @@ spec('call control at the DR site', (it) => {
     const written = primary.node.callbackRecords.map(({ homeNodeId, state }) => `${homeNodeId} ${state}`);
     assert.equal(written, ['a waiting', '* done']);
   });
+
+  it('gives them to a primary site whose fence was lifted minutes earlier', async () => {
+    const primary = new Bench('a');
+    primary.node.isFenced = true;
+    await primary.clock.advance(SOON_MS);
+    primary.node.isFenced = false;
+    await primary.clock.advance(120_000);
+    const dr = new Bench('d');
+    dr.open = [dr.cutOff('urgent', PATIENT, URGENT)];
+    await dr.setStandby(false);
+    await dr.setStandby(true);
+    primary.requests = dr.node.callbackRecords.slice(-1).map((record) => ({ ...record, generation: 0 }));
+    await primary.clock.advance(20_000);
+    assert.equal(primary.callbackNumbers, [PATIENT]);
+    assert.is(primary.node.callbackRecords.length, 2, 'it is taken once');
+  });
+
+  it('gives back a callback that fails while its last calls are finishing', async () => {
+    const dr = new Bench('d');
+    await dr.setStandby(false);
+    dr.node.calls('13900139000', MAIN);
+    await dr.setStandby(true);
+    dr.request(dr.cutOff('urgent', PATIENT, URGENT));
+    await dr.clock.advance(SOON_MS);
+    assert.equal([dr.callbackNumbers, dr.node.callbackRecords.at(-1)?.homeNodeId], [[], '*']);
+  });
+
+  it('gives back the requests that it restores on standby, but keeps an emergency in view', async () => {
+    const dr = new Bench('d');
+    dr.request(dr.cutOff('urgent', PATIENT, URGENT));
+    dr.request(dr.cutOff('waiting', '13900139000'));
+    await dr.clock.advance(SOON_MS);
+    assert.equal([dr.callbackNumbers, dr.node.callbackRecords.at(-1)?.homeNodeId], [[PATIENT], '*']);
+  });
 });
 
 spec('logins in the store', (it) => {
@@ -269,13 +312,25 @@ spec('a node that has started', (it) => {
 
   it('calls back callers whose CDRs reach the store after the first read', async () => {
     const bench = new Bench('a');
+    const cutOff = bench.cutOff('waiting', PATIENT);
     bench.wasSiteOff = undefined;
     await bench.clock.advance(SOON_MS);
     bench.wasSiteOff = true;
     await bench.clock.advance(3000);
-    bench.orphans = [bench.cutOff('waiting', PATIENT)];
+    bench.orphans = [cutOff, bench.cutOff('ended in a later crash', '13900139000')];
     await bench.clock.advance(3000);
     assert.equal(bench.callbackNumbers, [PATIENT]);
+  });
+
+  it('remembers the power cut until it has read the store', async () => {
+    const bench = new Bench('a');
+    bench.wasSiteOff = true;
+    bench.isStoreDown = true;
+    await bench.clock.advance(60_000);
+    assert.not.ok(bench.isPowerCutForgotten);
+    bench.isStoreDown = false;
+    await bench.clock.advance(35_000);
+    assert.ok(bench.isPowerCutForgotten);
   });
 
   it("calls back its partner's callers once it is clear that the partner stays off", async () => {
