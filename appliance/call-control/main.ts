@@ -227,14 +227,12 @@ function storedCallbacks(
   { control, takeover, store, clock, log }: StoredParts,
 ): StoredCallbacks {
   return new StoredCallbacks({
-    isIsolated: () => isIsolated(siteRoleFile(node)),
     store: store.callbacks,
+    callbacks: control.callbacks,
+    siteRole: () => findSiteRole(siteRoleFile(node)) ?? 'full',
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
     settled: () => takeover.settled,
     isKnown: (entryId) => control.callbackCalls.hasQueueEntry(entryId),
-    recall: (record) => {
-      control.callbacks.restoreFromStore(record);
-    },
     clock,
     log,
   });

@@ -13,6 +13,7 @@
  * Requests are stored in live state, so a process or node failure loses at most the current ring attempt.
  */
 import type { Clock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
 import { SURVEY_APPLICATION } from '../calls/model/call-survey.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
@@ -98,6 +99,11 @@ const ATTEMPTS_MAX = 3;
  * 21.6.3).
  */
 const NO_SUCH_NUMBER: ReadonlySet<number> = new Set([404, 410, 484, 604]);
+/**
+ * The store does not say when a request was due, and it may have been waiting for its department to open. Unless it is
+ * older than the longest public holiday, a restored request therefore gets a new day before it expires.
+ */
+const RESTORED_AGE_MS_MAX = 10 * DAY_MS;
 const NEVER_WALL_MS = Number.MAX_SAFE_INTEGER;
 /** Higher than any priority in the routing configuration, so that dropped calls are called back first. */
 const LOST_PRIORITY = 1_000_000;
@@ -270,6 +276,19 @@ export class CallbackService implements LegOwner {
     return true;
   }
 
+  /** Lists the entry IDs of a service address's waiting requests. */
+  listPendingIds(homeNodeId: string): readonly string[] {
+    const ofAddress = [...this.#pending.values()].filter(
+      ({ callback }) => callback.homeNodeId === homeNodeId,
+    );
+    return ofAddress.map(({ entryId }) => entryId);
+  }
+
+  /** Removes a waiting request that another site has dealt with, and leaves its record as it is. */
+  drop(entryId: string): void {
+    if (this.#pending.has(entryId)) this.#leaveQueue(entryId);
+  }
+
   /** Leaves the waiting requests in the store for the primary site, on failback. */
   giveBack({ keepsEmergencies }: { readonly keepsEmergencies: boolean }): void {
     for (const kept of [...this.#pending.values()]) {
@@ -318,6 +337,7 @@ export class CallbackService implements LegOwner {
     const { entryId, callId: ofCallId, department: departmentId, priority, skills, trigger } = record;
     const { number, trunkId, reason, attempts, arrivedWallMs } = record;
     const queuePosition = { departmentId, priority, skills, trigger, arrivedWallMs };
+    const nowWallMs = this.#options.clock.wallMs();
     this.#add(this.#options.nextCallId(), queuePosition, {
       number,
       trunkId,
@@ -325,7 +345,7 @@ export class CallbackService implements LegOwner {
       ofCallId,
       homeNodeId,
       attempts,
-      dueWallMs: arrivedWallMs,
+      dueWallMs: nowWallMs - arrivedWallMs > RESTORED_AGE_MS_MAX ? arrivedWallMs : nowWallMs,
     });
     this.#recorded.add(entryId);
     this.#options.onRecord({ ...record, generation: record.generation + 1, state: 'done' });

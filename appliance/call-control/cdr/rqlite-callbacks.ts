@@ -16,6 +16,8 @@ const LEVEL = 'weak';
 const FIND =
   "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home_node_id = ? AND changed_wall_ms < ? " +
   'ORDER BY arrived_wall_ms, entry_id';
+const FIND_FINISHED =
+  "SELECT entry_id FROM queue_entries WHERE entry_id IN (SELECT value FROM json_each(?)) AND state NOT IN ('waiting', 'calling')";
 
 function callbackOf(row: Row, dataKey: DataKeyPort): CallbackRecord {
   const trigger = row['trigger_name'];
@@ -49,5 +51,11 @@ export class RqliteCallbacks implements CallbackReadPort {
     return (await store.query([FIND, homeNodeId, Math.floor(beforeWallMs)], LEVEL, deadlineMs)).map((row) =>
       callbackOf(row, dataKey),
     );
+  }
+
+  async findFinished(entryIds: readonly string[]): Promise<readonly string[]> {
+    const { store, deadlineMs } = this.#options;
+    const rows = await store.query([FIND_FINISHED, JSON.stringify(entryIds)], LEVEL, deadlineMs);
+    return rows.map((row) => String(row['entry_id']));
   }
 }

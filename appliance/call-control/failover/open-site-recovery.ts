@@ -45,12 +45,12 @@ export function openSiteRecovery(
         log,
       }),
     ),
-    wasSiteOff: async () => {
+    wasSiteOff: async ({ untilWallMs }) => {
       if (partnerRecords === undefined) return true;
       const holdings = await ownership.read();
       const generation = holdings.find(({ homeNodeId }) => homeNodeId === own.id)?.generation;
       const takeovers = await partnerRecords.all('takeover').catch(() => new Map<string, unknown>());
-      return decideSiteOff(generation, [...takeovers.values()] as TakeoverRecord[]);
+      return decideSiteOff(generation, [...takeovers.values()] as TakeoverRecord[], untilWallMs);
     },
     store: store.recovery,
     records: store.records,

@@ -42,7 +42,7 @@ export interface SiteRecoveryOptions {
   /** This node's last power cut, unless it has been dealt with. */
   readonly powerCut: Promise<PowerCut | undefined>;
   /** Whether no partner kept the calls during that power cut; undefined while that is unknown. */
-  readonly wasSiteOff: () => Promise<boolean | undefined>;
+  readonly wasSiteOff: (outage: Outage) => Promise<boolean | undefined>;
   readonly control: {
     readonly seats: Pick<
       SeatRegistry,
@@ -84,8 +84,8 @@ interface Scope {
 
 const POLL_INTERVAL_MS = 250;
 const READ_INTERVAL_MS = 2000;
-/** The DR site gives its requests back at the end of a failback, which may be long after the fence was lifted. */
-const GIVEN_BACK_INTERVAL_MS = 5000;
+/** The other site's requests can arrive at any time: from a returning node's journal, or at the end of a slow failback. */
+const LATE_REQUESTS_INTERVAL_MS = 5000;
 /** After a change of role the store is read repeatedly, because the other site's last writes may still arrive. */
 const READ_WINDOW_MS = 30_000;
 /** Some carriers keep one registration for an account, and remove it when the other site unregisters. */
@@ -98,14 +98,18 @@ const CALLBACK_AGE_MS_MAX = 24 * 3_600_000;
  * holds the address just like one that kept running, but found no calls when it took the address over.
  * @param generation The generation of this node's own address.
  * @param takeovers The partner's takeover records.
+ * @param bootWallMs When this node booted. A later takeover moved calls that began after the power cut.
  * @returns undefined until the partner's live state has been replicated.
  */
 export function decideSiteOff(
   generation: number | undefined,
   takeovers: readonly TakeoverRecord[],
+  bootWallMs: number,
 ): boolean | undefined {
   if (takeovers.length === 0) return generation === 1 ? true : undefined;
-  return takeovers.every(({ note }) => note === undefined || note.kept + note.lost === 0);
+  return takeovers.every(
+    ({ note }) => note === undefined || note.atWallMs > bootWallMs || note.kept + note.lost === 0,
+  );
 }
 
 export class SiteRecovery {
@@ -235,8 +239,8 @@ export class SiteRecovery {
         // The previous process's records must be in the store first; they may show the work as done.
         if (oldestUnwrittenMs() > nowMs - settledMs) return;
         const isRecovering = this.#isReadDue || this.#isPowerCutOpen || nowMs <= this.#readUntilMs;
-        this.#nextReadMs = nowMs + (isRecovering ? READ_INTERVAL_MS : GIVEN_BACK_INTERVAL_MS);
-        await (isRecovering ? this.#read() : this.#takeGivenBack());
+        this.#nextReadMs = nowMs + (isRecovering ? READ_INTERVAL_MS : LATE_REQUESTS_INTERVAL_MS);
+        await (isRecovering ? this.#read() : this.#takeLateRequests());
       }),
     );
   }
@@ -258,7 +262,7 @@ export class SiteRecovery {
   async #read(): Promise<void> {
     const { store, control, clock } = this.#options;
     const powerCut = this.#isPowerCutOpen ? await this.#options.powerCut : undefined;
-    const wasSiteOff = powerCut !== undefined && (await this.#options.wasSiteOff());
+    const wasSiteOff = powerCut !== undefined && (await this.#options.wasSiteOff(powerCut));
     const { fromWallMs = 0, untilWallMs = 0 } = powerCut ?? {};
     const scope = this.#findScope(wasSiteOff === true);
     const { requestNodeIds, lostNodeIds, offNodeIds } = scope;
@@ -295,12 +299,11 @@ export class SiteRecovery {
     if (!this.#isPowerCutOpen) await powerCut?.forget();
   }
 
-  async #takeGivenBack(): Promise<void> {
-    const isOurs = (): boolean =>
-      this.#isInService && this.#findScope(false).requestNodeIds.includes(ANY_HOME_NODE);
-    if (!isOurs()) return;
-    const requests = await this.#options.store.findCallbacksOf([ANY_HOME_NODE]);
-    if (!isOurs()) return;
+  async #takeLateRequests(): Promise<void> {
+    const scope = this.#findScope(false);
+    if (scope.requestNodeIds.length === 0) return;
+    const requests = await this.#options.store.findCallbacksOf(scope.requestNodeIds);
+    if (!this.#isInService || !isDeepStrictEqual(scope, this.#findScope(false))) return;
     const untaken = requests.filter(({ entryId }) => this.#take(entryId));
     this.#takeOver(untaken, [], [], 0);
   }

@@ -1,4 +1,4 @@
-/** Reads callback requests from the store, to recover them at start-up when live state has been lost. */
+/** Reads callback requests from the store, for what live state has lost or cannot know. */
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 
 export interface CallbackReadPort {
@@ -9,4 +9,9 @@ export interface CallbackReadPort {
    * @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
    */
   findCallbacks(homeNodeId: string, beforeWallMs: number): Promise<readonly CallbackRecord[]>;
+  /**
+   * Returns those of these requests that have been served, given up, or continued under another ID.
+   * @throws The same errors.
+   */
+  findFinished(entryIds: readonly string[]): Promise<readonly string[]>;
 }

@@ -193,6 +193,7 @@ function describeCallbacks(name: string, open: OpenSubject): void {
       assert.equal(await callbacks.findCallbacks('a', later), [request]);
       assert.equal(await callbacks.findCallbacks('b', later), [cut]);
       assert.equal(await callbacks.findCallbacks('a', openedWallMs), []);
+      assert.equal(await callbacks.findFinished([request.entryId, 'e2', 'e3', 'unwritten']), ['e3']);
     });
   });
 }

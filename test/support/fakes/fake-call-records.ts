@@ -127,6 +127,11 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     return Promise.resolve(open);
   }
 
+  findFinished(entryIds: readonly string[]): Promise<readonly string[]> {
+    const stateOf = (entryId: string): string => this.#callbacks.get(entryId)?.entry.state ?? '';
+    return Promise.resolve(entryIds.filter((entryId) => ['done', 'givenUp'].includes(stateOf(entryId))));
+  }
+
   closeOrphans(): readonly string[] {
     return [];
   }

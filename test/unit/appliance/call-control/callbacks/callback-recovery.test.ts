@@ -1,12 +1,14 @@
 import { StoredCallbacks } from '#appliance/call-control/callbacks/callback-recovery.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import type { SiteRole } from '#cluster/site-role/decide-site-role.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { assert, spec } from '#test/support/spec.js';
 import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const ASK_MS = 2000;
+const AGAIN_MS = 10_000;
 
 function callbackRecord(entryId: string, homeNodeId = 'a'): CallbackRecord {
   return {
@@ -36,7 +38,8 @@ async function openBench(callbacks: readonly CallbackRecord[], clockWrongByMs = 
     clock,
     records,
     isUnavailable: false,
-    isIsolated: false,
+    role: 'full' as SiteRole,
+    pending: new Set<string>(),
     unwrittenMs: 0,
     known: new Set<string>(),
     recalled: [''],
@@ -50,12 +53,17 @@ async function openBench(callbacks: readonly CallbackRecord[], clockWrongByMs = 
         bench.isUnavailable
           ? Promise.reject(new Error('unavailable'))
           : records.findCallbacks(homeNodeId, beforeWallMs),
+      findFinished: (entryIds) => records.findFinished(entryIds),
     },
     oldestUnwrittenMs: () => bench.unwrittenMs,
-    isIsolated: () => Promise.resolve(bench.isIsolated),
+    siteRole: () => bench.role,
     settled: () => Promise.resolve(),
     isKnown: (entryId) => bench.known.has(entryId) || bench.recalled.includes(entryId),
-    recall: ({ entryId }) => bench.recalled.push(entryId),
+    callbacks: {
+      restoreFromStore: ({ entryId }) => bench.recalled.push(entryId),
+      listPendingIds: () => [...bench.pending],
+      drop: (entryId) => bench.pending.delete(entryId),
+    },
     clock,
     log,
   });
@@ -111,12 +119,42 @@ spec('callback recovery from the store', (it) => {
 
   it('waits until the site is in service, because the DR site may have served the callbacks', async () => {
     const bench = await openBench([callbackRecord('1'), callbackRecord('2')]);
-    bench.isIsolated = true;
+    bench.role = 'isolated';
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(ASK_MS), []);
     bench.records.callback({ ...callbackRecord('1'), state: 'done' });
-    bench.isIsolated = false;
-    assert.equal(await bench.soon(ASK_MS), ['2']);
+    bench.role = 'full';
+    assert.equal(await bench.soon(AGAIN_MS), ['2']);
+  });
+
+  it('restores an emergency while isolated, but not while fenced', async () => {
+    for (const role of ['isolated', 'fenced'] as const) {
+      const bench = await openBench([{ ...callbackRecord('1'), trigger: 'lost' }]);
+      bench.role = role;
+      bench.stored.onHolder('a', true);
+      assert.equal(await bench.soon(ASK_MS), role === 'isolated' ? ['1'] : []);
+    }
+  });
+
+  it("restores a request that arrives late from the partner's journal", async () => {
+    const bench = await openBench([]);
+    bench.stored.onHolder('a', true);
+    await bench.soon(600_000);
+    bench.clock.jumpWall(-3_600_000);
+    bench.records.callback(callbackRecord('1'));
+    bench.clock.jumpWall(3_600_000);
+    assert.equal(await bench.soon(AGAIN_MS), ['1']);
+  });
+
+  it('drops a queued request that the DR site has taken over', async () => {
+    const bench = await openBench([callbackRecord('1'), callbackRecord('2')]);
+    bench.pending = new Set(['1', '2', 'unwritten']);
+    bench.role = 'fenced';
+    bench.stored.onHolder('a', true);
+    await bench.soon(ASK_MS);
+    bench.records.callback({ ...callbackRecord('1'), generation: 2, state: 'done' });
+    await bench.soon(AGAIN_MS);
+    assert.equal([...bench.pending], ['2', 'unwritten']);
   });
 
   it('stops when the address has moved in the meantime', async () => {
@@ -137,8 +175,7 @@ spec('callback recovery from the store', (it) => {
       bench.stored.onHolder('a', true);
       await bench.soon(ASK_MS);
       bench.clock.jumpWall(-wrongByMs);
-      bench.stored.onHolder('a', true);
-      assert.equal(await bench.soon(ASK_MS), ['1'], `the clock was wrong by ${String(wrongByMs)} ms`);
+      assert.equal(await bench.soon(AGAIN_MS), ['1'], `the clock was wrong by ${String(wrongByMs)} ms`);
     }
   });
 

@@ -359,6 +359,14 @@ spec('callbacks', (it) => {
     assert.is(bench.desk.hasRecorded('stored'), true);
   });
 
+  it('leave the queue without a record once another site has dealt with them', () => {
+    const bench = new Bench();
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'requested');
+    assert.equal(bench.desk.listPendingIds('b'), []);
+    for (const entryId of bench.desk.listPendingIds('a')) bench.desk.drop(entryId);
+    assert.equal([bench.queue.state.entries, bench.notes.length], [{}, 1]);
+  });
+
   it('put a dropped emergency first in the queue immediately', async () => {
     const bench = new Bench();
     bench.desk.keep(callOf({ ...PATIENT, number: '13900139000' }), queuePosition, 'lost');

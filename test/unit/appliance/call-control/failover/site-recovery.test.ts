@@ -1,5 +1,6 @@
 import { decideSiteOff, SiteRecovery } from '#appliance/call-control/failover/site-recovery.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { CutOffCall, LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
@@ -113,6 +114,25 @@ function login(extension: string, agentId: string | null, notReadyReason: string
   return { seatId: `seat-${extension}`, agentId, notReadyReason, revision: 1 };
 }
 
+function storedRequest(arrivedWallMs: number): CallbackRecord {
+  return {
+    entryId: 'stored',
+    callId: 'original',
+    generation: 2,
+    department: 'reception',
+    priority: 0,
+    skills: [],
+    trigger: undefined,
+    number: PATIENT,
+    trunkId: 'main',
+    homeNodeId: 'a',
+    attempts: 0,
+    arrivedWallMs,
+    reason: 'requested',
+    state: 'waiting',
+  };
+}
+
 spec('call control at the DR site', (it) => {
   it('accepts ordinary calls only while promoted, and lets them finish after failback', async () => {
     const bench = new Bench('d');
@@ -177,6 +197,25 @@ spec('call control at the DR site', (it) => {
       bench.open.map(({ callId }) => `${callId} ${String(LOST_WALL_MS)}`),
     );
     assert.equal(bench.recovery.recovered, { logins: 0, callbacks: 2, closedCdrs: 5 });
+  });
+
+  it('takes a request that a returning node merges long after the promotion', async () => {
+    const dr = new Bench('d');
+    await dr.setStandby(false);
+    await dr.clock.advance(120_000);
+    dr.requests = [storedRequest(dr.clock.wallMs())];
+    await dr.clock.advance(10_000);
+    assert.equal(dr.callbackNumbers, [PATIENT]);
+  });
+
+  it('takes a request that has waited over a weekend, but not one from a month ago', async () => {
+    for (const days of [2, 30]) {
+      const dr = new Bench('d');
+      dr.requests = [storedRequest(dr.clock.wallMs() - days * DAY_MS)];
+      await dr.setStandby(false);
+      await dr.clock.advance(3000);
+      assert.equal(dr.callbackNumbers, days === 2 ? [PATIENT] : []);
+    }
   });
 
   it('gives its waiting callbacks to the primary site on failback', async () => {
@@ -377,11 +416,11 @@ spec('a node that has started', (it) => {
       to: 'b',
       lost: 0,
     };
-    const decide = (kept: number) =>
-      decideSiteOff(3, [{ generation: 1 }, { generation: 2, note: { ...note, kept } }]);
+    const decide = (kept: number, atWallMs = 0) =>
+      decideSiteOff(3, [{ generation: 1 }, { generation: 2, note: { ...note, kept, atWallMs } }], 5);
     assert.equal(
-      [decide(0), decide(1), decideSiteOff(1, []), decideSiteOff(3, [])],
-      [true, false, true, undefined],
+      [decide(0), decide(1), decide(1, 9), decideSiteOff(1, [], 5), decideSiteOff(3, [], 5)],
+      [true, false, true, true, undefined],
     );
   });
 });
