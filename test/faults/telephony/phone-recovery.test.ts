@@ -163,7 +163,10 @@ spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => 
     assert.equal(await box.requestCallControl('a', 'queue'), [], 'no callback');
   });
 
-  /** Boots b where it cannot reach a store, and cuts its power again once it has closed the CDRs in its journal. */
+  /**
+   * Boots b where it cannot reach a store, and cuts its power again once it has closed the CDRs in its journal. Then b
+   * returns first, because a node a that was alone would call b's callers back.
+   */
   async function failAgain(): Promise<void> {
     await box.kill('d');
     await box.powerOn('b');
@@ -171,11 +174,12 @@ spec('recovery of phones and callers', { deadlineMs: 120_000 }, (it, before) => 
     await clock.sleep(ORPHANS_CLOSED_MS);
     await box.kill('b');
     await box.powerOn('d');
+    await bringBack('b', 'a');
   }
 
   for (const [how, returning, caller, meanwhile] of [
     ['one after the other', ['a', 'b'], '13800140041'],
-    ['twice before the store is back', ['a', 'b'], '13800140043', failAgain],
+    ['twice before the store is back', [], '13800140043', failAgain],
     ['and only the other node returns', ['a'], '13800140042'],
   ] as const)
     it(`restores the login and calls back when both nodes lose power, ${how}`, async () => {
