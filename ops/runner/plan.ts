@@ -50,7 +50,7 @@ export interface Plan {
   readonly steps: (params: Params) => readonly Step[];
   /** The plan works on its own node, so no other node resumes it. */
   readonly isLocal?: true;
-  /** The plan may start although an operation of an unresponsive node is unfinished. */
+  /** The plan may start although another node's operation is unfinished, and suspends this node's unless that is local. */
   readonly isUrgent?: true;
   /** An urgent plan that starts on the same node aborts this one. Only for plans that have nothing to undo. */
   readonly isPreemptible?: true;

@@ -132,11 +132,19 @@ export class Runner {
     await saved;
   }
 
-  /** Aborts this node's operation if its plan allows that, and waits until it has ended. */
+  /**
+   * Makes way for an urgent plan, and waits until this node's execution has ended. An operation that any node could
+   * resume is left as a restart of the panel would leave it, and is resumed afterwards.
+   */
   async #preempt(by: string): Promise<void> {
     const execution = this.#execution;
-    if (execution === undefined || this.#getPlan(execution.operation.kind).isPreemptible !== true) return;
-    await Promise.all([this.#ended, execution.abort(by)]);
+    if (execution === undefined) return;
+    const { isPreemptible, isLocal, isUrgent } = this.#getPlan(execution.operation.kind);
+    if (isPreemptible === true) await Promise.all([this.#ended, execution.abort(by)]);
+    else if (isLocal !== true && isUrgent !== true) {
+      execution.abandon();
+      await this.#ended;
+    }
   }
 
   #isSilent({ operationId, revision }: Operation): boolean {

@@ -42,6 +42,7 @@ class Site {
       nodeId,
       plans: {
         drill: { steps: () => STEP_IDS.map(makeStep), ...traits },
+        upgrade: { steps: () => [{ ...makeStep('install'), isPointOfNoReturn: true }] },
         check: {
           steps: () => [{ id: 'hang', deadlineMs: 50_000, run: () => new Promise(() => undefined) }],
           isPreemptible: true,
@@ -102,6 +103,16 @@ spec('operation runner', (it) => {
     assert.is(await codeOf(runner.start(REQUEST)), 'accepted');
     assert.is(await codeOf(runner.start(REQUEST)), 'OPERATION_IN_PROGRESS');
     assert.equal(await site.outcomes(), ['aborted: failed', 'passed: done done done']);
+  });
+
+  it('suspends an operation that any node could resume for an urgent one, and resumes it afterwards', async () => {
+    const site = new Site();
+    const runner = await site.open('d', { isUrgent: true, isLocal: true });
+    await runner.start({ ...REQUEST, kind: 'upgrade' });
+    await site.clock.advance(STEP_MS / 2);
+    assert.is(await codeOf(runner.start(REQUEST)), 'accepted');
+    assert.equal(await site.outcomes(), ['passed: done done done', 'passed: done']);
+    assert.equal(site.effects, ['d one', 'd two', 'd three', 'd install']);
   });
 
   it('neither aborts nor undoes past the point of no return', async () => {
