@@ -617,6 +617,19 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
       assert.match(linesOf(operation, zh).find(({ id }) => id === line)!.problems[0]!.text, /[一-龥]/);
     });
 
+  it('blames only the node that is off, and does not advise a failback to it', async () => {
+    const site = new Site(vault);
+    moveAddressOfB(site);
+    site.changeNode('b', { state: 'silent' });
+    site.changeNode('a', { aloneSinceWallMs: NOW });
+    const lines = linesOf(await site.run(), en);
+    const [nodes, ...others] = ['nodes', 'trunks', 'phones'].map((id) =>
+      lines.find((line) => line.id === id)!.problems.map(({ text }) => text.slice(0, 23)),
+    );
+    assert.equal(nodes, ['Node b is not healthy: ']);
+    assert.equal(others, [['Node b does not respond'], ['Node b does not respond']]);
+  });
+
   it('names the faulty parts of a node in Chinese', async () => {
     const site = new Site(vault);
     site.changeNode('b', { isMediaReachable: false, aloneSinceWallMs: NOW, unheldSinceWallMs: NOW });

@@ -30,9 +30,13 @@ function listSipNodes(site: GoLiveSite, problems: Problems): readonly string[] {
   const { nodes, addresses } = site.snapshot();
   return nodes
     .filter(({ role, location }) => role === 'full' && location === 'site')
-    .flatMap(({ nodeId: node }) => {
+    .flatMap(({ nodeId: node, state }) => {
       if (addresses.some(({ holder }) => holder === node)) return node;
-      problems.add(goLiveErrors.GO_LIVE_NO_ADDRESS({ node }));
+      problems.add(
+        state === 'silent'
+          ? goLiveErrors.GO_LIVE_NODE_SILENT({ node })
+          : goLiveErrors.GO_LIVE_NO_ADDRESS({ node }),
+      );
       return [];
     });
 }

@@ -7,6 +7,7 @@ import type { HostInspection } from '#cluster/contracts/host.js';
 import { CLOCK_OFFSET_MS_MAX } from '#firmware-config/schema/defaults.js';
 import { CERTIFICATE_MS_LEFT } from '#web-admin/site-state/decide-alarms.js';
 import { REPAIR_SHOWN_MS } from '#web-admin/site-state/host-monitor.js';
+import type { SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import { drillErrors } from '../../../site/drills/errors.js';
 import * as health from '../../../site/drills/health-check.js';
 import { goLiveErrors } from '../errors.js';
@@ -40,15 +41,18 @@ async function testHosts<T>(
 }
 
 export const checkNodes: Check = async (site, problems, context) => {
+  const { nodes } = site.snapshot();
+  const isPrimary = ({ location }: SnapshotNode): boolean => location === 'site';
+  // The partner of a node that is off has faults too, which end when that node returns.
+  const isOneOff = nodes.some((one) => isPrimary(one) && one.role === 'full' && one.state === 'silent');
+  const tested = nodes.filter((one) => !isOneOff || !isPrimary(one) || one.state === 'silent');
   // This node's own polls are the test, so a silent node fails it.
   const found = await Promise.all(
-    site
-      .snapshot()
-      .nodes.map(({ nodeId }) =>
-        problems.attempt(site.node, () => health.checkServices(site, nodeId, context)),
-      ),
+    tested.map(({ nodeId }) =>
+      problems.attempt(site.node, () => health.checkServices(site, nodeId, context)),
+    ),
   );
-  const primary = site.snapshot().nodes.filter(({ location }) => location === 'site');
+  const primary = site.snapshot().nodes.filter((one) => isPrimary(one) && one.state !== 'silent');
   for (const { address, homeNodeId: node, holder } of site.snapshot().addresses)
     if (holder !== node && primary.some(({ nodeId }) => nodeId === node))
       problems.add(drillErrors.DRILL_ADDRESS_MISPLACED({ address, node }));

@@ -49,7 +49,11 @@ function StepList({ steps }: { readonly steps: readonly StepRecord[] }): ReactNo
     const { state, title, duration, findings, failure } = describeStep(step, texts);
     return {
       title,
-      subTitle: state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : duration,
+      subTitle: (
+        <span style={{ whiteSpace: 'nowrap' }}>
+          {state === 'undone' || state === 'undoFailed' ? t(`stepState.${state}`) : duration}
+        </span>
+      ),
       status: STEP_STATUS[state],
       ...(state === 'running' ? { icon: <LoadingOutlined /> } : {}),
       content: (
