@@ -81,12 +81,6 @@ export const drErrors = defineErrors({
     action: 'Start or replace the node, restore its link to the DR site, and wait until it has caught up.',
     retryable: true,
   },
-  DR_SITE_LOST_AGAIN: {
-    message: 'the primary site has stopped responding since it took the service back',
-    action:
-      'If it is down, promote the DR site again. Its nodes write their journals to the store when they return.',
-    retryable: false,
-  },
   DR_TRUNK_NOT_READY: {
     message: 'these trunks are not ready at the DR site: {trunks}',
     action: 'Check the Trunks page and contact the carrier.',

@@ -21,20 +21,6 @@ function assertEvery(
   if (other !== undefined) throw drErrors.DR_NODE_NOT_REJOINED({ node: other.nodeId, problem });
 }
 
-/** The failback must then end, because it would keep the DR site from being promoted again. */
-function isSiteLost({ readSiteNodes }: DrServices): boolean {
-  return readSiteNodes().every(({ takesCalls }) => !takesCalls);
-}
-
-/** @throws DR_NODE_NOT_REJOINED, DR_SITE_LOST_AGAIN */
-function assertJournalsWritten(services: DrServices): void {
-  const behind = services.readSiteNodes().find(({ backlog }) => backlog > 0);
-  if (behind === undefined) return;
-  if (isSiteLost(services)) throw drErrors.DR_SITE_LOST_AGAIN();
-  const problem = 'its journal is still being written to the store';
-  throw drErrors.DR_NODE_NOT_REJOINED({ node: behind.nodeId, problem });
-}
-
 function describeSalvage({ peers }: DrStatus): Findings {
   const reports = peers.flatMap(({ nodeId, report }) =>
     report?.salvage === undefined ? [] : [{ nodeId, ...report.salvage }],
@@ -49,7 +35,7 @@ function describeSalvage({ peers }: DrStatus): Findings {
 }
 
 function waitForLastCalls(services: DrServices): Step {
-  const { calls, clock } = services;
+  const { calls, readSiteNodes, clock } = services;
   return {
     id: 'finishDrCalls',
     deadlineMs: LAST_CALLS_MS + 15_000,
@@ -57,8 +43,10 @@ function waitForLastCalls(services: DrServices): Step {
       const endMs = clock.monotonicMs() + LAST_CALLS_MS;
       for (;;) {
         const status = await retry(services, 10_000, signal, () => calls('drStatus'));
-        const isOver = status.calls === 0 || clock.monotonicMs() >= endMs || isSiteLost(services);
-        if (isOver) return { remainingDrCalls: status.calls };
+        // A running failback would keep the DR site from being promoted again.
+        const isSiteLost = readSiteNodes().every(({ canServe }) => !canServe);
+        if (status.calls === 0 || isSiteLost || clock.monotonicMs() >= endMs)
+          return { remainingDrCalls: status.calls };
         await clock.sleep(1000, signal);
       }
     },
@@ -105,7 +93,11 @@ export function failbackSteps(services: DrServices, rejoinMs = 20_000): readonly
       continuesOnFailure: true,
     },
     retryingStep(services, 'replayJournals', 300_000, () => {
-      assertJournalsWritten(services);
+      assertEvery(
+        services,
+        ({ backlog }) => backlog === 0,
+        'its journal is still being written to the store',
+      );
       return Promise.resolve({});
     }),
     waitForLastCalls(services),

@@ -79,6 +79,8 @@ function openingSteps(services: DrServices): readonly Step[] {
     retryingStep(services, 'openCalls', 60_000, async () => {
       await node('advanceDr', { phase: 'serving' });
       if (!(await calls('drStatus')).isServing) throw drErrors.DR_NOT_READY({ what: 'calls' });
+      // An upgrade or a restart may have drained this node when the primary site was lost.
+      await calls('drain', { isDraining: false });
       return {};
     }),
     {

@@ -16,8 +16,10 @@ const LEVEL = 'weak';
 const FIND =
   "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home_node_id = ? AND changed_wall_ms < ? " +
   'ORDER BY arrived_wall_ms, entry_id';
+/** A restore closes the backup's waiting requests with revision 0, although live state may still have them. */
 const FIND_FINISHED =
-  "SELECT entry_id FROM queue_entries WHERE entry_id IN (SELECT value FROM json_each(?)) AND state NOT IN ('waiting', 'calling')";
+  'SELECT entry_id FROM queue_entries WHERE entry_id IN (SELECT value FROM json_each(?)) ' +
+  "AND state NOT IN ('waiting', 'calling') AND revision > 0";
 
 function callbackOf(row: Row, dataKey: DataKeyPort): CallbackRecord {
   const trigger = row['trigger_name'];

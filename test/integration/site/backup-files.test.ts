@@ -4,6 +4,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { RqliteCallbacks } from '#appliance/call-control/cdr/rqlite-callbacks.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { decryptBackup, encryptBackup } from '#cluster/openpgp/backup.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
@@ -300,6 +301,12 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       '"saved"1',
     ]);
     assert.equal(await read(empty, 'SELECT state FROM queue_entries'), ['givenUp']);
+    const callbacks = new RqliteCallbacks({
+      store: empty.store,
+      dataKey: empty.dataKey,
+      deadlineMs: DEADLINE_MS,
+    });
+    assert.equal(await callbacks.findFinished(['q']), [], 'a node that still has the request keeps it');
     const [pause] = await read(empty, "SELECT value FROM backup_settings WHERE name = 'expiryPausedUntil'");
     assert.ok(Number(pause) > Date.now());
     assert.is(

@@ -17,6 +17,21 @@ async function runStep(id: string, findings: StepContext['findings']): Promise<r
   return (await Promise.all([result, clock.advance(70_000)]))[0];
 }
 
+spec('promotion of a drained DR node', (it) => {
+  it('ends the drain', async () => {
+    let isDraining = true;
+    const calls = (method: string, params?: { readonly isDraining: boolean }) => {
+      if (method === 'drain') isDraining = params!.isDraining;
+      return Promise.resolve({ isServing: true });
+    };
+    const services = { clock: new FakeClock(), node: () => Promise.resolve({}), calls };
+    const steps = promotionPlan(services as unknown as DrServices).steps({});
+    const context = { operationId: 'o', params: {}, findings: {}, signal: new AbortController().signal };
+    await steps.find(({ id }) => id === 'openCalls')!.run(context);
+    assert.not.ok(isDraining);
+  });
+});
+
 spec('promotion with a slow store', (it) => {
   it('opens calls before a large store has recovered, and waits for it at the end', async () => {
     const [found, lateMs] = await runStep('recoverStore', { recordEvidence: { storeMib: 300 } });

@@ -157,8 +157,6 @@ export const en: Record<keyof typeof zh, string> = {
     'Free space on the data disk and confirm again: {message}. Nothing was changed; emergency calls continue.',
   'error.DR_EPOCH_FILE': 'Check that the data disk is writable and not full: {message}.',
   'error.DR_NOT_READY': 'Check System → Nodes and the log of the service: {message}.',
-  'error.DR_SITE_LOST_AGAIN':
-    'The primary site has stopped responding since it took the service back. If it is down, promote the DR site again.',
   'error.DR_NODE_NOT_REJOINED':
     'Not ready: {message}. Start or replace the node, restore the WAN, and wait until it has caught up.',
   'error.DR_TRUNK_NOT_READY': 'Not ready: {message}. Check Connections → Trunks and contact the carrier.',

@@ -142,7 +142,6 @@ export const zh = {
     '灾备节点的数据盘空间不足，请释放空间后再次确认。未做任何更改，急救电话不受影响。（{message}）',
   'error.DR_EPOCH_FILE': '无法访问纪元文件，请检查数据盘是否可写、是否已满。（{message}）',
   'error.DR_NOT_READY': '灾备节点的服务尚未就绪，请查看“系统 → 节点”页面及其日志。（{message}）',
-  'error.DR_SITE_LOST_AGAIN': '主站点恢复业务后再次失去响应。如果主站点确已故障，请重新执行灾备切换。',
   'error.DR_NODE_NOT_REJOINED':
     '主站点的节点尚未就绪。请启动或更换该节点、恢复广域网，并等待其同步。（{message}）',
   'error.DR_TRUNK_NOT_READY': '部分中继未能注册。请查看“接入管理 → 中继”页面并联系运营商。（{message}）',

@@ -43,15 +43,15 @@ async function testHosts<T>(
 export const checkNodes: Check = async (site, problems, context) => {
   const { nodes } = site.snapshot();
   const isPrimary = ({ location }: SnapshotNode): boolean => location === 'site';
-  // The partner of a node that is off has faults too, which end when that node returns.
-  const isOneOff = nodes.some((one) => isPrimary(one) && one.role === 'full' && one.state === 'silent');
-  const tested = nodes.filter((one) => !isOneOff || !isPrimary(one) || one.state === 'silent');
+  const isOff = (one: SnapshotNode): boolean =>
+    isPrimary(one) && one.role === 'full' && one.state === 'silent';
   // This node's own polls are the test, so a silent node fails it.
-  const found = await Promise.all(
-    tested.map(({ nodeId }) =>
-      problems.attempt(site.node, () => health.checkServices(site, nodeId, context)),
-    ),
-  );
+  const test = ({ nodeId }: SnapshotNode) =>
+    problems.attempt(site.node, () => health.checkServices(site, nodeId, context));
+  const found = await Promise.all(nodes.filter(isOff).map(test));
+  // The partner of a node that stays off has faults too, which end when that node returns.
+  const others = nodes.filter((one) => !isOff(one) && !(isPrimary(one) && found.includes(undefined)));
+  found.push(...(await Promise.all(others.map(test))));
   const primary = site.snapshot().nodes.filter((one) => isPrimary(one) && one.state !== 'silent');
   for (const { address, homeNodeId: node, holder } of site.snapshot().addresses)
     if (holder !== node && primary.some(({ nodeId }) => nodeId === node))
