@@ -10,6 +10,8 @@ import type { Log } from '#cluster/base/log.js';
 export interface Outage {
   /** When call control was last known to be running; 0 if it has never run on this disk. */
   readonly fromWallMs: number;
+  /** The same for the latest cut. */
+  readonly lastCutWallMs: number;
   /** When call control started after the boot. It is in the far future if the clock was behind then. */
   readonly untilWallMs: number;
 }
@@ -29,8 +31,8 @@ export interface PowerCutOptions {
 }
 
 function isOutage(value: unknown): value is Outage {
-  const { fromWallMs, untilWallMs } = (value ?? {}) as Partial<Outage>;
-  return typeof fromWallMs === 'number' && typeof untilWallMs === 'number';
+  const { fromWallMs, lastCutWallMs, untilWallMs } = (value ?? {}) as Partial<Outage>;
+  return [fromWallMs, lastCutWallMs, untilWallMs].every((wallMs) => typeof wallMs === 'number');
 }
 
 function extend(earlier: Outage | undefined, { lastAliveWallMs, startedWallMs }: PowerCutOptions): Outage {
@@ -38,6 +40,7 @@ function extend(earlier: Outage | undefined, { lastAliveWallMs, startedWallMs }:
   const bootWallMs = startedWallMs < lastAliveWallMs ? Number.MAX_SAFE_INTEGER : startedWallMs;
   return {
     fromWallMs: times.length === 0 ? 0 : Math.min(...times),
+    lastCutWallMs: lastAliveWallMs,
     untilWallMs: Math.max(earlier?.untilWallMs ?? 0, bootWallMs),
   };
 }

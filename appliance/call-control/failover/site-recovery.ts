@@ -263,7 +263,7 @@ export class SiteRecovery {
     const { store, control, clock } = this.#options;
     const powerCut = this.#isPowerCutOpen ? await this.#options.powerCut : undefined;
     const wasSiteOff = powerCut !== undefined && (await this.#options.wasSiteOff(powerCut));
-    const { fromWallMs = 0, untilWallMs = 0 } = powerCut ?? {};
+    const { lastCutWallMs = 0, untilWallMs = 0 } = powerCut ?? {};
     const scope = this.#findScope(wasSiteOff === true);
     const { requestNodeIds, lostNodeIds, offNodeIds } = scope;
     const goneNodeIds = [...lostNodeIds, ...offNodeIds];
@@ -273,7 +273,7 @@ export class SiteRecovery {
       lostNodeIds.length > 0 ? store.findOpenCalls(lostNodeIds) : [],
       offNodeIds.length > 0 ? store.findOpenCalls(offNodeIds) : [],
       goneNodeIds.length > 0 ? store.findLastWriteWallMs(goneNodeIds) : 0,
-      wasSiteOff === true ? this.#findOrphans({ fromWallMs, untilWallMs }) : [],
+      powerCut !== undefined && wasSiteOff === true ? this.#findOrphans(powerCut) : [],
     ]);
     // A read can outlast a partition, and then returns calls that are still connected on the other node.
     if (!this.#isInService || !isDeepStrictEqual(scope, this.#findScope(wasSiteOff === true))) return;
@@ -292,7 +292,7 @@ export class SiteRecovery {
       open.filter(({ callId }) => !control.calls.sessions.has(callId) && this.#take(callId)),
       orphans.filter(({ callId }) => this.#take(callId)),
       // The partner failed no earlier than this node, which would otherwise have taken over its calls.
-      Math.max(lostWallMs, offNodeIds.length > 0 ? fromWallMs : 0),
+      Math.max(lostWallMs, offNodeIds.length > 0 ? lastCutWallMs : 0),
     );
     for (const login of logins) this.#logins.set(login.seatId, login);
     this.#restoreLogins();

@@ -27,7 +27,9 @@ spec('the power cut file', (it) => {
     assert.equal(await findOutage(path, boot(1000, 2000)), [1000, 2000]);
     assert.equal(await findOutage(path, restart(3000, 4000)), [1000, 2000]);
     assert.equal(await findOutage(path, boot(5000, 6000)), [1000, 6000]);
-    await (await openPowerCut({ path, log, ...restart(7000, 8000) }))?.forget();
+    const powerCut = await openPowerCut({ path, log, ...restart(7000, 8000) });
+    assert.is(powerCut?.lastCutWallMs, 5000);
+    await powerCut?.forget();
     assert.is(await findOutage(path, restart(9000, 10_000)), undefined);
   });
 

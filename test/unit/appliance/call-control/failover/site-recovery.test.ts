@@ -41,7 +41,8 @@ class Bench {
       isInService: () => !this.node.isStandby && !this.node.isFenced,
       isPrimarySiteRunning: () => this.isPrimarySiteRunning,
       powerCut: Promise.resolve({
-        fromWallMs: LOST_WALL_MS + 1,
+        fromWallMs: 1,
+        lastCutWallMs: LOST_WALL_MS + 1,
         untilWallMs: clock.wallMs(),
         forget: () => Promise.resolve(void (this.isPowerCutForgotten = true)),
       }),
