@@ -213,8 +213,9 @@ export class SiteRecovery {
 
   /** Ends the logins after the last call. Otherwise emergency calls on standby would ring unattended seats first. */
   #finishFailback(): void {
-    const { seats, queue } = this.#options.control;
-    if (!this.#isFinishing || queue.waiting.length > 0) return;
+    const { seats, calls, queue } = this.#options.control;
+    // A caller in the IVR may still ask for an agent.
+    if (!this.#isFinishing || calls.sessions.size > 0 || queue.waiting.length > 0) return;
     if (seats.list().some(({ state }) => state === 'talking' || state === 'wrapUp')) return;
     this.#isFinishing = false;
     seats.forgetLogins();

@@ -5,6 +5,7 @@ import { openLog } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { CutOffCall, LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
 import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -148,6 +149,24 @@ spec('call control at the DR site', (it) => {
     await bench.logIn('8005', '1005');
     await bench.clock.advance(SOON_MS);
     assert.ok(node.recorded.includes(`INVITE ${queued}-1`));
+  });
+
+  it('keeps its agents after a failback while a caller is still in the IVR', async () => {
+    const bench = new Bench('d');
+    const { node, clock } = bench;
+    node.flows = {
+      findActive: () => ({ flow: HOSPITAL_FLOW, revision: '1' }),
+      findRevision: () => HOSPITAL_FLOW,
+    };
+    await bench.setStandby(false);
+    node.register('8005');
+    await bench.logIn('8005', '1005');
+    const callId = node.calls(PATIENT, '01065129100');
+    await bench.setStandby(true);
+    assert.equal([node.control.queue.waiting, bench.seat('8005')], [[], 'ready 1005']);
+    node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+    await clock.advance(SOON_MS);
+    assert.is(bench.seat('8005'), 'loggedOut');
   });
 
   it('leaves the calls of the primary site alone in a drill, unless that site fails', async () => {
