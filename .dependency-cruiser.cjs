@@ -38,6 +38,7 @@ const CALL_CONTROL_FOLDERS = [
   'config',
   'cdr',
   'callbacks',
+  'emergency',
   'transfers',
   'phone-control',
   'diagnostics',

@@ -7,6 +7,7 @@ import type { SignallingListener } from './ports/signalling-port.js';
 import type { RoutingConfig } from './routing/model/routing-types.js';
 import { wireApplications, wireCalls, wireInbound } from './wiring/calls.js';
 import { wireConferences } from './wiring/conference.js';
+import { wireEmergencies } from './wiring/emergency.js';
 import {
   wireBlf,
   wireCallbacks,
@@ -55,7 +56,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireDialer)
     .add(wireSurge)
     .add(wireIvr)
-    .add(wireScreening).parts;
+    .add(wireScreening)
+    .add(wireEmergencies).parts;
   return parts;
 }
 
@@ -98,12 +100,12 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     ...parts,
     sip: createSignallingListener(parts),
     start: () => {
-      for (const part of [seats, load, lines, afterHours, speech, parts.dialer, parts.surge]) part.start();
+      for (const part of [seats, load, lines, afterHours, speech, parts.dialer, parts.surge, parts.phoneWatch]) part.start();
     },
     stop: () => {
       for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])
         part.stop();
-      for (const part of [parts.conferences, parts.dialer, parts.surge]) part.stop();
+      for (const part of [parts.conferences, parts.dialer, parts.surge, parts.phoneWatch]) part.stop();
     },
     onClockSet: (byMs) => {
       options.log.warn({ byMs }, 'the system clock was stepped');

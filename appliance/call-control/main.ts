@@ -40,6 +40,7 @@ import {
   relayInterfaceOf,
   relayLoopbackOf,
   serviceAddressesOf,
+  sipEndpointsOf,
 } from '#firmware-config/derive/site-nodes.js';
 import { openStore } from '#cluster/store/open-store.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
@@ -495,6 +496,7 @@ async function main(): Promise<void> {
     nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
+    nodeEndpoints: sipEndpointsOf(site),
     prompts,
     readings,
     triageExamples,

@@ -50,6 +50,8 @@ export interface ControlCall {
   readonly departmentId?: string;
   /** Still set after the call is answered, and during a callback to the patient. */
   readonly isEmergency?: boolean;
+  /** An emergency caller has been on hold, or without a person, for too long. */
+  readonly emergencyAlert?: { readonly kind: 'held' | 'unanswered'; readonly sinceWallMs: number };
   readonly ringingSeatIds?: readonly string[];
   /** The home node of the service address that received the call. Absent in older releases. */
   readonly homeNodeId?: string;

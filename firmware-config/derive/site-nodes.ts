@@ -79,6 +79,15 @@ export function serviceAddressesOf(site: Site, nodeId: string): ReadonlyMap<stri
   );
 }
 
+/** Returns the `host:port` at which each service address of both sites receives SIP, keyed by home node ID. */
+export function sipEndpointsOf({ nodes, ports }: Site): ReadonlyMap<string, string> {
+  return new Map(
+    nodes.flatMap(({ id, serviceAddress, publicAddress = serviceAddress }) =>
+      publicAddress === undefined ? [] : [[id, `${publicAddress}:${String(ports.sip)}`]],
+    ),
+  );
+}
+
 /** Returns every address under which a node is reached. */
 export function addressesOfNode({ address, serviceAddress, publicAddress }: SiteNode): readonly string[] {
   return [...new Set([address, serviceAddress ?? address, publicAddress ?? address])];

@@ -68,8 +68,14 @@ interface CallConfigs {
 /** Returns the part of the engine's config that changes at run time, when call control sends it to the engine. */
 export function sipPeersOf(site: Site, node: NodeConfig, { telephony, routing }: CallConfigs) {
   // Carriers are exempt from authentication and per-source limits: they have no password, and send many calls from one
-  // address.
-  const carriers = [...new Set(telephony.trunks.flatMap(({ allowedSources }) => allowedSources))];
+  // address. So are the other nodes, whose emergency calls carry a signature that call control checks (ADR 90).
+  const otherNodes = site.nodes.filter(({ id }) => id !== node.nodeId);
+  const carriers = [
+    ...new Set([
+      ...telephony.trunks.flatMap(({ allowedSources }) => allowedSources),
+      ...otherNodes.flatMap((other) => [other.serviceAddress ?? [], other.publicAddress ?? []].flat()),
+    ]),
+  ];
   const trunkHosts = telephony.trunks.map(({ host }) => host);
   const { publicAddress = [] } = getNode(site, node.nodeId);
   const own = [...serviceAddresses(site, node).map(({ address }) => address), publicAddress].flat();

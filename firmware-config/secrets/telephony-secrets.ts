@@ -158,6 +158,11 @@ export function makeTestCallKey(telephony: Shared): Buffer {
   return makeSharedKey(telephony, 'test call');
 }
 
+/** Derives the key with which a node signs the emergency calls that it offers to another node. */
+export function makeTieKey(telephony: Shared): Buffer {
+  return makeSharedKey(telephony, 'tie trunk');
+}
+
 /** Derives the certificate for the Redis replication link (docs/adr/0021). It is identical on both nodes. */
 export function makeLiveStateCertificate(telephony: Shared): DerivedCertificate {
   return deriveCertificate(makeSharedKey(telephony, 'live state link'), 'wardline live state');

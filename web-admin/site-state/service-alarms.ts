@@ -25,6 +25,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
   'calls.emergencyRejected',
+  'calls.emergencyUnanswered',
   'calls.notRecorded',
   'calls.recordingMissing',
   'calls.recorderUnreachable',

@@ -86,8 +86,8 @@ export class AcdBridge implements QueueServices {
     this.#options.acd.apply({ kind: 'entryMoved', callId, departmentId, priority, skills });
   }
 
-  raiseEmergency(callId: string, trigger: string): void {
-    this.#options.acd.apply({ kind: 'emergencyRaised', callId, trigger });
+  raiseEmergency(callId: string, trigger: string, sinceWallMs?: number): void {
+    this.#options.acd.apply({ kind: 'emergencyRaised', callId, trigger, sinceWallMs });
   }
 
   undoEmergency(callId: string): void {
@@ -103,7 +103,12 @@ export class AcdBridge implements QueueServices {
   }
 
   externalFailed(callId: string): void {
-    this.#options.acd.apply({ kind: 'emergencyExternalFailed', callId });
+    const { acd, calls, telephony } = this.#options;
+    // The leg that failed may have been the destination of a transfer, which rings beside the external number.
+    const isRinging = Object.values(calls.sessions.get(callId)?.state.ringing ?? {}).some(
+      ({ target }) => target.kind === 'trunk' && target.number === telephony.emergencyExternal.number,
+    );
+    if (!isRinging) acd.apply({ kind: 'emergencyExternalFailed', callId });
   }
 
   /**

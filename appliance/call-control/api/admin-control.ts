@@ -18,6 +18,7 @@ import type { CallRecording } from '../recording/call-recording.js';
 import type { Partner } from '../replication/partner-sync.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { Triggers } from '../routing/triggers.js';
+import type { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech } from '../speech/call-speech.js';
 import type { Transcripts } from '../transcripts/transcripts.js';
@@ -35,6 +36,7 @@ export interface AdminControl {
   readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;
   readonly dialPlan: Pick<DialPlan, 'routing'>;
   readonly eligibility: Pick<AgentEligibility, 'barredFrom'>;
+  readonly emergencies: Pick<EmergencySupervisor, 'alarms'>;
   readonly engine: Pick<EngineStatus, 'isConnected'>;
   readonly events: CallEvents;
   readonly hasPartner: boolean;

@@ -208,6 +208,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     liveState: liveRecords.status(),
     alarms: [
       ...control.rejectedEmergencies.alarms,
+      ...control.emergencies.alarms,
       ...control.recording.alarms,
       ...deviceAlarms(parts),
       ...control.conferences.alarms,
@@ -294,6 +295,7 @@ function describeCall(call: CallState, control: AdminControl): Unserialised<Cont
     openedWallMs,
     departmentId,
     isEmergency: isUrgent(call),
+    emergencyAlert: call.supervision?.alert && { kind: call.supervision.alert, sinceWallMs: call.supervision.sinceWallMs },
     caller: shown(call.caller.party),
     other: other && shown(other),
     holdingSeatIds: [call.caller, call.other].flatMap((leg) =>

@@ -80,7 +80,7 @@ export class CallbackCalls {
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */
   onCallerGone(state: CallState, { cause, isLost }: LegEnded): void {
-    const isMissedEmergency = cause !== 'sent elsewhere' && isUnansweredEmergency(state);
+    const isMissedEmergency = isUnansweredEmergency(state) && !isServedElsewhere(state, cause);
     // A connected call had finished normally; only the caller's BYE was missed.
     const isServed = cause === 'the SIP engine has lost the call' && state.name === 'talking';
     if (isMissedEmergency || (isLost === true && !isServed))
@@ -175,4 +175,13 @@ export class CallbackCalls {
 function isUnansweredEmergency(call: CallState): boolean {
   const isUnheard = call.answeredWallMs === undefined || findTalkEndWallMs(call) !== undefined;
   return call.queuePosition?.trigger !== undefined && isUnheard;
+}
+
+/** Whether another node has this unanswered caller, or will make the callback (ADR 90). */
+function isServedElsewhere({ handedOverBy, ringing }: CallState, cause: string): boolean {
+  if (cause === 'sent elsewhere') return true;
+  if (handedOverBy !== undefined) return cause === 'answered elsewhere' || !handedOverBy.leavesCallback;
+  return Object.values(ringing).some(
+    ({ hasRung, target }) => hasRung && target.kind === 'trunk' && target.leavesCallback === true,
+  );
 }

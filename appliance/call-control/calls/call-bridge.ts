@@ -35,8 +35,6 @@ const JOIN_TRIES = 3;
 const OLD_RING_MS = 2000;
 /** The engine cancels the INVITEs of a crashed call control after 5 s (sip-engine-json.ts). */
 const OLD_INVITE_MS = 6000;
-/** Maximum ringback time for an unanswered emergency; below the shortest timeout of any carrier network. */
-const RING_MS_MAX = 45_000;
 
 function statusOf(error: unknown): number {
   if (isOperatingError(error, 'MEDIA_NO_CODEC')) return 488;
@@ -79,14 +77,13 @@ export class CallBridge {
     this.#adoptedMs = this.#options.clock.monotonicMs();
   }
 
-  /** Sends ringback to the caller and limits how long a queued caller stays unanswered. */
+  /** Sends ringback to the caller. */
   ringBack(): void {
     const { signalling, services } = this.#options;
     const { legId } = this.#call.state().caller;
     signalling.ringBack(legId);
     // Without a partner, a seat ringing here is more reliable than an external line that may be down.
     if (isUrgent(this.#call.state()) && services.hasPartnerForCalls()) signalling.keepServing(legId);
-    if (this.#call.state().queuePosition !== undefined) this.#answerInTime();
   }
 
   /** Answers a queued caller once the ACD has had time to offer a seat. */
@@ -99,6 +96,13 @@ export class CallBridge {
   /** Answers the caller without a peer, unless an answer was already requested. */
   answerCaller(): void {
     this.#answering ??= this.#answerCaller(this.#call.state().caller);
+  }
+
+  /** Answers a waiting emergency caller, who can still be connected with direct media if rtpengine fails. */
+  answerIfPossible(): void {
+    if (this.#options.media.isHung) return;
+    this.#player.skipGreeting();
+    this.#answering ??= this.#answerCaller(this.#call.state().caller, true);
   }
 
   /** Applies only to direct calls, which have no alternative target. The ACD has other seats and retries a busy one. */
@@ -130,22 +134,6 @@ export class CallBridge {
   }
 
   /**
-   * Answers the caller with music on hold shortly before the carrier would give up ringing; mobile networks do so after
-   * a minute. The time counts from the original INVITE, even if the call was adopted from a failed process or node.
-   */
-  #answerInTime(): void {
-    const { clock } = this.#options;
-    const rungMs = Math.max(0, clock.wallMs() - this.#call.state().openedWallMs);
-    clock.schedule(Math.max(0, RING_MS_MAX - rungMs), () => {
-      const { name, caller, queuePosition } = this.#call.state();
-      const isInTime = name === 'waiting' && queuePosition !== undefined && !caller.isAnswered;
-      if (!isInTime || this.#answering !== undefined) return;
-      this.#player.skipGreeting();
-      this.#answering = this.#answerCaller(caller);
-    });
-  }
-
-  /**
    * Whether an ordinary caller is queued and not answered yet. An emergency keeps hearing ringback until a person
    * answers.
    */
@@ -158,9 +146,10 @@ export class CallBridge {
 
   /**
    * Answers the caller.
+   * @param isOptional A failure of rtpengine leaves the caller unanswered instead of ending the call.
    * @returns Whether the 200 OK was sent.
    */
-  async #answerCaller({ legId, sdp }: Leg): Promise<boolean> {
+  async #answerCaller({ legId, sdp }: Leg, isOptional = false): Promise<boolean> {
     const { media, signalling } = this.#options;
     const { mediaCallId } = this.#call.state();
     try {
@@ -172,7 +161,8 @@ export class CallBridge {
       return isOut;
     } catch (error) {
       this.#call.log.error({ err: error }, 'failed to answer the caller');
-      this.#call.apply({ kind: 'callerAnswerFailed', status: statusOf(error) });
+      if (isOptional && isRelayUnavailable(error)) this.#answering = undefined;
+      else this.#call.apply({ kind: 'callerAnswerFailed', status: statusOf(error) });
       return false;
     }
   }
@@ -328,7 +318,8 @@ export class CallBridge {
     mediaCallId: string,
   ): Promise<boolean> {
     // A seat may answer while our own 200 OK is still in progress.
-    if (isAnswered || this.#answering !== undefined) return isAnswered || (await this.#answering) === true;
+    if (isAnswered || (await this.#answering) === true) return true;
+    if (this.#answering !== undefined) return false;
     const isOut = await this.#options.signalling.answer(legId, answer);
     this.#rebuildIfSessionChanged(isOut, mediaCallId);
     return isOut;

@@ -21,7 +21,8 @@ export interface QueueServices {
   enqueue(callId: string, queuePosition: QueuePosition): void;
   leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
   moveInQueue(callId: string, queuePosition: QueuePosition): void;
-  raiseEmergency(callId: string, trigger: string): void;
+  /** @param sinceWallMs When the ladder starts to count; defaults to now. */
+  raiseEmergency(callId: string, trigger: string, sinceWallMs?: number): void;
   undoEmergency(callId: string): void;
   claimOffer(offerId: string, seatId: string): void;
   /** Returns an offer to the ACD. */

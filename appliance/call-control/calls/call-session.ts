@@ -72,6 +72,12 @@ export class CallSession {
     answerCaller: () => {
       this.#bridge.answerCaller();
     },
+    answerIfPossible: () => {
+      this.#bridge.answerIfPossible();
+    },
+    announce: ({ prompt }) => {
+      this.#player.announce(this.#options.prompts.spoken(prompt), 'wait');
+    },
     runApplication: () => {
       this.#options.services.runApplication(this.#state.callId);
     },
@@ -115,8 +121,8 @@ export class CallSession {
     moveInQueue: ({ queuePosition }) => {
       this.#options.services.moveInQueue(this.#state.callId, queuePosition);
     },
-    raiseEmergency: ({ trigger }) => {
-      this.#options.services.raiseEmergency(this.#state.callId, trigger);
+    raiseEmergency: ({ trigger, sinceWallMs }) => {
+      this.#options.services.raiseEmergency(this.#state.callId, trigger, sinceWallMs);
     },
     undoEmergency: () => {
       this.#options.services.undoEmergency(this.#state.callId);

@@ -9,6 +9,7 @@ import type { CallEventEmitter } from './call-events.js';
 import type { CallRegistry } from './call-registry.js';
 import type { CallSession } from './call-session.js';
 import type { Digit } from './dtmf-relay.js';
+import { findEmergencyLeg } from './model/call-attendance.js';
 import { guestLegsOf } from './model/call-guests.js';
 import type { CallEvent, CallState, RingingLeg } from './model/call-types.js';
 
@@ -154,12 +155,16 @@ export class LegRouter implements LegClaims {
     this.onLeg({ kind: 'ended', legId, cause: 'out of reach', isLost: true });
   }
 
-  /** Checks that the seat's phone still has its dialogs; those that it has lost are reported as ended. */
+  /**
+   * Checks that the seat's phone still has its dialogs; those that it has lost are reported as ended. An emergency
+   * caller's dialog is exempt, because that caller may be unable to call again.
+   */
   probeSeat(seatId: string): void {
     const { calls, signalling } = this.#options;
-    for (const { caller, other } of calls.states)
-      for (const leg of [caller, other])
-        if (leg?.party.kind === 'seat' && leg.party.seatId === seatId) signalling.probeDialog(leg.legId);
+    for (const call of calls.states)
+      for (const leg of [call.caller, call.other])
+        if (leg?.party.kind === 'seat' && leg.party.seatId === seatId && leg !== findEmergencyLeg(call))
+          signalling.probeDialog(leg.legId);
   }
 
   #onDigit(digit: Digit): void {

@@ -13,6 +13,7 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { CallObserver } from '../cdr/call-observer.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { TieTrunks } from '../emergency/tie-trunks.js';
 import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { Diversion, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import type { CallScreening } from '../risk/call-screening.js';
@@ -44,6 +45,7 @@ export interface InboundHandlerOptions {
   readonly ivr: Pick<IvrApplication, 'start'>;
   readonly screening: Pick<CallScreening, 'intercept'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
+  readonly ties: Pick<TieTrunks, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'acceptsMark' | 'claims'>;
   readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
@@ -65,7 +67,8 @@ export class InboundHandler {
   }
 
   route(received: IncomingCall): void {
-    const { peers, tests, pickup, signalling } = this.#options;
+    const { peers, tests, pickup, ties, signalling } = this.#options;
+    if (ties.claims(received)) return;
     const { legId, localAddress } = received;
     const peer = peers.find(received);
     const incoming = { ...received, dialled: dialledOf(received, peer) };

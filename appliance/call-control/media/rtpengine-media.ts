@@ -556,6 +556,10 @@ export class RtpengineMedia implements MediaPort {
     }
   }
 
+  async readStatistics(mediaCallId: string): Promise<MediaStatistics> {
+    return readStatistics(await this.#ng.send('query', { 'call-id': mediaCallId }));
+  }
+
   /** Returns the only `address:port` from which rtpengine accepts the leg's RTP; undefined if it has no such leg. */
   async findSource({ mediaCallId, legTag }: MediaLeg): Promise<string | undefined> {
     return readSource(await this.#ng.send('query', { 'call-id': mediaCallId }), legTag);

@@ -192,6 +192,8 @@ export interface MediaPort {
   playDtmf(leg: MediaLeg, key: string, durationMs: number): Promise<void>;
   /** Stops playback and unblocks `others`. */
   stopPlaying(leg: MediaLeg, others: readonly MediaLeg[]): Promise<void>;
+  /** Reads the statistics of a media call that is in progress. */
+  readStatistics(mediaCallId: string): Promise<MediaStatistics>;
   /**
    * Deletes the media call. Idempotent.
    * @returns Its statistics, or undefined if rtpengine no longer had it.

@@ -4,6 +4,9 @@
  * to the listener. Every SDP that is sent gets its dialog's origin and version (RFC 3264 8).
  */
 
+/** Describes an emergency call that one node offers to another (emergency/tie-trunks.ts). */
+export const HAND_OVER_HEADER = 'X-Wardline-Hand-Over';
+
 /** Media that the callee sends before answering, such as ringback or an announcement (RFC 3960). */
 export interface EarlyMedia {
   /** 183 or 180. With 180 a phone may generate its own ringback. */
@@ -54,6 +57,8 @@ export interface IncomingCall {
   readonly diversions?: readonly Diversion[];
   /** What claims to be the mark of one of our test calls (diagnostics/test-marks.ts). Not verified. */
   readonly testMark?: string | undefined;
+  /** The value of `HAND_OVER_HEADER`. Not verified. */
+  readonly handOver?: string | undefined;
   /** Empty if we must make the offer (RFC 3261 13.2.1). */
   readonly sdp: string;
   /** The INVITE has a mandatory body that is not SDP (RFC 3261 8.2.3). */
@@ -191,6 +196,11 @@ export interface SignallingListener {
    * @returns The response status: 202 or an error.
    */
   onReferral(legId: string, referral: Referral): number;
+  /**
+   * Handles an out-of-dialog OPTIONS to `user`.
+   * @returns What the sender gets as `ProbeAnswer.staffing`; undefined unless it is another node.
+   */
+  describeStaffing(user: string, localAddress: string): string | undefined;
   onRegister(request: RegisterRequest): RegisterAnswer;
   /**
    * Authorises a SUBSCRIBE. `target` is the user part of the Request-URI.
@@ -271,6 +281,8 @@ export interface ProbeAnswer {
   readonly status: number;
   /** The request was not sent because the peer's certificate is not trusted. */
   readonly isUntrusted: boolean;
+  /** Sent only by another Wardline node that could take an emergency call. */
+  readonly staffing?: string | undefined;
 }
 
 export interface SignallingPort {
@@ -364,6 +376,12 @@ export interface SignallingPort {
   renegotiate(legId: string, sdp: string | undefined, hasNewTypes?: boolean): Promise<string>;
   /** Checks that the remote party still has the dialog, without changing it. If not, the leg is reported as `ended`. */
   probeDialog(legId: string): void;
+  /**
+   * Sends an OPTIONS within the dialog. The leg ends only if the party confirms that it has no such dialog. Never rejects.
+   * @returns `responded` for any response from the remote party, whatever its status; `silent` if the request timed out or
+   *   could not be delivered; `notAsked` if the SIP engine is unavailable.
+   */
+  pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'>;
   /**
    * Tells a phone who is at the other end, with P-Asserted-Identity in an UPDATE and in all later re-INVITEs.
    * @returns The status of the response.

@@ -5,6 +5,7 @@ import type { Telephony, TelephonyTrunk, TelephonySeat } from '#firmware-config/
 import { trunkUri } from '#firmware-config/derive/trunk-uri.js';
 import type { CallState, Leg, Party, Target } from '../calls/model/call-types.js';
 import { connectedParty, isUrgent, shownNumber } from '../calls/model/shown-number.js';
+import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { Credentials, Identity } from '../ports/signalling-port.js';
 import { isPublicEmergencyNumber } from './model/plan-route.js';
 import type { RoutingConfig } from './model/routing-types.js';
@@ -42,6 +43,8 @@ export interface DestinationResolverOptions {
   };
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
+  /** Resolves the tie trunk to another node. */
+  readonly findTieRoute: (nodeId: string, call: CallState, leavesCallback: boolean) => Route | undefined;
 }
 
 export class DestinationResolver {
@@ -54,6 +57,8 @@ export class DestinationResolver {
   /** Resolves a target; returns undefined if it is currently unreachable. */
   find(target: Target, state: CallState): Route | undefined {
     if (target.kind === 'seat') return this.#findSeat(target.seatId, state);
+    const nodeId = findTieNodeId(target);
+    if (nodeId !== undefined) return this.#options.findTieRoute(nodeId, state, target.leavesCallback === true);
     return this.#findTrunk(target, state.homeNodeId, state.caller.party);
   }
 

@@ -108,8 +108,8 @@ export class DrachtioSignalling implements SignallingPort {
       }),
     );
     this.#srf.options(
-      this.#guarded((_request, response) => {
-        this.#outOfDialog.onOptions(response);
+      this.#guarded((request, response) => {
+        this.#outOfDialog.onOptions(request, response, listener);
       }),
     );
     this.#srf.connect({ host, port, secret });
@@ -248,6 +248,10 @@ export class DrachtioSignalling implements SignallingPort {
 
   probeDialog(legId: string): void {
     this.#inDialog.probeDialog(legId);
+  }
+
+  pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'> {
+    return this.#inDialog.pingDialog(legId);
   }
 
   sendIdentity(legId: string, identity: Identity): Promise<number> {

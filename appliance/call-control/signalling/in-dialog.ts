@@ -270,6 +270,34 @@ export class InDialogRequests {
     });
   }
 
+  async pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'> {
+    const dialog = this.#legs.get(legId)?.dialog;
+    if (dialog?.connected !== true) return 'notAsked';
+    try {
+      // Every phone must support OPTIONS (RFC 3261 11), whereas some ignore UPDATE.
+      const response = await this.#awaitResponse(legId, finalResponseTo(dialog, { method: 'OPTIONS' }));
+      // The engine reports a timeout or a transport error as a response without a source.
+      if (response.source_address === '') return 'silent';
+      if (response.status === 481) void this.#endIfForgotten(legId, dialog);
+      return 'responded';
+    } catch (error) {
+      this.#options.log.debug({ err: error, leg: legId }, 'failed to send an OPTIONS within the dialog');
+      return 'notAsked';
+    }
+  }
+
+  /** A 481 to OPTIONS comes from a phone that has restarted, but also from one that does not expect OPTIONS in a dialog. */
+  async #endIfForgotten(legId: string, dialog: SrfDialog): Promise<void> {
+    const asked = finalResponseTo(dialog, { method: 'UPDATE', headers: { Contact: dialog.local.contact } });
+    const response = await this.#awaitResponse(legId, asked).catch(() => undefined);
+    if (response?.status === 481) this.#endLost(legId, dialog);
+  }
+
+  #endLost(legId: string, dialog: SrfDialog): void {
+    this.destroy(dialog);
+    this.#legs.ended(legId, 'the remote party no longer has the dialog', true);
+  }
+
   async #requestWithin(legId: string, dialog: SrfDialog, options: object): Promise<SrfResponse> {
     this.setCredentials(legId, dialog);
     const asked = finalResponseTo(dialog, options).catch(async (error: unknown) => {
@@ -277,10 +305,7 @@ export class InDialogRequests {
       throw error;
     });
     const response = await this.#awaitResponse(legId, asked);
-    if (isGone(response.status)) {
-      this.destroy(dialog);
-      this.#legs.ended(legId, 'the remote party no longer has the dialog', true);
-    }
+    if (isGone(response.status)) this.#endLost(legId, dialog);
     return response;
   }
 

@@ -3,12 +3,12 @@
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { EarlyMedia, SignallingListener } from '../ports/signalling-port.js';
+import { HAND_OVER_HEADER, type EarlyMedia, type SignallingListener } from '../ports/signalling-port.js';
 import { isConnected, reportServing, sendElsewhere, whileConnected } from './adopted-dialog.js';
 import type { InDialogRequests } from './in-dialog.js';
 import { stampSdp, type Incoming, type Leg, type LegTable } from './leg-table.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
-import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
+import { header, localAddressOf, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import {
   authenticatedUser,
   isUnreadable,
@@ -40,9 +40,10 @@ const REDELIVERY_TIMEOUT_MS = 3000;
 const SERVING_INTERVAL_MS = 500;
 const UPDATE_RETRY_SECONDS = '2';
 
-/** Returns the host of `host:port`; an IPv6 address is given in brackets. */
-function hostOf(hostPort: string): string {
-  return hostPort.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+function causeOfCancel(reason: string): string {
+  // Our own engine cancels an INVITE that it has rerouted to the fallback.
+  if (reason.includes('Sent elsewhere')) return 'sent elsewhere';
+  return /\bcause=200\b/.test(reason) ? 'answered elsewhere' : 'cancelled';
 }
 
 export class IncomingLegs {
@@ -77,7 +78,8 @@ export class IncomingLegs {
       legId,
       replaced: replaces === undefined ? undefined : replacedIn(replaces),
       source: sourceOf(request),
-      localAddress: hostOf(request.receivedOn ?? ''),
+      localAddress: localAddressOf(request),
+      handOver: header(request, HAND_OVER_HEADER),
       user: authenticatedUser(header(request, 'Authorization')),
       ...readInviteHeaders(request.uri, (name) => header(request, name)),
       sdp: sdpIn(request.body ?? ''),
@@ -330,9 +332,7 @@ export class IncomingLegs {
     request.on('cancel', (cancel: SrfMessage) => {
       if (leg.incoming === undefined) return;
       delete leg.incoming;
-      // Our own engine cancels an INVITE that it has rerouted to the fallback.
-      const isElsewhere = header(cancel, 'Reason')?.includes('Sent elsewhere') === true;
-      this.#legs.ended(leg.legId, isElsewhere ? 'sent elsewhere' : 'cancelled');
+      this.#legs.ended(leg.legId, causeOfCancel(header(cancel, 'Reason') ?? ''));
     });
   }
 }

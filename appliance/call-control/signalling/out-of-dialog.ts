@@ -9,11 +9,12 @@ import type {
 } from '../ports/signalling-port.js';
 import { answerOnce } from './answer-challenge.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
-import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
+import { header, localAddressOf, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-values.js';
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
+const STAFFING_HEADER = 'X-Wardline-Staffing';
 /** The reason phrase with which our engine reports an untrusted certificate (docs/integrator/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
 /** Maximum number of contacts in one REGISTER, which the limit on bindings does not cover. */
@@ -37,8 +38,10 @@ export class OutOfDialogRequests {
     this.#clock = clock;
   }
 
-  onOptions(response: SrfResponse): void {
-    response.send(200, undefined, { headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE } });
+  onOptions(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
+    const staffing = listener.describeStaffing(userOf(request.uri), localAddressOf(request));
+    const forNodes = staffing === undefined ? {} : { [STAFFING_HEADER]: staffing };
+    response.send(200, undefined, { headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE, ...forNodes } });
   }
 
   onRegister(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
@@ -79,17 +82,17 @@ export class OutOfDialogRequests {
       const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, isUntrusted: false });
       });
-      const end = (status: number, reason = ''): void => {
+      const end = (status: number, reason = '', staffing?: string): void => {
         timer.cancel();
-        resolve({ status, isUntrusted: reason === UNTRUSTED });
+        resolve({ status, isUntrusted: reason === UNTRUSTED, ...(staffing === undefined ? {} : { staffing }) });
       };
       // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
       // attached.
       this.#request(uri, options, (error, request) => {
         if (error !== null || request === undefined) end(503);
         else
-          request.on('response', ({ status, reason }: SrfResponse) => {
-            if (status >= 200) end(status, reason);
+          request.on('response', (response: SrfResponse) => {
+            if (response.status >= 200) end(response.status, response.reason, header(response, STAFFING_HEADER));
           });
       });
     });

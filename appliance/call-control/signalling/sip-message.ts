@@ -15,6 +15,11 @@ export function sourceOf(request: SrfRequest): Source {
   return { address, port: Number(port), protocol };
 }
 
+/** Returns the address on which the request arrived, without the port and without the brackets of an IPv6 address. */
+export function localAddressOf({ receivedOn = '' }: SrfRequest): string {
+  return receivedOn.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+}
+
 /** Returns the number in P-Asserted-Identity: empty if it is withheld, undefined if there is no such header. */
 export function findAssertedNumber(message: SrfMessage): string | undefined {
   const asserted = header(message, 'P-Asserted-Identity');

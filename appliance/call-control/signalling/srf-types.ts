@@ -38,6 +38,8 @@ export interface SrfResponse extends SrfMessage, EventEmitter {
   readonly req?: SrfRequest;
   /** The engine's ID of the dialog, which may be an early one. */
   readonly stackDialogId?: string;
+  /** Empty if the engine has generated the response. */
+  readonly source_address: string;
   readonly finalResponseSent: boolean;
   readonly reason: string;
   send(

@@ -157,6 +157,7 @@ export function wireInbound(
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,
+    ties: { claims: (incoming) => later().ties.claims(incoming) },
     screening: { intercept: (call, plan) => later().screening.intercept(call, plan) },
     ivr: { start: (call, plan) => later().ivr.start(call, plan) },
     node,

@@ -95,6 +95,7 @@ export function createSignallingListener({
   phones,
   recovery,
   refer,
+  ties,
 }: Parts): SignallingListener {
   return {
     callIdFor: recovery.callIdFor.bind(recovery),
@@ -106,6 +107,7 @@ export function createSignallingListener({
     credentialsFor: legs.credentialsFor.bind(legs),
     onOfferAsked: withSendRecv,
     onReferral: refer.onReferral.bind(refer),
+    describeStaffing: ties.describeStaffing.bind(ties),
     onRegister: phones.onRegister.bind(phones),
     onSubscribe: phones.onSubscribe.bind(phones),
     onSubscribed: blf.add.bind(blf),

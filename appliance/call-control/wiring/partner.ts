@@ -87,6 +87,7 @@ export function wireRecovery(
     | 'transfers'
     | 'inbound'
   >,
+  later: Later,
 ): Pick<Parts, 'recovery' | 'engine'> {
   const { calls, legs, acd, seats, trunks, callbacks, callbackCalls, blf, partner, transfers, inbound } =
     parts;
@@ -115,6 +116,7 @@ export function wireRecovery(
   const engine = new EngineStatus({
     onConnected: (isFirstTime) => {
       if (isFirstTime) trunks.start();
+      else later().phoneWatch.onConnectionsLost();
       blf.publishAll();
     },
     log,

@@ -38,6 +38,9 @@ import type { FlowSource } from '../config/flow-config.js';
 import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
 import type { Dialer } from '../dialer/dialer.js';
 import type { OutboundRings } from '../dialer/outbound-rings.js';
+import type { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
+import type { PhoneWatch } from '../emergency/phone-watch.js';
+import type { TieTrunks } from '../emergency/tie-trunks.js';
 import type { CallRecovery } from '../failover/call-recovery.js';
 import type { Admission } from '../inbound/admission.js';
 import type { Peers } from '../inbound/caller-identification.js';
@@ -82,6 +85,8 @@ export interface CallControlOptions {
   readonly partner?: { readonly id: string; readonly link: PartnerLink };
   /** Service addresses of both nodes, keyed by home node ID. */
   readonly serviceAddresses: ServiceAddresses;
+  /** The `host:port` of every service address at both sites, keyed by home node ID. */
+  readonly nodeEndpoints: ReadonlyMap<string, string>;
   readonly telephony: Telephony;
   readonly routing: RoutingConfig;
   readonly dispatch: DispatchSettings;
@@ -150,6 +155,7 @@ export interface Parts {
   readonly dialer: Dialer;
   readonly dialPlan: DialPlan;
   readonly eligibility: AgentEligibility;
+  readonly emergencies: EmergencySupervisor;
   readonly engine: EngineStatus;
   readonly flowDestinations: FlowDestinations;
   readonly hasPartner: boolean;
@@ -164,6 +170,7 @@ export interface Parts {
   readonly peers: Peers;
   readonly phoneControl: PhoneControl;
   readonly phones: PhoneRequests;
+  readonly phoneWatch: PhoneWatch;
   readonly pickup: CallPickup;
   readonly queue: AcdBridge;
   readonly queueQuestion: QueueQuestion;
@@ -178,6 +185,7 @@ export interface Parts {
   readonly speech: CallSpeech;
   readonly surge: SurgeMeasures;
   readonly tests: TestCalls;
+  readonly ties: TieTrunks;
   readonly transcripts: Transcripts;
   readonly transfers: AttendedTransfers;
   readonly spokenTriggers: SpokenTriggers;

@@ -102,6 +102,7 @@ export function wireSeats(
 export function wireRouting(
   options: CallControlOptions,
   parts: Pick<Parts, 'calls' | 'acd' | 'seats'>,
+  later: Later,
 ): Pick<Parts, 'peers' | 'dialPlan' | 'destinations' | 'afterHours'> {
   const { calls, acd, seats } = parts;
   const { serviceAddresses, telephony, credentialsOf, clock } = options;
@@ -118,6 +119,7 @@ export function wireRouting(
     credentialsOf,
     routing: () => dialPlan.routing,
     addresses: serviceAddresses,
+    findTieRoute: (...tie) => later().ties.findRoute(...tie),
   });
   const afterHours = new AfterHours({
     routing: () => dialPlan.routing,

@@ -41,6 +41,14 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '很抱歉，目前所有坐席都在忙，请您稍后再拨。',
     en: 'Sorry, all of our agents are busy. Please call again later.',
   },
+  reconnecting: {
+    zh: '与坐席的连接已中断，请不要挂机，正在为您转接其他坐席。',
+    en: 'We have lost the connection to your agent. Please stay on the line while we connect you to a colleague.',
+  },
+  emergencyUnanswered: {
+    zh: '目前还没有人接听，我们正在继续呼叫。情况危急，请立即挂机，拨打幺二零。',
+    en: 'Nobody has answered yet, and we are still trying. If a life is in danger, hang up now and dial one two zero.',
+  },
   ivrKeys: {
     zh: '急症请按一，人工服务请按零。',
     en: 'In an emergency, press one. To speak to an agent, press zero.',

@@ -23,6 +23,24 @@ async function talk(site: StorySite, phone: Phone, number: string, callerNumber:
   await site.lab.trunk.command({ do: 'hangUp', call: callerLeg });
 }
 
+/** The power is back and nobody has failed back yet. The only emergency agent's phone knows only the DR site. */
+async function answerEmergencyAtFencedNode(site: StorySite): Promise<void> {
+  const { box, lab } = site;
+  const phone = await site.logInAgent('8002', 'a', { server: { address: DR_ADDRESSES.d, port: 5060 } });
+  await waitFor(
+    'node A is fenced and handles calls',
+    async () => {
+      const [{ isFenced }, status] = [await box.nodeStatus('a'), await box.requestCallControl('a', 'status')];
+      return (isFenced && status.isEngineConnected === true) || notYet([isFenced, status]);
+    },
+    PATIENCE,
+  );
+  await sendCallsTo(site, site.addressOf('a'));
+  await talk(site, phone, EMERGENCY_NUMBER, '13800137401');
+  await lab.dialCode(phone, '*12');
+  await sendCallsTo(site, DR_ADDRESSES.d);
+}
+
 /** Two people log in at the DR node, wait until the panel offers the action, approve it and see it pass. */
 async function operate(site: StorySite, action: 'promote' | 'failback'): Promise<void> {
   const [operator, manager] = await Promise.all([
@@ -43,7 +61,7 @@ async function operate(site: StorySite, action: 'promote' | 'failback'): Promise
 }
 
 story(
-  'the DR site is promoted, answers a call and fails back with every CDR',
+  'the DR site is promoted, answers calls, also an emergency at a fenced node, and fails back with every CDR',
   { needs: 'dr' },
   async (site) => {
     const { box, lab } = site;
@@ -70,6 +88,7 @@ story(
     assert.is(mainToneOf((await recordings.listen(callId)).caller), CARRIER_HZ);
 
     for (const id of site.nodes) await box.powerOn(id);
+    await answerEmergencyAtFencedNode(site);
     await operate(site, 'failback');
 
     await sendCallsTo(site, site.addressOf('a'));

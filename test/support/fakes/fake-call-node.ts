@@ -15,7 +15,7 @@ import type {
 import { mediaErrors } from '#appliance/call-control/media/errors.js';
 import type { PartnerMessage } from '#appliance/call-control/replication/partner-messages.js';
 import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.js';
-import type { FakeClock } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
@@ -35,6 +35,12 @@ const SERVICE_ADDRESSES = new Map([
 ]);
 const DR_ADDRESSES = new Map([['d', '10.78.0.11']]);
 const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
+
+export interface FakeNetwork {
+  readonly nodeEndpoints?: ReadonlyMap<string, string>;
+  readonly signalling?: Partial<SignallingPort>;
+  readonly media?: Partial<MediaPort>;
+}
 
 export class FakeCallNode {
   readonly control: CallControlParts;
@@ -98,12 +104,15 @@ export class FakeCallNode {
   isStandby: boolean;
   isFenced = false;
   readonly #id: string;
-  readonly #clock: FakeClock;
+  readonly #clock: Clock;
   #partner: FakeCallNode | undefined;
   #calls = 0;
 
-  /** @param liveRecords Live state left by the previous process. */
-  constructor(id: 'a' | 'b' | 'd', clock: FakeClock, liveRecords = new FakeLiveRecords()) {
+  /**
+   * @param liveRecords Live state left by the previous process.
+   * @param network Replaces parts of the fake SIP and rtpengine, for a test that models the parties.
+   */
+  constructor(id: 'a' | 'b' | 'd', clock: Clock, liveRecords = new FakeLiveRecords(), network: FakeNetwork = {}) {
     this.#id = id;
     this.#clock = clock;
     this.isStandby = id === 'd';
@@ -144,9 +153,10 @@ export class FakeCallNode {
       clock,
       ...(id === 'd' ? {} : { partner: { id: partner, link } }),
       dispatch: dispatchSettingsOf(telephony, routing),
-      media: this.#media(),
+      nodeEndpoints: network.nodeEndpoints ?? new Map(),
+      media: { ...this.#media(), ...network.media },
       ports: { sip: 5060, sipTls: 5061 },
-      signalling: this.#signalling(),
+      signalling: { ...this.#signalling(), ...network.signalling },
       prompts: new PromptResolver(
         '/prompts',
         () => ['zh'],
@@ -319,6 +329,7 @@ export class FakeCallNode {
       probeDialog: (legId) => {
         report('UPDATE', legId);
       },
+      pingDialog: () => Promise.resolve('responded'),
       answerWithOffer: (legId) => {
         report('200', legId);
         return Promise.resolve('answer');

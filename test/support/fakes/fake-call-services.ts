@@ -23,6 +23,7 @@ export const noopSignalling: SignallingPort = {
   answerRemotely: () => true,
   resumeRemotely: () => false,
   probeDialog: () => undefined,
+  pingDialog: () => Promise.resolve('responded'),
   notifyReferral: () => undefined,
   addressOf: () => undefined,
   lastSentSdp: () => undefined,
@@ -64,7 +65,9 @@ export const noopServices: CallServices = {
   onClosed: () => undefined,
 };
 
-export const noopMixing: Pick<MediaPort, 'joinMixer' | 'leaveMixer'> = {
+/** The media commands that most tests do not look at. */
+export const noopMixing: Pick<MediaPort, 'joinMixer' | 'leaveMixer' | 'readStatistics'> = {
+  readStatistics: () => Promise.resolve({}),
   joinMixer: () => Promise.resolve({ source: { address: '127.0.0.21', port: 30_002 }, answer: '' }),
   leaveMixer: () => Promise.resolve(),
 };
@@ -75,11 +78,12 @@ export const noopTaps: TapPort = {
   removeExcept: (_mediaCallId, tapIds) => Promise.resolve(tapIds),
 };
 
-/** For a node that has no IVR flows, no business process and no mixer. */
+/** For a node that has no IVR flows, no business process, no mixer and no other site. */
 export const noIvr: Pick<
   CallControlOptions,
-  'business' | 'flows' | 'mixer' | 'readings' | 'riskLists' | 'selfService' | 'triageExamples'
+  'business' | 'flows' | 'mixer' | 'nodeEndpoints' | 'readings' | 'riskLists' | 'selfService' | 'triageExamples'
 > = {
+  nodeEndpoints: new Map(),
   riskLists: { findCallerAction: () => undefined, findBlockedDestinations: () => [] },
   readings: () => undefined,
   triageExamples: { current: [] },

@@ -522,6 +522,11 @@ export class SignallingModel implements SignallingPort {
     // Phone restarts are not modelled.
   }
 
+  pingDialog(): Promise<'responded'> {
+    // Phones do not fail in this model; test/sim/emergency.test.ts covers that.
+    return Promise.resolve('responded');
+  }
+
   sendDtmf(): void {
     // DTMF is not modelled.
   }

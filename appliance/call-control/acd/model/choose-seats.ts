@@ -2,16 +2,12 @@
  * Chooses which of the seats that are not ringing should ring for a call. Pure; the order of the input does not matter.
  */
 import type { DispatchStrategy } from './dispatch-settings.js';
-import type { QueueEntry } from './queue-entry.js';
+import { isAnswering, type QueueEntry } from './queue-entry.js';
 import { isFree, type Seat } from './seat.js';
 
 /** Whether the seat has all required skills. Not applied to emergencies. */
 function isSkilled(seat: Seat, entry: QueueEntry): boolean {
   return entry.skills.every((skill) => (seat.skills[skill] ?? 0) > 0);
-}
-
-function isPassedOver(seat: Seat, entry: QueueEntry, nowWallMs: number): boolean {
-  return (entry.skippedUntil[seat.seatId] ?? -Infinity) > nowWallMs;
 }
 
 function skillOf(seat: Seat, entry: QueueEntry): number {
@@ -57,7 +53,7 @@ export function chooseSeats({ entry, seats, strategy, spare, nowWallMs }: Choice
       isFree(seat) &&
       seat.departmentIds.includes(entry.departmentId) &&
       isSkilled(seat, entry) &&
-      !isPassedOver(seat, entry, nowWallMs),
+      isAnswering(entry, seat.seatId, nowWallMs),
   );
   const others = fitting.filter((seat) => !seat.takesEmergencies);
   const order = (some: readonly Seat[]): Seat[] =>
@@ -74,7 +70,7 @@ export function chooseEmergencySeat(
   nowWallMs: number,
 ): Seat | undefined {
   return seats
-    .filter((seat) => isFree(seat) && !isPassedOver(seat, entry, nowWallMs))
+    .filter((seat) => isFree(seat) && isAnswering(entry, seat.seatId, nowWallMs))
     .sort((a, b) => compareSeats(a, b, entry, 'longestIdle'))[0];
 }
 
@@ -88,6 +84,6 @@ export function chooseAllSeats(
     (seat) =>
       seat.isReachable &&
       (seat.state === 'ready' || seat.state === 'notReady' || seat.state === 'wrapUp') &&
-      !isPassedOver(seat, entry, nowWallMs),
+      isAnswering(entry, seat.seatId, nowWallMs),
   );
 }

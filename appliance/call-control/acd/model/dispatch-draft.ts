@@ -173,6 +173,8 @@ export class DispatchDraft {
 
   applyOutcome(seat: Seat, outcome: SeatOutcome): void {
     const { seatId } = seat;
+    // No agent state follows the calls of an unattended phone, so nothing would ever end `talking`.
+    if (seat.state === 'loggedOut') return;
     if (outcome === 'answered')
       this.setSeat(seatId, { state: 'talking', unanswered: 0, callsTaken: seat.callsTaken + 1 });
     else if (outcome === 'refused') this.setSeat(seatId, { unanswered: 0, idleSinceWallMs: this.nowWallMs });

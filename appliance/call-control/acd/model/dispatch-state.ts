@@ -119,7 +119,9 @@ function applyToEntry(draft: DispatchDraft, event: EntryEvent): void {
     draft.withdrawAll(entry, 'callerGone');
     draft.entries.delete(callId);
   } else if (event.kind === 'entryMoved') move(draft, entry, event);
-  else if (event.kind === 'emergencyRaised') raise(draft, entry, event.trigger);
+  else if (event.kind === 'emergencyRaised') raise(draft, entry, event.trigger, event.sinceWallMs);
+  else if (event.kind === 'emergencyOfferedElsewhere')
+    draft.put(entry, { emergency: entry.emergency && { ...entry.emergency, agentsElsewhere: event.agents } });
   else if (event.kind === 'emergencyExternalFailed') ringExternalAgain(draft, entry);
   else undo(draft, entry);
 }
@@ -236,11 +238,15 @@ function refuse(
 
 /**
  * Tries the next seat when a phone does not respond. If no other is free, the offer stays, because the phone may only
- * be slow.
+ * be slow. For the same reason an emergency always keeps it, and rings the next seat as well.
  */
 function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: string): void {
-  if (entry.emergency !== undefined || !isAnotherFree(draft, entry)) {
-    draft.ignore('offerNoResponse', 'the call is an emergency or no other seat is free');
+  if (entry.emergency !== undefined) {
+    draft.skipSeat(entry, seatId);
+    return;
+  }
+  if (!isAnotherFree(draft, entry)) {
+    draft.ignore('offerNoResponse', 'no other seat is free');
     return;
   }
   draft.setSeat(seatId, { idleSinceWallMs: draft.nowWallMs });

@@ -1,7 +1,7 @@
 /** The state, events and effects of one node's ACD. All are plain JSON data. */
 import type { HandlingTimes } from './estimate-wait.js';
 import type { DispatchSettings } from './dispatch-settings.js';
-import type { NewEntry, QueueEntry } from './queue-entry.js';
+import type { EmergencyMark, NewEntry, QueueEntry } from './queue-entry.js';
 import type { Seat, SeatUpdate } from './seat.js';
 
 export interface DispatchState {
@@ -66,7 +66,8 @@ export type DispatchEvent =
       readonly priority: number;
       readonly skills: readonly string[];
     }
-  | { readonly kind: 'emergencyRaised'; readonly callId: string; readonly trigger: string }
+  | { readonly kind: 'emergencyRaised'; readonly callId: string; readonly trigger: string; readonly sinceWallMs?: number | undefined }
+  | { readonly kind: 'emergencyOfferedElsewhere'; readonly callId: string; readonly agents: EmergencyMark['agentsElsewhere'] }
   | { readonly kind: 'emergencyUndone'; readonly callId: string }
   /** The external number was busy, did not answer or rejected the call. */
   | { readonly kind: 'emergencyExternalFailed'; readonly callId: string }

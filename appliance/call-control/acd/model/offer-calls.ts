@@ -2,9 +2,10 @@
 import { chooseAllSeats, chooseEmergencySeat, chooseSeats, isOrdinarySeatFree } from './choose-seats.js';
 import type { DispatchDraft } from './dispatch-draft.js';
 import { PARTNER_OFFER_TIMEOUT_MS } from './partner-events.js';
-import { isDue, ringsSince, type QueueEntry } from './queue-entry.js';
+import { isAnswering, isDue, ringsSince, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { isAtWork, isFree, type Seat } from './seat.js';
+import { chooseUnattendedPhones } from './unattended-phones.js';
 
 /** Processes the calls in queue order, re-reading each entry when its turn comes. */
 export function offerCalls(draft: DispatchDraft): void {
@@ -104,7 +105,9 @@ function offerToPartner(draft: DispatchDraft, callId: string, seatId: string): v
 function offerEmergency(draft: DispatchDraft, entry: QueueEntry, sinceWallMs: number): void {
   const everywhereWallMs = sinceWallMs + draft.settings.emergencyRingAllAfterMs;
   const isFirst = draft.nowWallMs < everywhereWallMs;
-  const ringing = (entry.offer?.seatIds ?? []).flatMap((one) => draft.seats.get(one) ?? []).filter(isFree);
+  const ringing = (entry.offer?.seatIds ?? [])
+    .flatMap((one) => (isAnswering(entry, one, draft.nowWallMs) ? (draft.seats.get(one) ?? []) : []))
+    .filter(isFree);
   const seat = isFirst && !ringing.some(takesEmergencies) ? firstSeat(draft, entry, ringing) : undefined;
   if (seat !== undefined) addRinging(draft, entry, [seat], everywhereWallMs);
   else if (isFirst && ringing.length > 0) addRinging(draft, entry, [], everywhereWallMs);
@@ -136,7 +139,7 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
 function allAvailableSeats(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
   const urgent = draft.urgentSeats();
   const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId));
-  const seats = chooseAllSeats(entry, others, draft.nowWallMs);
+  const seats = [...chooseAllSeats(entry, others, draft.nowWallMs), ...chooseUnattendedPhones(draft, entry, others)];
   for (const { seatId } of seats) draft.preemptOrdinaryOffers(seatId);
   return seats;
 }

@@ -7,6 +7,7 @@ import { isAnotherFree } from './offer-calls.js';
 import { ringsSince, type EmergencyMark, type QueueEntry } from './queue-entry.js';
 import { positionOf } from './queue-order.js';
 import { isAtWork } from './seat.js';
+import { ASK_OTHERS_MS } from './unattended-phones.js';
 
 /** A callback expires after a day, when the patient would no longer expect it. */
 const CALLBACK_EXPIRY_MS = 86_400_000;
@@ -78,9 +79,10 @@ export function escalateEmergency(draft: DispatchDraft, entry: QueueEntry): void
   draft.effects.push({ kind: 'ringExternal', callId: entry.callId });
 }
 
-/** Records since when no seat has rung. This does not count during a takeover, when the seats may not be known yet. */
+/** Records since when no agent's phone has rung. This does not count during a takeover, when the seats may not be known yet. */
 function noteUnrung(draft: DispatchDraft, entry: QueueEntry, emergency: EmergencyMark): EmergencyMark {
-  const isUnrung = entry.offer === undefined && !draft.isTakingOver;
+  const isRingingHere = entry.offer?.seatIds.some((id) => draft.seats.get(id)?.state !== 'loggedOut') === true;
+  const isUnrung = !isRingingHere && emergency.agentsElsewhere !== 'free' && !draft.isTakingOver;
   if (isUnrung === (emergency.unrungSinceWallMs !== undefined)) return emergency;
   const noted = { ...emergency, unrungSinceWallMs: isUnrung ? draft.nowWallMs : undefined };
   draft.put(entry, { emergency: noted });
@@ -187,8 +189,10 @@ function deadlinesOf(entry: QueueEntry, { node, settings }: DispatchState): numb
   // deadlines.
   if (entry.mediaNode !== node) return emergency === undefined ? [...seats, ...dueOf(entry)] : [];
   if (emergency !== undefined) {
-    const ringAllWallMs = ringsSince(emergency, entry) + settings.emergencyRingAllAfterMs;
-    return [...ring, ...seats, ...dueOf(entry), ringAllWallMs, externalDueOf(entry, emergency, settings)];
+    const { emergencyRingAllAfterMs, emergencyExternalAfterMs } = settings;
+    const phones = entry.callback === undefined ? [ASK_OTHERS_MS, emergencyExternalAfterMs] : [];
+    const steps = [emergencyRingAllAfterMs, ...phones].map((afterMs) => ringsSince(emergency, entry) + afterMs);
+    return [...ring, ...seats, ...dueOf(entry), ...steps, externalDueOf(entry, emergency, settings)];
   }
   const department = settings.departments[entry.departmentId];
   return department === undefined ? ring : [...ring, ...seats, ...waitDeadlines(entry, department)];

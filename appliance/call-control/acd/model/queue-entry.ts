@@ -20,6 +20,8 @@ export interface EmergencyMark {
   readonly externalRetryWallMs?: number;
   /** Since when no phone has been ringing, because none is free or no agent is logged in. */
   readonly unrungSinceWallMs?: number | undefined;
+  /** Set while the call also waits for the agents of another node: `free` if one of them is not in a call. */
+  readonly agentsElsewhere?: 'free' | 'busy' | undefined;
 }
 
 /**
@@ -82,6 +84,11 @@ export interface QueueEntry {
 /** Whether the entry may be offered a seat. A callback must reach its due time first. */
 export function isDue({ callback }: QueueEntry, nowWallMs: number): boolean {
   return callback === undefined || callback.dueWallMs <= nowWallMs;
+}
+
+/** Whether the seat counts as one that may answer this call. It does not for a while after it has failed to. */
+export function isAnswering({ skippedUntil }: QueueEntry, seatId: string, nowWallMs: number): boolean {
+  return (skippedUntil[seatId] ?? -Infinity) <= nowWallMs;
 }
 
 /** Returns when an emergency starts ringing; the escalation stages count from then. */

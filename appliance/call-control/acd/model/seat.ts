@@ -47,11 +47,14 @@ export function isFree(seat: Seat): boolean {
   return seat.state === 'ready' && seat.isReachable;
 }
 
-/** Whether the seat may keep ringing. Going not ready stops an ordinary call but not an emergency. */
+/**
+ * Whether the seat may keep ringing. Going not ready stops an ordinary call but not an emergency, and an emergency phone
+ * rings for an emergency even without an agent.
+ */
 export function canRing(
-  { isReachable, state }: Pick<Seat, 'isReachable' | 'state'>,
+  { isReachable, state, takesEmergencies }: Pick<Seat, 'isReachable' | 'state' | 'takesEmergencies'>,
   isEmergency: boolean,
 ): boolean {
-  const isThere = isReachable && state !== 'loggedOut' && state !== 'talking';
+  const isThere = isReachable && (state !== 'loggedOut' || takesEmergencies) && state !== 'talking';
   return isThere && (state === 'ready' || isEmergency);
 }

@@ -4,7 +4,7 @@
  * one of its legs back.
  */
 import type { CallDraft } from './call-draft.js';
-import { describeParty, returnToWaiting } from './call-queueing.js';
+import { describeParty, returnToWaiting, stopSeeking } from './call-queueing.js';
 import { joinConsulted, sendTo } from './call-transfer.js';
 import type { CallEvent } from './call-types.js';
 
@@ -48,6 +48,11 @@ export function consultationEnded(draft: CallDraft, event: EventOf<'consultation
     return;
   }
   draft.change({ transfer: { ...transfer, consultationCallId: undefined } });
+  // Colleagues are ringing because the agent's phone fell silent. They stop unless the caller is still alone.
+  if (draft.state.queuePosition !== undefined) {
+    if (handover === undefined || handover.kind === 'unanswered') return;
+    stopSeeking(draft);
+  }
   if (handover === undefined) returnToWaiting(draft);
   else if (handover.kind === 'returned') {
     // The caller stays on hold, because the agent may not have noticed that the consultation is over.

@@ -2,19 +2,55 @@
 import { staysConnected, type CallDraft } from './call-draft.js';
 import { markIdentitiesDue } from './call-identity.js';
 import type { CallEvent, EndReason, Leg, Party, QueuePosition, RingingLeg, Target } from './call-types.js';
+import { isUrgent } from './shown-number.js';
+import { findTieNodeId } from './tie-trunk.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 
 /** Number of consecutive rtpengine failures after which a call is ended. */
 const JOIN_FAILURES_MAX = 3;
 
-export function queue(draft: CallDraft, wanted: QueuePosition, rule?: string): void {
-  const queuePosition =
-    wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs: draft.nowWallMs };
+/**
+ * The most time without a person that counts towards the ladder when a call returns to it. The destination or the silent
+ * phone has then taken the place of the reserved seat, and the colleagues still get their time before the external number.
+ */
+const LADDER_CREDIT_MS_MAX = 5000;
+
+export function queue(
+  draft: CallDraft,
+  wanted: QueuePosition,
+  { rule, urgentSinceWallMs = draft.nowWallMs }: { readonly rule?: string; readonly urgentSinceWallMs?: number } = {},
+): void {
+  const queuePosition = wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs };
   const { departmentId: department, priority } = queuePosition;
-  draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
+  const { handedOverBy, caller } = draft.state;
+  // Reports count the wait once, at the node that has the caller.
+  if (handedOverBy !== undefined && !caller.isAnswered) draft.note('handedOver', { node: handedOverBy.nodeId });
+  else draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
   draft.change({ queuePosition, departmentId: queuePosition.departmentId, fallback: undefined });
   draft.do({ kind: 'enqueue', queuePosition });
-  if (!draft.state.caller.isAnswered) playInitialTreatment(draft, queuePosition);
+  if (!caller.isAnswered) playInitialTreatment(draft, queuePosition);
+}
+
+/**
+ * Puts an emergency that has lost its agent or its destination on the ladder. Legs that are ringing keep ringing. This
+ * takes the place of every recall, maximum wait and closing announcement that would apply to an ordinary call.
+ * @param aloneSinceWallMs Defaults to the supervisor's clock.
+ */
+export function seekHelp(draft: CallDraft, trigger: string, aloneSinceWallMs?: number): void {
+  const { queuePosition, supervision, caller, openedWallMs, priority = 0 } = draft.state;
+  const supervised = supervision?.attendance === 'alone' ? supervision.sinceWallMs : draft.nowWallMs;
+  const sinceWallMs = Math.max(aloneSinceWallMs ?? supervised, draft.nowWallMs - LADDER_CREDIT_MS_MAX);
+  if (queuePosition === undefined) {
+    const departmentId = draft.state.departmentId ?? supervision?.departmentId ?? '';
+    const position = { departmentId, priority, skills: [], arrivedWallMs: openedWallMs, trigger };
+    draft.endApplication('emergency');
+    queue(draft, position, { urgentSinceWallMs: sinceWallMs });
+  } else if (queuePosition.trigger === undefined) {
+    draft.note('emergencyRaised', { trigger });
+    draft.change({ queuePosition: { ...queuePosition, trigger, urgentSinceWallMs: sinceWallMs } });
+    draft.do({ kind: 'raiseEmergency', trigger, sinceWallMs });
+  }
+  if (caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
 }
 
 /**
@@ -26,6 +62,8 @@ export function playInitialTreatment(draft: CallDraft, { trigger }: QueuePositio
 }
 
 export function describeTarget(target: Target): Readonly<Record<string, string>> {
+  const node = findTieNodeId(target);
+  if (node !== undefined) return { node };
   return target.kind === 'seat' ? { seat: target.seatId } : { number: target.number };
 }
 
@@ -87,8 +125,10 @@ export function returnToWaiting(draft: CallDraft, reason: EndReason = 'noAnswer'
   const { queuePosition, caller } = draft.state;
   draft.change({ name: 'waiting', joining: undefined });
   if (queuePosition !== undefined) draft.do({ kind: 'enqueue', queuePosition });
-  if (staysConnected(draft.state)) draft.do({ kind: 'restoreBridge' });
-  else if (queuePosition !== undefined && caller.isAnswered)
+  if (staysConnected(draft.state)) {
+    draft.do({ kind: 'restoreBridge' });
+    if (draft.state.silentLegId !== undefined) draft.do({ kind: 'startMusic', legId: caller.legId });
+  } else if (queuePosition !== undefined && caller.isAnswered)
     draft.do({ kind: 'startMusic', legId: caller.legId });
   else if (queuePosition !== undefined) playInitialTreatment(draft, queuePosition);
   endIfNoTargets(draft, reason, status);
@@ -163,7 +203,8 @@ export function failed(draft: CallDraft, leg: RingingLeg, answered: number): voi
     // Try every trunk for an emergency: "busy" may only mean that the carrier has no free line.
     draft.ring({ kind: 'trunk', trunkIds: target.trunkIds.slice(1), number: target.number }, offerId);
     return;
-  } else if (draft.state.queuePosition !== undefined) draft.do({ kind: 'externalFailed' });
+  } else if (draft.state.queuePosition !== undefined && findTieNodeId(target) === undefined)
+    draft.do({ kind: 'externalFailed' });
   endIfNoTargets(draft, reasonOf(status), status);
 }
 
@@ -230,16 +271,18 @@ function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void
 
 /**
  * Re-enqueues a patient whose transfer failed or whose agent was lost. The patient returns to the original department
- * with the original waiting time and hears music on hold.
- * @returns false if the call did not come from a queue.
+ * with the original priority and waiting time, and hears music on hold.
+ * @returns false if an ordinary call did not come from a queue.
  */
-export function requeue(draft: CallDraft): boolean {
-  const { departmentId, caller, answeredWallMs, openedWallMs, isEmergency } = draft.state;
-  if (departmentId === undefined || caller.party.kind !== 'trunk' || answeredWallMs === undefined)
-    return false;
-  const trigger = isEmergency ? 'transferFailed' : undefined;
-  queue(draft, { departmentId, priority: 0, skills: [], arrivedWallMs: openedWallMs, trigger });
-  draft.do({ kind: 'startMusic', legId: caller.legId });
+export function requeue(draft: CallDraft, trigger: 'transferFailed' | 'phoneLost' = 'transferFailed'): boolean {
+  const { departmentId, caller, answeredWallMs, openedWallMs, priority = 0 } = draft.state;
+  if (answeredWallMs === undefined) return false;
+  if (isUrgent(draft.state)) seekHelp(draft, trigger);
+  else if (departmentId === undefined || caller.party.kind !== 'trunk') return false;
+  else {
+    queue(draft, { departmentId, priority, skills: [], arrivedWallMs: openedWallMs, trigger: undefined });
+    draft.do({ kind: 'startMusic', legId: caller.legId });
+  }
   return true;
 }
 
@@ -257,7 +300,7 @@ function transferFailed(
     draft.do({ kind: other.isHolding ? 'startMusic' : 'stopMusic', legId: draft.state.caller.legId });
     draft.do({ kind: 'restoreBridge' });
     draft.change({ name: 'talking' });
-  } else if (recallSeatId !== undefined) draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
+  } else if (recallSeatId !== undefined && !isUrgent(draft.state)) draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
   else if (!requeue(draft)) draft.end('noAnswer');
 }
 
@@ -301,6 +344,8 @@ function joined(draft: CallDraft, leg: Leg): void {
     transfer: undefined,
     fallback: undefined,
     joinsFailed: 0,
+    ...(before.silentLegId === undefined ? {} : { silentLegId: undefined }),
+    ...(queuePosition === undefined ? {} : { priority: queuePosition.priority }),
     caller: { ...caller, isAnswered: true },
     answeredWallMs: answeredWallMs ?? draft.nowWallMs,
     isEmergency: isEmergency || queuePosition?.trigger !== undefined,
@@ -310,21 +355,33 @@ function joined(draft: CallDraft, leg: Leg): void {
 }
 
 export function describeParty(party: Party): Readonly<Record<string, string>> {
+  const node = findTieNodeId(party);
+  if (node !== undefined) return { node };
   return party.kind === 'seat' ? { seat: party.seatId } : { trunk: party.trunkId, number: party.number };
 }
 
-/** Stops looking for another seat and continues the existing conversation. */
-function resumeConversation(draft: CallDraft): void {
-  draft.stopRinging();
+/** Stops looking for another seat, because the agent is with the caller again. */
+export function stopSeeking(draft: CallDraft): void {
+  draft.stopRinging(true);
   draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
-  draft.change({ name: 'talking', queuePosition: undefined, transfer: undefined });
+  draft.change({ queuePosition: undefined, silentLegId: undefined });
+}
+
+/** Continues the existing conversation, or the wait for the agent's consultation. */
+export function resumeConversation(draft: CallDraft): void {
+  const { caller, other, silentLegId } = draft.state;
+  stopSeeking(draft);
+  if (other === undefined) return;
+  if (silentLegId !== undefined && !other.isHolding) draft.do({ kind: 'stopMusic', legId: caller.legId });
+  draft.change({ name: 'talking', transfer: undefined });
 }
 
 /** Cancels the external legs. The ACD withdraws its own seat offers but does not know about these. */
 function stopRingingExternal(draft: CallDraft): void {
   for (const { legId, target } of Object.values(draft.state.ringing)) {
     if (target.kind !== 'trunk') continue;
-    draft.do({ kind: 'endLeg', legId });
+    // Otherwise the other node would treat the cancellation as a caller who has hung up.
+    draft.do({ kind: 'endLeg', legId, ...(findTieNodeId(target) === undefined ? {} : { isTaken: true }) });
     draft.forget(legId);
   }
 }

@@ -73,8 +73,13 @@ export function joinConsulted(draft: CallDraft, consulted: ConsultedLeg): void {
 
 /** Completes a pending transfer without its target: the target stops ringing and the transferor is released. */
 export function leaveTransfer(draft: CallDraft): void {
-  const { other } = draft.state;
   draft.stopRinging();
+  releaseTransferor(draft);
+}
+
+/** Reports a pending transfer as complete, and frees the transferor's seat. */
+export function releaseTransferor(draft: CallDraft): void {
+  const { other } = draft.state;
   notifyTransfer(draft, 200);
   if (other !== undefined) draft.dismiss(other, true);
   draft.change({ other: undefined, transfer: undefined });

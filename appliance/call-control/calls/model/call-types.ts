@@ -50,6 +50,8 @@ export type Target =
       readonly trunkIds: readonly string[];
       readonly number: string;
       readonly redirect?: TrunkRedirect;
+      /** Only for a tie trunk: the other node calls back a caller who hangs up unanswered. */
+      readonly leavesCallback?: boolean;
     };
 
 /** Where the carrier of a target's first trunk has redirected the call. */
@@ -256,6 +258,21 @@ export interface SurveyProgress {
   readonly isOver: boolean;
 }
 
+/** `held`: an agent has put the caller on hold or is consulting. `alone`: no person is with the caller. */
+export type Attendance = 'talking' | 'held' | 'alone';
+
+/** The state of an emergency call's supervisor (emergency/model/supervision.ts). */
+export interface Supervision {
+  readonly attendance: Attendance;
+  readonly sinceWallMs: number;
+  /** The queue for a call that has not come from one. */
+  readonly departmentId: string;
+  /** Set until the attendance changes. */
+  readonly alert?: 'held' | 'unanswered';
+  /** When the caller is next told how to get other help; undefined before the first time. */
+  readonly adviceDueWallMs?: number;
+}
+
 export interface CallState {
   readonly callId: string;
   /** Call-ID of the initial INVITE. */
@@ -326,6 +343,16 @@ export interface CallState {
   readonly callback?: CallbackRequest;
   /** Set for a queue call, which requires wrap-up by the seat that answered it. */
   readonly departmentId: string | undefined;
+  /** The priority with which the call last left a queue. It applies again if the call returns there. */
+  readonly priority?: number;
+  readonly supervision?: Supervision | undefined;
+  /** The agent's leg in an emergency, while that phone sends no audio and does not respond. */
+  readonly silentLegId?: string | undefined;
+  /**
+   * Set on an emergency that another node has offered to this one.
+   * @property leavesCallback Whether this node, rather than that one, calls back a caller who hangs up unanswered.
+   */
+  readonly handedOverBy?: { readonly nodeId: string; readonly leavesCallback: boolean };
   readonly endReason: EndReason | undefined;
 }
 
@@ -391,8 +418,11 @@ export interface MailboxState {
 }
 
 export type CallEvent =
-  /** `rule` is the ID of the routing rule that chose the queue, if any. */
-  | { readonly kind: 'queued'; readonly queuePosition: QueuePosition; readonly rule?: string }
+  /**
+   * @property rule The ID of the routing rule that chose the queue, if any.
+   * @property urgentSinceWallMs Set for an emergency that has already waited at another node.
+   */
+  | { readonly kind: 'queued'; readonly queuePosition: QueuePosition; readonly rule?: string; readonly urgentSinceWallMs?: number }
   | { readonly kind: 'dialled'; readonly target: Target }
   /** The caller's INVITE, first received by the previous process, has been redelivered to this one. */
   | { readonly kind: 'callerBack'; readonly isAnswered: boolean }
@@ -469,8 +499,18 @@ export type CallEvent =
   | { readonly kind: 'keywordAlerted'; readonly alert: Omit<KeywordAlert, 'sinceWallMs'> }
   | { readonly kind: 'keywordsChanged'; readonly changes: CallKeywords }
   | { readonly kind: 'emergencyUndone' }
-  /** Rings the external fallback number while seats keep ringing. */
+  /** Rings the external fallback number, or another node, while seats keep ringing. */
   | { readonly kind: 'externalRequested'; readonly target: Target }
+  /** The other node that this leg is ringing has no agent any more, or has stopped responding. */
+  | { readonly kind: 'tieDropped'; readonly legId: string }
+  | { readonly kind: 'supervisionChanged'; readonly supervision: Supervision | undefined }
+  /** The destination to which an emergency was transferred has not answered in time. */
+  | { readonly kind: 'transferOverdue' }
+  /** @property leg The agent's leg, which may be in a consultation call. */
+  | { readonly kind: 'phoneSilent'; readonly leg: Leg; readonly sinceWallMs: number }
+  | { readonly kind: 'phoneRecovered'; readonly legId: string }
+  /** Nobody has answered the emergency. */
+  | { readonly kind: 'adviceDue' }
   | ({ readonly kind: 'waitedTooLong' } & Unserved)
   | ({ readonly kind: 'departmentClosed' } & Unserved)
   /** The caller requested a callback instead of waiting. A call application gives the queue position. */
@@ -534,6 +574,10 @@ export type CallEffect =
    * Sets up the caller's media in rtpengine, then sends 200 OK. Results in `callerAnswered` or `callerAnswerFailed`.
    */
   | { readonly kind: 'answerCaller' }
+  /** Like `answerCaller`, without the greeting. If rtpengine fails, the caller keeps hearing ringback. */
+  | { readonly kind: 'answerIfPossible' }
+  /** Interrupts the caller's music on hold with a prompt. */
+  | { readonly kind: 'announce'; readonly prompt: 'reconnecting' | 'emergencyUnanswered' }
   /** Starts or resumes the call's application. The caller has been answered. */
   | { readonly kind: 'runApplication' }
   | { readonly kind: 'refuseCaller'; readonly status: number }
@@ -575,7 +619,7 @@ export type CallEffect =
   /** The external fallback number did not answer the emergency and must be tried again. */
   | { readonly kind: 'externalFailed' }
   | { readonly kind: 'moveInQueue'; readonly queuePosition: QueuePosition }
-  | { readonly kind: 'raiseEmergency'; readonly trigger: string }
+  | { readonly kind: 'raiseEmergency'; readonly trigger: string; readonly sinceWallMs?: number }
   | { readonly kind: 'undoEmergency' }
   | { readonly kind: 'seatBusy'; readonly seatId: string }
   | { readonly kind: 'seatFree'; readonly seatId: string; readonly needsWrapUp: boolean }
@@ -614,6 +658,9 @@ export interface CallStep {
     | 'callbackRequested'
     | 'emergencyRaised'
     | 'emergencyUndone'
+    | 'handedOver'
+    | 'phoneSilent'
+    | 'phoneRecovered'
     | 'moved'
     | 'mediaLost'
     | 'ivrStep'

@@ -7,7 +7,8 @@
  *                 │  │ no target left, caller │ joinFailed        │ transferRequested
  *                 │  ▼ gone, or timeout       ▼                   ▼
  *                 │ ended ◄──────────── (waiting) ◄───────────────┘
- *                 └── transfer target failed and the transferor has left: that seat is recalled once
+ *                 └── transfer target failed and the transferor has left: that seat is recalled once, except in an
+ *                     emergency, which returns to the queue at once (`seekHelp`)
  *
  * - waiting: the caller is not connected yet, and has a queue position, ringing legs or both. The caller hears
  *   ringback, or music on hold once the INVITE is answered. After `transferRequested` the transferor is still present as
@@ -21,6 +22,7 @@
  * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
 import { applyToApplication, applyToVoicemail, sendToMailbox } from './call-application.js';
+import { findEmergencyLeg } from './call-attendance.js';
 import { consultationEnded, consultationStarted, holdRequested } from './call-consultation.js';
 import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
@@ -37,7 +39,11 @@ import {
   redirected,
   returnToWaiting,
   requeue,
+  seekHelp,
 } from './call-queueing.js';
+import { adviceDue, phoneRecovered, phoneSilent, tieDropped, transferOverdue } from './call-emergency.js';
+import { isUrgent } from './shown-number.js';
+import { isOfferedByOtherNode } from './tie-trunk.js';
 import { identityReceived } from './call-identity.js';
 import { applyToGuests, handOverToGuest } from './call-guests.js';
 import { resume } from './resume-call.js';
@@ -124,13 +130,24 @@ const HANDLERS: Handlers = {
       leaveTransfer(draft);
       const { application, caller } = draft.state;
       draft.endApplication(event.queuePosition.trigger === undefined ? 'interrupted' : 'emergency');
-      queue(draft, event.queuePosition, event.rule);
+      queue(draft, event.queuePosition, event);
       if (application !== undefined && caller.isAnswered)
         draft.do({ kind: 'startMusic', legId: caller.legId });
     } else draft.ignore(event, 'the call is no longer waiting');
   },
   dialled: dial,
-  externalRequested: dial,
+  externalRequested: (draft, event) => {
+    if (isOfferedByOtherNode(draft.state)) draft.do({ kind: 'externalFailed' });
+    else dial(draft, event);
+  },
+  tieDropped,
+  supervisionChanged: (draft, { supervision }) => {
+    draft.change({ supervision });
+  },
+  transferOverdue,
+  phoneSilent,
+  phoneRecovered,
+  adviceDue,
   callerBack: (draft, event) => {
     const { legId, isAnswered } = draft.state.caller;
     if (isAnswered) draft.ignore(event, 'the caller is already answered');
@@ -199,15 +216,13 @@ const HANDLERS: Handlers = {
     else if (isEmergency && queuePosition !== undefined) {
       // An emergency seat transferred the call to a department that did not answer it.
       draft.do({ kind: 'enqueue', queuePosition });
-      applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
+      seekHelp(draft, 'transferFailed');
     } else if (!sendToMailbox(draft, 'maxWait', event)) endWithAnnouncement(draft, 'maxWait');
   },
   departmentClosed: (draft, event) => {
-    const { isEmergency, queuePosition } = draft.state;
     if (event.departmentId !== undefined) draft.change({ departmentId: event.departmentId });
-    // An emergency seat transferred the call to a department that has since closed.
-    if (isEmergency && queuePosition !== undefined)
-      applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
+    // An emergency seat transferred the call to a department that is closed.
+    if (draft.state.isEmergency) seekHelp(draft, 'transferFailed');
     else if (!sendToMailbox(draft, 'closed', event)) endWithAnnouncement(draft, 'closed');
   },
   callbackRequested: (draft, event) => {
@@ -217,6 +232,7 @@ const HANDLERS: Handlers = {
       name !== 'waiting' ||
       queuePosition === undefined ||
       queuePosition.trigger !== undefined ||
+      isUrgent(draft.state) ||
       !caller.isAnswered
     ) {
       draft.ignore(event, 'the caller is not answered and queued, or the call is an emergency');
@@ -319,8 +335,8 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
     draft.endApplication('callerHungUp');
     draft.end(application.endReason ?? 'selfService', legId);
   } else if (legId === caller.legId) {
-    const { answeredWallMs, consultation } = draft.state;
-    const unanswered = consultation === undefined ? 'abandoned' : 'transferred';
+    const { answeredWallMs, consultation, handedOverBy } = draft.state;
+    const unanswered = (consultation ?? handedOverBy) === undefined ? 'abandoned' : 'transferred';
     draft.end(answeredWallMs === undefined ? unanswered : 'completed', legId);
   } else if (rings !== undefined) failed(draft, rings, 480);
   else if (joining?.leg.legId === legId) {
@@ -354,14 +370,18 @@ function onConnectedLegLost(draft: CallDraft, lost: Leg): void {
   const other = draft.counterpart(lost.legId);
   // The patient's own leg was dropped, so the other party, perhaps an ambulance, has nothing to wait for.
   const isPatient = lost.party.kind === 'trunk' && (lost === draft.state.caller || hasCalledIn(lost));
-  if (isPatient && (other === undefined || !hasCalledIn(other))) {
+  const needsHelp = findEmergencyLeg(draft.state)?.legId === lost.legId;
+  // The end of a consultation hands its remaining leg to the held call.
+  const isConsultation = draft.state.consultation !== undefined;
+  if (isConsultation || needsHelp || (isPatient && (other === undefined || !hasCalledIn(other)))) {
     draft.end('completed', lost.legId);
     return;
   }
   const caller = other ?? lost;
   draft.dismiss(lost, false);
   draft.change({ name: 'waiting', caller, other: undefined });
-  if (!requeue(draft)) draft.end('completed');
+  if (requeue(draft, 'phoneLost')) draft.do({ kind: 'announce', prompt: 'reconnecting' });
+  else draft.end('completed');
 }
 
 function renegotiated(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRenegotiated' }>): void {

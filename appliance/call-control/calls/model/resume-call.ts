@@ -1,8 +1,9 @@
 /** Emits the effects that resume a call in a new process. Legs that were ringing in the old process are gone. */
 import { runApplication } from './call-application.js';
 import { isFromAnotherCall, staysConnected, type CallDraft } from './call-draft.js';
-import { playInitialTreatment } from './call-queueing.js';
+import { playInitialTreatment, requeue } from './call-queueing.js';
 import type { CallState } from './call-types.js';
+import { isUrgent } from './shown-number.js';
 
 export function resume(draft: CallDraft): void {
   const { name, joining, ringing, other, wasSilenced } = draft.state;
@@ -32,12 +33,13 @@ function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
   const { queuePosition, caller, transfer } = draft.state;
   const dialled = Object.values(ringing).filter(({ offerId }) => offerId === undefined);
   if (queuePosition === undefined && dialled.length === 0 && transfer?.consultationCallId === undefined) {
+    if (isUrgent(draft.state) && requeue(draft)) return;
     if (!caller.isAnswered) draft.do({ kind: 'refuseCaller', status: 480 });
     draft.end('noAnswer', caller.isAnswered ? undefined : caller.legId);
     return;
   }
   if (queuePosition !== undefined) draft.do({ kind: 'enqueue', queuePosition });
-  if (staysConnected(draft.state)) playToHeld(draft);
+  if (staysConnected(draft.state) && draft.state.silentLegId === undefined) playToHeld(draft);
   else if (caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
   else if (queuePosition !== undefined) playInitialTreatment(draft, queuePosition);
   else draft.do({ kind: 'ringBack' });

@@ -28,6 +28,7 @@ export const VISIT_STEPS = [
   'transferFailed',
   'emergencyRaised',
   'emergencyUndone',
+  'phoneRecovered',
 ] as const;
 
 export interface QueuedCall {
@@ -80,6 +81,9 @@ export function visitsOf({ steps, endedWallMs, endReason }: QueuedCall): readonl
         break;
       case 'emergencyRaised':
         isRaisedInQueue = open !== undefined;
+        break;
+      case 'phoneRecovered':
+        open = undefined;
         break;
       case 'emergencyUndone':
         // An agent has cancelled an escalation and continues the conversation.

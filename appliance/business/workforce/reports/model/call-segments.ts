@@ -61,7 +61,7 @@ function conversationFrom(call: EndedCall, answer: Step): Pick<Segment, 'talkMs'
     if (step === nextAnswer) break;
     if (kind === 'transferRequested') transfer = step;
     else if (kind === 'queued') queued ??= step;
-    else if (kind === 'transferFailed' || kind === 'emergencyUndone')
+    else if (kind === 'transferFailed' || kind === 'emergencyUndone' || kind === 'phoneRecovered')
       [transfer, queued] = [undefined, undefined];
   }
   const survey = later.find(([kind]) => kind === 'surveyStarted');

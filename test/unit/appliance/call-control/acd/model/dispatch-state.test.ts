@@ -938,6 +938,7 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   }),
   emergencyRaised: () => ({ kind: 'emergencyRaised', callId: 'c1', trigger: 'key 1' }),
   emergencyExternalFailed: () => ({ kind: 'emergencyExternalFailed', callId: 'c1' }),
+  emergencyOfferedElsewhere: () => ({ kind: 'emergencyOfferedElsewhere', callId: 'c1', agents: 'free' }),
   emergencyUndone: () => ({ kind: 'emergencyUndone', callId: 'c1' }),
   seatChanged: () => ({ kind: 'seatChanged', seat: SEAT.state.seats['s1'] as never }),
   seatsChanged: () => ({ kind: 'seatsChanged', seats: Object.values(SEAT.state.seats) }),

@@ -510,6 +510,12 @@ const EVENTS: {
   queued: { kind: 'queued', queuePosition: queuePosition() },
   dialled: { kind: 'dialled', target: external },
   externalRequested: { kind: 'externalRequested', target: external },
+  tieDropped: { kind: 'tieDropped', legId: 'c-1' },
+  supervisionChanged: { kind: 'supervisionChanged', supervision: undefined },
+  transferOverdue: { kind: 'transferOverdue' },
+  phoneSilent: { kind: 'phoneSilent', leg: { ...leg, legId: 'c-1' }, sinceWallMs: 0 },
+  phoneRecovered: { kind: 'phoneRecovered', legId: 'c-1' },
+  adviceDue: { kind: 'adviceDue' },
   legRedirected: {
     kind: 'legRedirected',
     legId: 'c-1',
@@ -604,6 +610,8 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
   waiting: {
     '*': 'waiting',
+    phoneSilent: 'ignored',
+    phoneRecovered: 'ignored',
     holdRequested: 'ignored',
     consultationStarted: 'ignored',
     consultationEnded: 'ignored',
@@ -633,6 +641,11 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   connecting: {
     '*': 'connecting',
+    tieDropped: 'ignored',
+    transferOverdue: 'ignored',
+    phoneSilent: 'ignored',
+    phoneRecovered: 'ignored',
+    adviceDue: 'ignored',
     holdRequested: 'ignored',
     consultationStarted: 'ignored',
     consultationEnded: 'ignored',
@@ -670,6 +683,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   talking: {
     '*': 'ignored',
+    supervisionChanged: 'talking',
+    phoneSilent: 'waiting',
     diverted: 'talking',
     identitySent: 'talking',
     callerAnswered: 'talking',

@@ -1,0 +1,72 @@
+/** Transitions that the emergency supervisor and the phone watch request (emergency/). */
+import { staysConnected, type CallDraft } from './call-draft.js';
+import { describeParty, resumeConversation, seekHelp } from './call-queueing.js';
+import { releaseTransferor } from './call-transfer.js';
+import type { CallEvent } from './call-types.js';
+
+type EventOf<Kind> = Extract<CallEvent, { readonly kind: Kind }>;
+
+/** Rings colleagues for a transfer that is overdue. Its destination keeps ringing, and the first to answer gets the call. */
+export function transferOverdue(draft: CallDraft, event: EventOf<'transferOverdue'>): void {
+  if (draft.state.name !== 'waiting') {
+    draft.ignore(event, 'the call is no longer waiting');
+    return;
+  }
+  releaseTransferor(draft);
+  seekHelp(draft, 'transferFailed');
+}
+
+/** Rings colleagues while the silent phone stays in the call, because it may come back. */
+export function phoneSilent(draft: CallDraft, event: EventOf<'phoneSilent'>): void {
+  const { name, transfer, silentLegId } = draft.state;
+  const { legId, party } = event.leg;
+  const [silent, stays] = [draft.findLeg(legId), draft.counterpart(legId)];
+  const isConsulting = transfer?.consultationCallId !== undefined && transfer.byLegId === legId;
+  const isConnected = silent !== undefined && (name === 'talking' || staysConnected(draft.state));
+  if (name === 'connecting' || silentLegId === legId || !(isConsulting || isConnected)) {
+    draft.ignore(event, 'the caller does not depend on this phone, or help is already being sought');
+    return;
+  }
+  if (name === 'talking' && stays !== undefined) {
+    const waiting = { byLegId: legId, isReferred: false, recallSeatId: undefined };
+    draft.change({ name: 'waiting', caller: stays, other: silent, transfer: waiting });
+  }
+  draft.change({ silentLegId: legId });
+  draft.note('phoneSilent', describeParty(party));
+  seekHelp(draft, 'phoneSilent', event.sinceWallMs);
+  draft.do({ kind: 'announce', prompt: 'reconnecting' });
+}
+
+export function phoneRecovered(draft: CallDraft, event: EventOf<'phoneRecovered'>): void {
+  const { name, silentLegId, queuePosition, caller, other } = draft.state;
+  if (name !== 'waiting' || silentLegId !== event.legId) {
+    draft.ignore(event, 'the phone is not silent, or a colleague has answered');
+    return;
+  }
+  // An escalation that the agent had started before the silence goes on.
+  if (queuePosition?.trigger === 'phoneSilent') {
+    draft.note('phoneRecovered');
+    resumeConversation(draft);
+    return;
+  }
+  draft.change({ silentLegId: undefined });
+  if (other?.isHolding === false) draft.do({ kind: 'stopMusic', legId: caller.legId });
+}
+
+/** Tells the caller how to get other help. A caller who still hears ringback is answered first. */
+export function adviceDue(draft: CallDraft, event: EventOf<'adviceDue'>): void {
+  const { name, caller } = draft.state;
+  if (name !== 'waiting') draft.ignore(event, 'the call is no longer waiting');
+  else if (caller.isAnswered) draft.do({ kind: 'announce', prompt: 'emergencyUnanswered' });
+  else draft.do({ kind: 'answerIfPossible' });
+}
+
+export function tieDropped(draft: CallDraft, event: EventOf<'tieDropped'>): void {
+  const { legId } = event;
+  if (draft.state.ringing[legId] === undefined) {
+    draft.ignore(event, 'the leg is not ringing');
+    return;
+  }
+  draft.do({ kind: 'endLeg', legId, isTaken: true });
+  draft.forget(legId);
+}

@@ -1,0 +1,166 @@
+/** Runs the supervisor (model/supervision.ts) of each emergency call on this node, and offers waiting ones to other nodes. */
+import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
+import type { Acd } from '../acd/acd.js';
+import type { QueueEntry } from '../acd/model/queue-entry.js';
+import type { CallEvents } from '../calls/call-events.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { CallState } from '../calls/model/call-types.js';
+import { isUrgent } from '../calls/model/shown-number.js';
+import { findTieNodeId, isOfferedByOtherNode, tieTarget } from '../calls/model/tie-trunk.js';
+import type { DialPlan } from '../routing/dial-plan.js';
+import { chooseNodes, findStaffing, type Staffing } from './model/choose-nodes.js';
+import { nextSupervision } from './model/supervision.js';
+import type { TieTrunks } from './tie-trunks.js';
+
+export interface EmergencySupervisorOptions {
+  readonly events: CallEvents;
+  readonly calls: Pick<CallRegistry, 'sessions' | 'states'>;
+  readonly acd: Pick<Acd, 'apply' | 'state'>;
+  readonly dialPlan: Pick<DialPlan, 'routing'>;
+  readonly ties: Pick<TieTrunks, 'poll'>;
+  readonly isFenced: () => boolean;
+  readonly isStandby: () => boolean;
+  /** Whether the call is being adopted and cannot be changed yet. */
+  readonly isExpected: (callId: string) => boolean;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface Supervised {
+  timer?: Timer;
+  /** The last offer to each node, keyed by node ID. */
+  readonly offers: Map<string, { readonly count: number; readonly atMs: number }>;
+}
+
+const REVIEW_INTERVAL_MS = 250;
+/** Each offer takes rtpengine ports until the call ends, so a node that keeps rejecting it is tried less and less often. */
+const OFFER_AGAIN_MS = 1000;
+const OFFER_AGAIN_MS_MAX = 30_000;
+/** A caller who gives up takes the cause of the alarm away, so the alarm stays for long enough to be seen and sent. */
+const UNANSWERED_SHOWN_MS = 5 * 60_000;
+
+export class EmergencySupervisor {
+  readonly #options: EmergencySupervisorOptions;
+  readonly #supervised = new Map<string, Supervised>();
+  #unanswered: { readonly callId: string; readonly atMs: number } | undefined;
+
+  constructor(options: EmergencySupervisorOptions) {
+    this.#options = options;
+    options.events.on('stateChanged', ({ call }) => {
+      if (isUrgent(call) || call.supervision !== undefined) this.#reviewIn(0, call.callId);
+    });
+  }
+
+  get alarms(): readonly ServiceAlarm[] {
+    const { calls, clock } = this.#options;
+    const held = calls.states.filter(({ supervision }) => supervision?.alert === 'held');
+    const { callId = '', atMs = -Infinity } = this.#unanswered ?? {};
+    const isUnanswered = clock.monotonicMs() - atMs < UNANSWERED_SHOWN_MS;
+    return [
+      ...(isUnanswered ? [{ code: 'emergencyUnanswered', detail: callId }] : []),
+      ...held.map((call) => ({ code: 'emergencyHeld', detail: call.callId })),
+    ];
+  }
+
+  /** Reviews the call from a timer, so that the effects of its current transition have run. */
+  #reviewIn(delayMs: number, callId: string): void {
+    const { calls, clock, log } = this.#options;
+    const supervised: Supervised = this.#supervised.get(callId) ?? { offers: new Map() };
+    this.#supervised.set(callId, supervised);
+    supervised.timer?.cancel();
+    supervised.timer = clock.schedule(delayMs, () => {
+      const call = calls.sessions.get(callId);
+      if (call === undefined || call.state.name === 'ended' || !(isUrgent(call.state) || call.state.supervision)) {
+        this.#supervised.delete(callId);
+        return;
+      }
+      try {
+        this.#review(call, supervised);
+      } catch (error) {
+        log.error({ err: error, call: callId }, 'failed to supervise an emergency call; trying again');
+      }
+      this.#reviewIn(REVIEW_INTERVAL_MS, callId);
+    });
+  }
+
+  #review(call: CallSession, supervised: Supervised): void {
+    const { acd, dialPlan, isExpected, clock, log } = this.#options;
+    const { callId, supervision: before } = call.state;
+    if (isExpected(callId)) return;
+    const entry = this.#findEntry(callId);
+    const elsewhere = entry && this.#offerElsewhere(call, entry, supervised);
+    if (entry !== undefined && entry.emergency?.agentsElsewhere !== elsewhere)
+      acd.apply({ kind: 'emergencyOfferedElsewhere', callId, agents: elsewhere });
+    const { settings, isTakingOver } = acd.state;
+    const isRingingHere = Object.values(call.state.ringing).some(({ target }) => !findTieNodeId(target));
+    const { supervision, events } = nextSupervision(
+      call.state,
+      {
+        departmentId: dialPlan.routing.numbers.find((one) => one.isEmergency)?.departmentId ?? settings.strandedTo,
+        emergencyExternalAfterMs: settings.emergencyExternalAfterMs,
+        isOnLadder: entry !== undefined,
+        isRinging: isRingingHere || elsewhere === 'free' || isTakingOver,
+      },
+      clock.wallMs(),
+    );
+    if (supervision?.alert === 'unanswered') this.#unanswered = { callId, atMs: clock.monotonicMs() };
+    if (supervision?.alert !== undefined && before?.alert === undefined)
+      log.warn({ call: callId, alert: supervision.alert }, 'an emergency caller is waiting too long');
+    if (supervision !== before) call.apply({ kind: 'supervisionChanged', supervision });
+    for (const event of events) call.apply(event);
+  }
+
+  #findEntry(callId: string): QueueEntry | undefined {
+    const { entries, node } = this.#options.acd.state;
+    const entry = entries[callId];
+    return entry?.emergency !== undefined && entry.mediaNode === node ? entry : undefined;
+  }
+
+  /**
+   * Starts and cancels the call's legs to other nodes.
+   * @returns Whether agents outside this ACD have the call, and whether one of them is free.
+   */
+  #offerElsewhere(call: CallSession, entry: QueueEntry, { offers }: Supervised): 'free' | 'busy' | undefined {
+    const { acd, ties, isFenced, isStandby, clock } = this.#options;
+    const { callId, name } = call.state;
+    // The other node may have agents at the phones that look unattended here.
+    if (isOfferedByOtherNode(call.state)) return findStaffing(acd.state) === 'phones' ? undefined : 'busy';
+    const others = ties.poll(() => {
+      for (const id of this.#supervised.keys()) this.#reviewIn(0, id);
+    });
+    const offered = tieLegsOf(call.state);
+    const nodeIds = chooseNodes({
+      entry,
+      acd: acd.state,
+      others,
+      offeredNodeIds: [...offered.keys()],
+      isFenced: isFenced(),
+      nowWallMs: clock.wallMs(),
+    });
+    for (const [nodeId, legId] of offered) if (!nodeIds.includes(nodeId)) call.apply({ kind: 'tieDropped', legId });
+    for (const nodeId of nodeIds) {
+      const { count = 0, atMs = -Infinity } = offers.get(nodeId) ?? {};
+      const isDue = clock.monotonicMs() - atMs >= Math.min(OFFER_AGAIN_MS * count, OFFER_AGAIN_MS_MAX);
+      if (name !== 'waiting' || offered.has(nodeId) || !isDue) continue;
+      offers.set(nodeId, { count: count + 1, atMs: clock.monotonicMs() });
+      this.#options.log.info({ call: callId, to: nodeId }, 'offering an emergency call to another node');
+      // A node that is out of service has no agents for a callback.
+      call.apply({ kind: 'externalRequested', target: tieTarget(nodeId, isFenced() || isStandby()) });
+    }
+    const staffings = new Set<Staffing | undefined>([...tieLegsOf(call.state).keys()].map((id) => others.get(id)));
+    return (['free', 'busy'] as const).find((one) => staffings.has(one));
+  }
+}
+
+/** Returns the ID of the leg that is ringing at each other node, keyed by node ID. */
+function tieLegsOf({ ringing }: CallState): ReadonlyMap<string, string> {
+  return new Map(
+    Object.values(ringing).flatMap(({ legId, target }) => {
+      const nodeId = findTieNodeId(target);
+      return nodeId === undefined ? [] : [[nodeId, legId]];
+    }),
+  );
+}

@@ -1,0 +1,41 @@
+/**
+ * The header with which a node describes an emergency call that it offers to another node. The signature shows that the
+ * sender has the site's secret. The header names no symptom, because SIP between the sites is not encrypted.
+ */
+import { createHmac, timingSafeEqual } from 'node:crypto';
+
+export interface OfferedCall {
+  /** The node that keeps the caller's leg. */
+  readonly nodeId: string;
+  /** The trunk on which the call arrived, and on which a callback is made; empty for a call from a seat. */
+  readonly trunkId: string;
+  readonly number: string;
+  readonly isWithheld: boolean;
+  readonly dialled: string;
+  readonly departmentId: string;
+  /** How long the call has been on the ladder. A duration, because the clocks of the sites may differ. */
+  readonly waitedMs: number;
+  readonly leavesCallback: boolean;
+}
+
+function sign(key: Buffer, text: string): string {
+  return createHmac('sha256', key).update(text).digest('base64url');
+}
+
+export function writeHandOver(key: Buffer, call: OfferedCall): string {
+  const payload = Buffer.from(JSON.stringify(call)).toString('base64url');
+  return `${payload}.${sign(key, payload)}`;
+}
+
+/** @returns Undefined unless a node of this site has written the value. */
+export function readHandOver(key: Buffer, value: string): OfferedCall | undefined {
+  const [payload = '', signature = ''] = value.split('.');
+  const [given, expected] = [Buffer.from(signature), Buffer.from(sign(key, payload))];
+  if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
+  return JSON.parse(Buffer.from(payload, 'base64url').toString()) as OfferedCall;
+}
+
+/** Returns the SIP user at which the nodes call each other. An outsider who does not know it learns nothing by OPTIONS. */
+export function tieUserOf(key: Buffer): string {
+  return `tie-${createHmac('sha256', key).update('user').digest('hex').slice(0, 24)}`;
+}

@@ -1,0 +1,159 @@
+/**
+ * Notices a phone that has died during a call (model/phone-liveness.ts). An ordinary call loses that leg. An emergency
+ * keeps it until a colleague answers. Carriers are not watched, because some ignore requests within a dialog, and
+ * neither is an emergency caller, who may be unconscious.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
+import type { Log } from '#cluster/base/log.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallEvents } from '../calls/call-events.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { LegRouter } from '../calls/leg-router.js';
+import { findEmergencyLeg, hasParticipant } from '../calls/model/call-attendance.js';
+import type { CallState, Leg } from '../calls/model/call-types.js';
+import { findTieNodeId } from '../calls/model/tie-trunk.js';
+import type { MediaPort, MediaStatistics } from '../ports/media-port.js';
+import type { SignallingPort } from '../ports/signalling-port.js';
+import { EMERGENCY_LIMITS, nextLiveness, ORDINARY_LIMITS, type Liveness } from './model/phone-liveness.js';
+
+export interface PhoneWatchOptions {
+  readonly events: CallEvents;
+  readonly calls: Pick<CallRegistry, 'sessions'>;
+  readonly legs: Pick<LegRouter, 'endLostLeg'>;
+  readonly seats: Pick<SeatRegistry, 'registrar'>;
+  readonly isPartnerUp: () => boolean;
+  /** Whether the call is being adopted and cannot be changed yet. */
+  readonly isExpected: (callId: string) => boolean;
+  readonly media: Pick<MediaPort, 'readStatistics'>;
+  readonly signalling: Pick<SignallingPort, 'pingDialog'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface WatchedCall {
+  checkedMs: number;
+  isChecking: boolean;
+  statistics: MediaStatistics;
+  readonly legs: Map<string, Liveness>;
+}
+
+const TICK_MS = 1000;
+
+export class PhoneWatch {
+  readonly #options: PhoneWatchOptions;
+  readonly #stopping = new AbortController();
+  readonly #calls = new WeakMap<CallSession, WatchedCall>();
+  /** The watch's own clock. It counts ticks, so a stall of this process is not mistaken for the silence of a phone. */
+  #nowMs = 0;
+  /** When audio or a response last arrived from any party. */
+  #anySignMs = -Infinity;
+  #connectionsLostMs = -Infinity;
+
+  constructor(options: PhoneWatchOptions) {
+    this.#options = options;
+    options.events.on('adopted', () => {
+      this.onConnectionsLost();
+    });
+  }
+
+  start(): void {
+    every(TICK_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () => {
+      this.#nowMs += TICK_MS;
+      for (const call of this.#options.calls.sessions.values()) void this.#check(call);
+    });
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  /** Reports a takeover or a restart of the SIP engine. Both close the phones' TCP and TLS connections. */
+  onConnectionsLost(): void {
+    this.#connectionsLostMs = this.#nowMs;
+  }
+
+  /** Never rejects. */
+  async #check(call: CallSession): Promise<void> {
+    const { media, isExpected, log } = this.#options;
+    const { callId, mediaCallId } = call.state;
+    if (watchedLegsOf(call.state).length === 0 || isExpected(callId)) return;
+    const watched: WatchedCall = this.#calls.get(call) ?? { checkedMs: -Infinity, isChecking: false, statistics: {}, legs: new Map() };
+    this.#calls.set(call, watched);
+    const { checkMs } = this.#findEmergency(call) === undefined ? ORDINARY_LIMITS : EMERGENCY_LIMITS;
+    if (watched.isChecking || this.#nowMs - watched.checkedMs < checkMs) return;
+    Object.assign(watched, { isChecking: true, checkedMs: this.#nowMs });
+    try {
+      // Without rtpengine there is no audio to count, and the phones are asked instead.
+      const statistics = await media.readStatistics(mediaCallId).catch(() => watched.statistics);
+      for (const [legId, { packets }] of Object.entries(statistics))
+        if (packets > (watched.statistics[legId]?.packets ?? Infinity)) this.#onSign(call, watched, legId);
+      watched.statistics = statistics;
+      for (const leg of watchedLegsOf(call.state)) this.#checkLeg(call, watched, leg);
+    } catch (error) {
+      log.error({ err: error, call: callId }, 'failed to check the phones of a call');
+    } finally {
+      watched.isChecking = false;
+    }
+  }
+
+  /** Returns the emergency whose caller depends on the phones of this call: the call itself, or one that waits for it. */
+  #findEmergency(call: CallSession): CallSession | undefined {
+    const { consultation } = call.state;
+    const held = consultation && this.#options.calls.sessions.get(consultation.ofCallId);
+    const isWaiting = held?.state.transfer?.consultationCallId === call.state.callId;
+    const served = consultation === undefined ? call : isWaiting ? held : undefined;
+    const isAtRisk = served && findEmergencyLeg(served.state) !== undefined && !hasParticipant(served.state);
+    return isAtRisk === true ? served : undefined;
+  }
+
+  #onSign(call: CallSession, watched: WatchedCall, legId: string): void {
+    this.#anySignMs = this.#nowMs;
+    watched.legs.set(legId, { signMs: this.#nowMs });
+    const emergency = this.#findEmergency(call);
+    if (emergency?.state.silentLegId === legId) emergency.apply({ kind: 'phoneRecovered', legId });
+  }
+
+  #checkLeg(call: CallSession, watched: WatchedCall, leg: Leg): void {
+    const { signalling, legs, isPartnerUp, clock, log } = this.#options;
+    const { legId } = leg;
+    const isConsulted = (call.state.consultation?.legId ?? legId) !== legId;
+    const emergency = isConsulted ? undefined : this.#findEmergency(call);
+    const limits = emergency === undefined ? ORDINARY_LIMITS : EMERGENCY_LIMITS;
+    const before = watched.legs.get(legId) ?? { signMs: this.#nowMs };
+    const { liveness, verdict } = nextLiveness(before, limits, this.#nowMs);
+    watched.legs.set(legId, liveness);
+    if (verdict === 'alive') return;
+    void signalling.pingDialog(legId).then((outcome) => {
+      if (outcome === 'responded') this.#onSign(call, watched, legId);
+      else if (outcome === 'notAsked') watched.legs.set(legId, { signMs: this.#nowMs });
+    });
+    if (verdict === 'quiet' || this.#mayBeReconnecting(leg, limits.reconnectMs)) return;
+    if (emergency === undefined) {
+      // A node that hears nobody may be cut off itself, and its partner may be serving the call.
+      if (!isPartnerUp() && this.#anySignMs <= liveness.signMs) return;
+      log.warn({ leg: legId }, 'a phone sends no audio and does not respond; ending its leg');
+      legs.endLostLeg(legId);
+    } else if (emergency.state.silentLegId !== legId) {
+      log.warn({ leg: legId }, 'a phone in an emergency call sends no audio and does not respond');
+      emergency.apply({ kind: 'phoneSilent', leg, sinceWallMs: clock.wallMs() - (this.#nowMs - liveness.signMs) });
+    }
+  }
+
+  #mayBeReconnecting({ party }: Leg, reconnectMs: number): boolean {
+    if (party.kind !== 'seat' || this.#nowMs - this.#connectionsLostMs >= reconnectMs) return false;
+    return this.#options.seats.registrar.listConnected(true).some(({ entry }) => entry.seat.id === party.seatId);
+  }
+}
+
+/** Returns the answered legs to phones and to other nodes. A consulting agent is watched even in the emergency queue. */
+function watchedLegsOf(call: CallState): readonly Leg[] {
+  const { name, caller, other, consultation } = call;
+  if (name !== 'waiting' && name !== 'talking') return [];
+  const exempt = consultation === undefined ? findEmergencyLeg(call) : undefined;
+  return (other === undefined ? [caller] : [caller, other]).filter(
+    (leg) =>
+      leg.isAnswered && leg !== exempt && (leg.party.kind === 'seat' || findTieNodeId(leg.party) !== undefined),
+  );
+}

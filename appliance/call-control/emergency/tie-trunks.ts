@@ -1,0 +1,173 @@
+/**
+ * Offers emergency calls to the other site, or to a partner whose link is down, and accepts theirs (ADR 90).
+ *
+ * While a caller waits, the node asks the others by OPTIONS whether they have agents. It then calls them as it would
+ * call a phone, and keeps the caller's leg. The other node queues that call as an emergency, and answers only when a
+ * person does.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import type { Log } from '#cluster/base/log.js';
+import type { Acd } from '../acd/acd.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { Route } from '../calls/call-session.js';
+import type { LegRouter } from '../calls/leg-router.js';
+import type { CallState } from '../calls/model/call-types.js';
+import { openCall } from '../calls/model/next-call-state.js';
+import { HAND_OVER_HEADER, type IncomingCall, type SignallingPort } from '../ports/signalling-port.js';
+import type { ServiceAddresses } from '../routing/destination-resolver.js';
+import { findStaffing, STAFFINGS, type Staffing } from './model/choose-nodes.js';
+import { readHandOver, tieUserOf, writeHandOver } from './model/hand-over-header.js';
+
+export interface TieTrunksOptions {
+  readonly node: string;
+  /** The service addresses of this node and its partner, keyed by home node ID. */
+  readonly serviceAddresses: ServiceAddresses;
+  /** The `host:port` of every service address at both sites, keyed by home node ID. */
+  readonly nodeEndpoints: ReadonlyMap<string, string>;
+  readonly key: Buffer;
+  readonly acd: Pick<Acd, 'state'>;
+  readonly seats: Pick<SeatRegistry, 'findSeat' | 'isHolder' | 'nodes'>;
+  readonly calls: Pick<CallRegistry, 'newMediaCallId' | 'open'>;
+  readonly legs: Pick<LegRouter, 'attach'>;
+  readonly callbackCalls: Pick<CallbackCalls, 'inheritPosition'>;
+  readonly signalling: Pick<SignallingPort, 'probe' | 'refuse'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const ASK_INTERVAL_MS = 1000;
+/** Longer than a restart of call control, which keeps a ringing call, and shorter than a reboot, which loses it. */
+const ANSWER_LIFE_MS = 5000;
+/** The supervisor cancels the leg when it is no longer needed. */
+const RING_MS = 3_600_000;
+
+export class TieTrunks {
+  readonly #options: TieTrunksOptions;
+  readonly #user: string;
+  /** The last answer of each node, keyed by home node ID. */
+  readonly #answers = new Map<string, { readonly staffing: Staffing; readonly atMs: number }>();
+  #askedMs = -Infinity;
+
+  constructor(options: TieTrunksOptions) {
+    this.#options = options;
+    this.#user = tieUserOf(options.key);
+  }
+
+  /**
+   * Returns the staffing that the other nodes have reported lately, and asks them again if that is due.
+   * @param onAnswer Called when a node has answered this round of questions.
+   */
+  poll(onAnswer: () => void): ReadonlyMap<string, Staffing> {
+    const nowMs = this.#options.clock.monotonicMs();
+    const nodeIds = [...this.#options.nodeEndpoints.keys()].filter((id) => !this.#knowsSeatsOf(id));
+    if (nowMs - this.#askedMs >= ASK_INTERVAL_MS) {
+      this.#askedMs = nowMs;
+      for (const nodeId of nodeIds) void this.#ask(nodeId).then(onAnswer);
+    }
+    return new Map(
+      nodeIds.flatMap((nodeId) => {
+        const answer = this.#answers.get(nodeId);
+        return answer !== undefined && nowMs - answer.atMs < ANSWER_LIFE_MS ? [[nodeId, answer.staffing]] : [];
+      }),
+    );
+  }
+
+  /** Whether the local ACD can ring the seats of this home node itself. */
+  #knowsSeatsOf(homeNodeId: string): boolean {
+    const { seats, acd } = this.#options;
+    return seats.nodes.includes(homeNodeId) && (seats.isHolder(homeNodeId) || acd.state.isPartnerKnown);
+  }
+
+  async #ask(nodeId: string): Promise<void> {
+    const { signalling, clock } = this.#options;
+    const answer = await signalling.probe(this.#uriOf(nodeId));
+    const staffing = STAFFINGS.find((one) => one === answer.staffing);
+    if (staffing !== undefined) this.#answers.set(nodeId, { staffing, atMs: clock.monotonicMs() });
+    else if (answer.status === 200) this.#answers.delete(nodeId);
+  }
+
+  #uriOf(nodeId: string): string {
+    return `sip:${this.#user}@${this.#options.nodeEndpoints.get(nodeId) ?? ''}`;
+  }
+
+  /** Answers another node's OPTIONS. A pair that shares its seats answers only at its first address, to get each call once. */
+  describeStaffing(user: string, localAddress: string): Staffing | undefined {
+    const { seats, acd, node } = this.#options;
+    const [firstNodeId = node] = seats.nodes;
+    const isCovered = this.#homeNodeIdOf(localAddress) !== firstNodeId && this.#knowsSeatsOf(firstNodeId);
+    return user !== this.#user || isCovered ? undefined : findStaffing(acd.state);
+  }
+
+  findRoute(nodeId: string, call: CallState, leavesCallback: boolean): Route | undefined {
+    const { node, nodeEndpoints, serviceAddresses, key, seats, clock } = this.#options;
+    const { caller, queuePosition, dialled, homeNodeId } = call;
+    if (queuePosition === undefined || !nodeEndpoints.has(nodeId)) return undefined;
+    const { party } = caller;
+    const nowWallMs = clock.wallMs();
+    const header = writeHandOver(key, {
+      nodeId: node,
+      trunkId: party.kind === 'trunk' ? party.trunkId : '',
+      number:
+        party.kind === 'trunk'
+          ? (party.withheldNumber ?? party.number)
+          : (seats.findSeat(party.seatId)?.extension ?? ''),
+      isWithheld: party.kind === 'trunk' && party.number === '',
+      dialled,
+      departmentId: queuePosition.departmentId,
+      waitedMs: nowWallMs - (queuePosition.urgentSinceWallMs ?? nowWallMs),
+      leavesCallback,
+    });
+    return {
+      devices: [[this.#uriOf(nodeId)]],
+      from: { number: '', name: undefined },
+      headers: { [HAND_OVER_HEADER]: header },
+      localAddress: serviceAddresses.get(homeNodeId),
+      credentials: undefined,
+      ringMs: RING_MS,
+      media: 'rtp',
+    };
+  }
+
+  /**
+   * Queues a call that another node offers.
+   * @returns false if the INVITE is not such a call.
+   */
+  claims({ callId, sipCallId, legId, sdp, dialled, handOver = '', localAddress }: IncomingCall): boolean {
+    const { key, calls, legs, callbackCalls, signalling, clock, log } = this.#options;
+    if (dialled !== this.#user) return false;
+    const offered = readHandOver(key, handOver);
+    if (offered === undefined) {
+      signalling.refuse(legId, 403, undefined, 'the call was not signed by a node of this site');
+      return true;
+    }
+    const { nodeId, trunkId, number, isWithheld, departmentId, waitedMs, leavesCallback } = offered;
+    log.warn({ call: callId, from: nodeId }, 'another node has handed over an emergency call');
+    const opened = openCall(
+      {
+        callId,
+        sipCallId,
+        homeNodeId: this.#homeNodeIdOf(localAddress),
+        direction: 'inbound',
+        mediaCallId: calls.newMediaCallId(callId),
+        party: { kind: 'trunk', trunkId, ...(isWithheld ? { number: '', withheldNumber: number } : { number }) },
+        sdp,
+        dialled: offered.dialled,
+      },
+      clock.wallMs(),
+    );
+    const call = calls.open({ ...opened, handedOverBy: { nodeId, leavesCallback } });
+    legs.attach(legId, call);
+    const sinceWallMs = opened.openedWallMs - waitedMs;
+    const position = { departmentId, priority: 0, skills: [], arrivedWallMs: sinceWallMs, trigger: 'handedOver' };
+    const queuePosition = callbackCalls.inheritPosition(call.state, position);
+    call.apply({ kind: 'queued', queuePosition, urgentSinceWallMs: sinceWallMs });
+    return true;
+  }
+
+  #homeNodeIdOf(localAddress: string): string {
+    const { serviceAddresses, node } = this.#options;
+    return [...serviceAddresses].find(([, address]) => address === localAddress)?.[0] ?? node;
+  }
+}

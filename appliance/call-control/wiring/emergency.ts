@@ -1,0 +1,46 @@
+/** Wires the parts that keep a caller from being left alone. */
+import { makeTieKey } from '#firmware-config/secrets/telephony-secrets.js';
+import { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
+import { PhoneWatch } from '../emergency/phone-watch.js';
+import { TieTrunks } from '../emergency/tie-trunks.js';
+import type { CallControlOptions, Parts } from './parts.js';
+
+export function wireEmergencies(
+  options: CallControlOptions,
+  parts: Pick<
+    Parts,
+    'acd' | 'callbackCalls' | 'calls' | 'dialPlan' | 'events' | 'legs' | 'partner' | 'recovery' | 'seats'
+  >,
+): Pick<Parts, 'ties' | 'emergencies' | 'phoneWatch'> {
+  const { acd, callbackCalls, calls, dialPlan, events, legs, partner, recovery, seats } = parts;
+  const { node, serviceAddresses, nodeEndpoints, isFenced, isStandby, media, signalling, clock, log } = options;
+  const isExpected = recovery.isExpected.bind(recovery);
+  const ties = new TieTrunks({
+    node,
+    serviceAddresses,
+    nodeEndpoints,
+    key: makeTieKey(options.telephony),
+    acd,
+    seats,
+    calls,
+    legs,
+    callbackCalls,
+    signalling,
+    clock,
+    log,
+  });
+  const emergencies = new EmergencySupervisor({ events, calls, acd, dialPlan, ties, isFenced, isStandby, isExpected, clock, log });
+  const phoneWatch = new PhoneWatch({
+    events,
+    calls,
+    legs,
+    seats,
+    isPartnerUp: () => partner.isUp,
+    isExpected,
+    media,
+    signalling,
+    clock,
+    log,
+  });
+  return { ties, emergencies, phoneWatch };
+}

@@ -1,0 +1,171 @@
+/** Checks on a lab site, with production timers, that no caller is left alone and that no working call is cut off. */
+import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
+import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
+import { LabBaresip } from '#test/support/box/lab-baresip.js';
+import { clock, DR_ADDRESSES, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+
+const { box } = makeTestBox({ isAllDay: true });
+const QUIET_MS = 90_000;
+const AT_DR = { server: { address: DR_ADDRESSES.d, port: 5060 } };
+
+spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
+  let lab: CallLab;
+  let site: StorySite;
+
+  before({ deadlineMs: 90_000 }, async (t) => {
+    lab = await CallLab.start(t, box);
+    site = new StorySite(box, lab);
+    await lab.openCarrier();
+  });
+
+  /** Plugs in a phone for one test, and logs its agent in unless told otherwise. */
+  async function plugIn(t: TestContext, extension: string, more: Partial<OpenUaCommand> = {}, logsIn = true) {
+    const phone = await lab.plugIn(extension, more);
+    if (logsIn) await lab.logIn(phone, extension.replace(/^8/, '1'));
+    t.defer(async () => {
+      await lab.reset([], box.isOn('a') ? 'a' : 'b');
+      await lab.dialCode(phone, '*12');
+      await lab.phones.register(extension, 0);
+      await lab.phones.command({ do: 'close', agent: extension });
+    });
+    return phone;
+  }
+
+  /** Takes the phone off the network without any signalling. It is back for the clean-up. */
+  async function cutPower(t: TestContext, { extension }: Phone): Promise<void> {
+    await lab.phones.command({ do: 'close', agent: extension });
+    t.defer(async () => void (await lab.plugIn(extension)));
+  }
+
+  async function ringsWithin({ extension }: Phone, limitMs: number): Promise<void> {
+    const startMs = clock.monotonicMs();
+    await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`, limitMs);
+    console.log(`${extension} rang after ${(clock.monotonicMs() - startMs).toFixed()} ms`);
+  }
+
+  it("rings a colleague within 10 s when the agent's phone loses power in an emergency", async (t) => {
+    const failing = await plugIn(t, '8001');
+    const { callerLeg } = await site.answer(failing, await site.dial(EMERGENCY_NUMBER, '13800141001'));
+    const colleague = await plugIn(t, '8002');
+    await cutPower(t, failing);
+    await ringsWithin(colleague, 10_000);
+    await site.answer(colleague, callerLeg);
+  });
+
+  it('rings a colleague within 10 s when the phone loses power while it holds an emergency', async (t) => {
+    const failing = await plugIn(t, '8001');
+    const call = await site.answer(failing, await site.dial(EMERGENCY_NUMBER, '13800141002'));
+    const colleague = await plugIn(t, '8002');
+    await lab.phones.command({ do: 'hold', call: call.agentLeg, isHolding: true });
+    await site.hearsMusic(call.callerLeg);
+    await cutPower(t, failing);
+    await ringsWithin(colleague, 10_000);
+    await site.answer(colleague, call.callerLeg);
+  });
+
+  it('rings a colleague within 20 s of a transfer that the ward does not answer', async (t) => {
+    const agent = await plugIn(t, '8001');
+    const { callerLeg, agentLeg } = await site.answer(agent, await site.dial(EMERGENCY_NUMBER, '13800141003'));
+    const [colleague, ward] = [await plugIn(t, '8002'), await plugIn(t, '8009', {}, false)];
+    await lab.phones.command({ do: 'refer', call: agentLeg, to: ward.extension });
+    await lab.phones.command({ do: 'hangUp', call: agentLeg });
+    await ringsWithin(colleague, 20_000);
+    await ringsWithin(ward, 1000);
+    await site.answer(colleague, callerLeg);
+  });
+
+  it("queues an ordinary caller again within 30 s when the agent's phone loses power", async (t) => {
+    const failing = await plugIn(t, '8005');
+    const { callerLeg } = await site.answer(failing, await site.dial(MAIN_NUMBER, '13800141004'));
+    const colleague = await plugIn(t, '8006');
+    await cutPower(t, failing);
+    await ringsWithin(colleague, 30_000);
+    await site.answer(colleague, callerLeg);
+  });
+
+  it('rings a registered emergency phone when no agent is logged in', async (t) => {
+    const phone = await plugIn(t, '8003', {}, false);
+    await site.answer(phone, await site.dial(EMERGENCY_NUMBER, '13800141005'));
+  });
+
+  it('hands an emergency to an agent at the DR site on standby', async (t) => {
+    const phone = await plugIn(t, '8004', AT_DR);
+    const callerLeg = await site.dial(EMERGENCY_NUMBER, '13800141006');
+    await ringsWithin(phone, 3000);
+    const { agentLeg } = await site.answer(phone, callerLeg);
+    const [call] = await box.requestCallControl('d', 'calls');
+    assert.equal([call?.caller.number, call?.isEmergency], ['13800141006', true]);
+    await lab.phones.command({ do: 'hangUp', call: agentLeg });
+    await lab.until(lab.trunk, 'carrier', callerLeg, isOver, 'the caller receives a BYE');
+  });
+
+  it('hands an emergency that reaches the DR site on standby to an agent at the primary site', async (t) => {
+    const phone = await plugIn(t, '8002');
+    const callerLeg = await lab.trunk.call('carrier', `sip:${EMERGENCY_NUMBER}@${DR_ADDRESSES.d}`, '13800141007');
+    await ringsWithin(phone, 3000);
+    await site.answer(phone, callerLeg);
+  });
+
+  it('tells a caller whom nobody answers how to get help, raises an alarm and keeps the call', async (t) => {
+    const callerLeg = await site.dial(EMERGENCY_NUMBER, '13800141008');
+    await waitFor(
+      'the alarm is raised',
+      async () => {
+        const { alarms = [] } = await box.requestCallControl('a', 'status');
+        return alarms.some(({ code }) => code === 'emergencyUnanswered') || notYet(alarms);
+      },
+      { deadlineMs: 35_000, intervalMs: 500 },
+    );
+    await lab.until(lab.trunk, 'carrier', callerLeg, ({ progress }) => progress === 'up', 'the advice plays');
+    await site.answer(await plugIn(t, '8001'), callerLeg);
+  });
+
+  it('cuts nobody off during 90 s of mute, hold and silence suppression, across a takeover', { deadlineMs: 180_000 }, async (t) => {
+    const connect = async (extension: string, more: Partial<OpenUaCommand>, number: string) => {
+      const phone = await plugIn(t, extension, more);
+      const callerLeg = await site.dial(number, `1380014${extension}`);
+      const { id } = await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
+      await lab.phones.command({ do: 'answer', call: id });
+      await site.untilCall(`1380014${extension}`, 'is connected', ({ name }) => name === 'talking');
+      return { phone, callerLeg, agentLeg: id };
+    };
+    const [muted, suppressed] = [{ rtpEvery: 0 }, { rtpEvery: 400 }];
+    await connect('8001', muted, EMERGENCY_NUMBER);
+    await connect('8002', suppressed, EMERGENCY_NUMBER);
+    await connect('8005', muted, MAIN_NUMBER);
+    await connect('8006', suppressed, MAIN_NUMBER);
+    await connect('8007', { ...muted, protocol: 'tcp' }, MAIN_NUMBER);
+    const held = [await connect('8003', muted, EMERGENCY_NUMBER), await connect('8008', muted, MAIN_NUMBER)];
+    for (const { agentLeg } of held) await lab.phones.command({ do: 'hold', call: agentLeg, isHolding: true });
+    // A phone that we did not write, whose TLS connection is lost in the takeover.
+    const baresip = new LabBaresip(t, box, { extension: '8011', server: SERVICE_ADDRESSES.a, transport: 'tls' });
+    await baresip.program.shows(/200 OK.*binding/);
+    const login = { seat: 'seat-8011', command: 'login', numbers: ['1011', examplePin('1011')] } as const;
+    await box.requestCallControl('a', 'commandSeat', login);
+    await site.dial(MAIN_NUMBER, '13800148011');
+    await baresip.program.shows(/Incoming call from/);
+    await baresip.command('accept');
+    await site.untilCall('13800148011', 'is connected', ({ name }) => name === 'talking');
+    await baresip.command('hold');
+    const colleague = await plugIn(t, '8004');
+    const connected = async (node: string) =>
+      (await box.requestCallControl(node, 'calls'))
+        .map(({ name, caller, other }) => `${name} ${String(caller.number)} ${String(other?.seatId)}`)
+        .toSorted();
+    const atFirst = await connected('a');
+    const callsAtColleague = (await lab.phones.calls(colleague.extension)).length;
+
+    // The sleeps are the subject of the test.
+    await clock.sleep(QUIET_MS / 2);
+    await box.kill('a');
+    await clock.sleep(QUIET_MS / 2);
+
+    assert.equal([atFirst.length, await connected('b')], [8, atFirst]);
+    assert.is((await lab.phones.calls(colleague.extension)).length, callsAtColleague);
+    assert.match(baresip.program.output, /OPTIONS sip:.*[\s\S]*SIP\/2\.0 200[^\n]*\n(?:.+\n)*?CSeq: \d+ OPTIONS/);
+  });
+});
