@@ -100,7 +100,17 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     ...parts,
     sip: createSignallingListener(parts),
     start: () => {
-      for (const part of [seats, load, lines, afterHours, speech, parts.dialer, parts.surge, parts.phoneWatch]) part.start();
+      for (const part of [
+        seats,
+        load,
+        lines,
+        afterHours,
+        speech,
+        parts.dialer,
+        parts.surge,
+        parts.phoneWatch,
+      ])
+        part.start();
     },
     stop: () => {
       for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])

@@ -17,6 +17,8 @@ export interface ControlParty {
   readonly trunkId?: string;
   readonly number?: string;
   readonly seatId?: string;
+  /** Set if the trunk leads to another node, at which an agent has answered. */
+  readonly nodeId?: string;
 }
 
 /**

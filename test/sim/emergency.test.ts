@@ -28,24 +28,25 @@ function promote({ nodes }: EmergencySites): void {
 }
 
 /** To call control, an isolated node differs from a normal one only in that the DR site does not respond. */
-const SITE_STATES: Readonly<Record<string, (sites: EmergencySites, entry: NodeId) => Promise<void> | void>> = {
-  normal: () => undefined,
-  isolated: (sites) => {
-    sites.isWanCut = true;
-  },
-  draining: ({ nodes }, entry) => {
-    nodes[entry].control.admission.drain(true);
-  },
-  'partner link down': ({ nodes }) => {
-    nodes.a.disconnect();
-  },
-  'one node upgrading': (sites, entry) => sites.kill(entry === 'a' ? 'b' : 'a'),
-  'drill or failback': promote,
-  fenced: (sites) => {
-    promote(sites);
-    for (const id of ['a', 'b'] as const) sites.nodes[id].isFenced = true;
-  },
-};
+const SITE_STATES: Readonly<Record<string, (sites: EmergencySites, entry: NodeId) => Promise<void> | void>> =
+  {
+    normal: () => undefined,
+    isolated: (sites) => {
+      sites.isWanCut = true;
+    },
+    draining: ({ nodes }, entry) => {
+      nodes[entry].control.admission.drain(true);
+    },
+    'partner link down': ({ nodes }) => {
+      nodes.a.disconnect();
+    },
+    'one node upgrading': (sites, entry) => sites.kill(entry === 'a' ? 'b' : 'a'),
+    'drill or failback': promote,
+    fenced: (sites) => {
+      promote(sites);
+      for (const id of ['a', 'b'] as const) sites.nodes[id].isFenced = true;
+    },
+  };
 
 class Scene {
   readonly sites: EmergencySites;
@@ -68,7 +69,11 @@ class Scene {
   }
 
   /** Connects a caller to an agent at the entry node. */
-  async connect(extension: string = this.phones.first, dialled = EMERGENCY, from = PATIENT): Promise<ModelLeg> {
+  async connect(
+    extension: string = this.phones.first,
+    dialled = EMERGENCY,
+    from = PATIENT,
+  ): Promise<ModelLeg> {
     await this.sites.logIn(this.entry, extension);
     this.caller = this.sites.dial(this.entry, from, dialled);
     await this.sites.clock.advance(STEP_MS);
@@ -257,14 +262,19 @@ async function findViolations(some: readonly Case[], seed: string, disguise?: Pa
 }
 
 spec('an unattended emergency caller', { deadlineMs: 120_000 }, (it) => {
-  const fenced = [...cases()].filter(({ siteState, entry, seatAt }) => `${siteState} ${entry} ${seatAt}` === 'fenced a d');
+  const fenced = [...cases()].filter(
+    ({ siteState, entry, seatAt }) => `${siteState} ${entry} ${seatAt}` === 'fenced a d',
+  );
 
   it('rings a ready seat within 3 s in every site state, at every node and in every call state', async (t) => {
     assert.equal(await findViolations([...cases()], String(t.rng.integer(0, 1e9))), []);
   });
 
   it('is reported if the nodes do not offer calls to each other', async () => {
-    const violations = await findViolations(fenced, '', (network) => ({ ...network, nodeEndpoints: new Map() }));
+    const violations = await findViolations(fenced, '', (network) => ({
+      ...network,
+      nodeEndpoints: new Map(),
+    }));
     assert.is(violations.filter((one) => one.endsWith('did not ring')).length, fenced.length);
   });
 

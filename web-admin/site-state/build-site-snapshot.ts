@@ -206,8 +206,8 @@ function takeoversOf(
     .sort((a, b) => b.atWallMs - a.atWallMs);
 }
 
-function partyOf({ kind, number = '', trunkId = '', seatId = '' }: ControlParty): SnapshotParty {
-  return { kind, number, trunkId, seatId };
+function partyOf({ kind, number = '', trunkId = '', seatId = '', nodeId }: ControlParty): SnapshotParty {
+  return { kind, number, trunkId, seatId, ...(nodeId === undefined ? {} : { nodeId }) };
 }
 
 interface Queued {
@@ -251,6 +251,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     position,
     ringingSeatIds: entry?.offer?.seatIds ?? call.ringingSeatIds ?? [],
     ...(call.recording === undefined ? {} : { recording: call.recording }),
+    ...(call.emergencyAlert === undefined ? {} : { emergencyAlert: call.emergencyAlert }),
     ...(call.keywordAlert === undefined ? {} : { keywordAlert: call.keywordAlert }),
     ...(call.intent === undefined ? {} : { intent: call.intent }),
     ...(call.holdingSeatIds?.length ? { holdingSeatIds: call.holdingSeatIds } : {}),

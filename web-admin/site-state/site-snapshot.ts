@@ -148,6 +148,7 @@ const PartyView = Type.Object({
   number: text('Phone number, masked for most roles; empty if withheld.'),
   trunkId: Type.String(),
   seatId: Type.String(),
+  nodeId: Type.Optional(id('The node at which an agent has answered this emergency call.')),
 });
 
 const GuestView = Type.Object({
@@ -206,6 +207,12 @@ const CallView = Type.Object({
     count('Lines of the live transcript on this node; absent if there are none.'),
   ),
   ringingSeatIds: Type.Array(Type.String()),
+  emergencyAlert: Type.Optional(
+    Type.Object(
+      { kind: Type.Enum(['held', 'unanswered']), sinceWallMs: wallMs('Start of the hold or of the wait') },
+      { description: 'An emergency caller has been on hold, or without a person, for too long.' },
+    ),
+  ),
   keywordAlert: Type.Optional(
     Type.Object(
       {

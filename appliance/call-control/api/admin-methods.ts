@@ -10,6 +10,7 @@ import { describeSeats } from '#cluster/contracts/known-seats.js';
 import type { ControlDirectory } from '#cluster/contracts/call-control-config.js';
 import type {
   ControlCall,
+  ControlParty,
   ControlDrStatus,
   ControlSeat,
   ControlStatus,
@@ -32,6 +33,7 @@ import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type SeatCommand } from '../routing/model/feature-codes.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
+import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { SelfTest } from '../diagnostics/self-test.js';
@@ -274,9 +276,14 @@ function describeKeywords(
 function describeCall(call: CallState, control: AdminControl): Unserialised<ControlCall> {
   const { recording, dialPlan, transcripts } = control;
   const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
-  const shown = (party: Party): Party =>
+  const shown = (party: Party): Unserialised<ControlParty> =>
     party.kind === 'trunk'
-      ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
+      ? {
+          kind: 'trunk',
+          trunkId: party.trunkId,
+          number: shownNumber(party, call),
+          nodeId: findTieNodeId(party),
+        }
       : party;
   const { consultationCallId, recallSeatId: seatId = '' } = call.transfer ?? {};
   // A call that waits for a consultation still belongs to the consulting agent.
@@ -295,7 +302,10 @@ function describeCall(call: CallState, control: AdminControl): Unserialised<Cont
     openedWallMs,
     departmentId,
     isEmergency: isUrgent(call),
-    emergencyAlert: call.supervision?.alert && { kind: call.supervision.alert, sinceWallMs: call.supervision.sinceWallMs },
+    emergencyAlert: call.supervision?.alert && {
+      kind: call.supervision.alert,
+      sinceWallMs: call.supervision.sinceWallMs,
+    },
     caller: shown(call.caller.party),
     other: other && shown(other),
     holdingSeatIds: [call.caller, call.other].flatMap((leg) =>

@@ -318,7 +318,8 @@ export class CallBridge {
     mediaCallId: string,
   ): Promise<boolean> {
     // A seat may answer while our own 200 OK is still in progress.
-    if (isAnswered || (await this.#answering) === true) return true;
+    if (isAnswered || (this.#answering !== undefined && (await this.#answering))) return true;
+    // An optional answer that has failed leaves `#answering` unset.
     if (this.#answering !== undefined) return false;
     const isOut = await this.#options.signalling.answer(legId, answer);
     this.#rebuildIfSessionChanged(isOut, mediaCallId);

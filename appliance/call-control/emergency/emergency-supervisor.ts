@@ -73,7 +73,11 @@ export class EmergencySupervisor {
     supervised.timer?.cancel();
     supervised.timer = clock.schedule(delayMs, () => {
       const call = calls.sessions.get(callId);
-      if (call === undefined || call.state.name === 'ended' || !(isUrgent(call.state) || call.state.supervision)) {
+      if (
+        call === undefined ||
+        call.state.name === 'ended' ||
+        !(isUrgent(call.state) || call.state.supervision)
+      ) {
         this.#supervised.delete(callId);
         return;
       }
@@ -99,7 +103,8 @@ export class EmergencySupervisor {
     const { supervision, events } = nextSupervision(
       call.state,
       {
-        departmentId: dialPlan.routing.numbers.find((one) => one.isEmergency)?.departmentId ?? settings.strandedTo,
+        departmentId:
+          dialPlan.routing.numbers.find((one) => one.isEmergency)?.departmentId ?? settings.strandedTo,
         emergencyExternalAfterMs: settings.emergencyExternalAfterMs,
         isOnLadder: entry !== undefined,
         isRinging: isRingingHere || elsewhere === 'free' || isTakingOver,
@@ -140,7 +145,8 @@ export class EmergencySupervisor {
       isFenced: isFenced(),
       nowWallMs: clock.wallMs(),
     });
-    for (const [nodeId, legId] of offered) if (!nodeIds.includes(nodeId)) call.apply({ kind: 'tieDropped', legId });
+    for (const [nodeId, legId] of offered)
+      if (!nodeIds.includes(nodeId)) call.apply({ kind: 'tieDropped', legId });
     for (const nodeId of nodeIds) {
       const { count = 0, atMs = -Infinity } = offers.get(nodeId) ?? {};
       const isDue = clock.monotonicMs() - atMs >= Math.min(OFFER_AGAIN_MS * count, OFFER_AGAIN_MS_MAX);
@@ -150,7 +156,9 @@ export class EmergencySupervisor {
       // A node that is out of service has no agents for a callback.
       call.apply({ kind: 'externalRequested', target: tieTarget(nodeId, isFenced() || isStandby()) });
     }
-    const staffings = new Set<Staffing | undefined>([...tieLegsOf(call.state).keys()].map((id) => others.get(id)));
+    const staffings = new Set<Staffing | undefined>(
+      [...tieLegsOf(call.state).keys()].map((id) => others.get(id)),
+    );
     return (['free', 'busy'] as const).find((one) => staffings.has(one));
   }
 }

@@ -79,7 +79,12 @@ export class PhoneWatch {
     const { media, isExpected, log } = this.#options;
     const { callId, mediaCallId } = call.state;
     if (watchedLegsOf(call.state).length === 0 || isExpected(callId)) return;
-    const watched: WatchedCall = this.#calls.get(call) ?? { checkedMs: -Infinity, isChecking: false, statistics: {}, legs: new Map() };
+    const watched: WatchedCall = this.#calls.get(call) ?? {
+      checkedMs: -Infinity,
+      isChecking: false,
+      statistics: {},
+      legs: new Map(),
+    };
     this.#calls.set(call, watched);
     const { checkMs } = this.#findEmergency(call) === undefined ? ORDINARY_LIMITS : EMERGENCY_LIMITS;
     if (watched.isChecking || this.#nowMs - watched.checkedMs < checkMs) return;
@@ -137,13 +142,19 @@ export class PhoneWatch {
       legs.endLostLeg(legId);
     } else if (emergency.state.silentLegId !== legId) {
       log.warn({ leg: legId }, 'a phone in an emergency call sends no audio and does not respond');
-      emergency.apply({ kind: 'phoneSilent', leg, sinceWallMs: clock.wallMs() - (this.#nowMs - liveness.signMs) });
+      emergency.apply({
+        kind: 'phoneSilent',
+        leg,
+        sinceWallMs: clock.wallMs() - (this.#nowMs - liveness.signMs),
+      });
     }
   }
 
   #mayBeReconnecting({ party }: Leg, reconnectMs: number): boolean {
     if (party.kind !== 'seat' || this.#nowMs - this.#connectionsLostMs >= reconnectMs) return false;
-    return this.#options.seats.registrar.listConnected(true).some(({ entry }) => entry.seat.id === party.seatId);
+    return this.#options.seats.registrar
+      .listConnected(true)
+      .some(({ entry }) => entry.seat.id === party.seatId);
   }
 }
 
@@ -154,6 +165,8 @@ function watchedLegsOf(call: CallState): readonly Leg[] {
   const exempt = consultation === undefined ? findEmergencyLeg(call) : undefined;
   return (other === undefined ? [caller] : [caller, other]).filter(
     (leg) =>
-      leg.isAnswered && leg !== exempt && (leg.party.kind === 'seat' || findTieNodeId(leg.party) !== undefined),
+      leg.isAnswered &&
+      leg !== exempt &&
+      (leg.party.kind === 'seat' || findTieNodeId(leg.party) !== undefined),
   );
 }

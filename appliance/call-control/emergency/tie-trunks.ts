@@ -69,7 +69,9 @@ export class TieTrunks {
     return new Map(
       nodeIds.flatMap((nodeId) => {
         const answer = this.#answers.get(nodeId);
-        return answer !== undefined && nowMs - answer.atMs < ANSWER_LIFE_MS ? [[nodeId, answer.staffing]] : [];
+        return answer !== undefined && nowMs - answer.atMs < ANSWER_LIFE_MS
+          ? [[nodeId, answer.staffing]]
+          : [];
       }),
     );
   }
@@ -151,7 +153,11 @@ export class TieTrunks {
         homeNodeId: this.#homeNodeIdOf(localAddress),
         direction: 'inbound',
         mediaCallId: calls.newMediaCallId(callId),
-        party: { kind: 'trunk', trunkId, ...(isWithheld ? { number: '', withheldNumber: number } : { number }) },
+        party: {
+          kind: 'trunk',
+          trunkId,
+          ...(isWithheld ? { number: '', withheldNumber: number } : { number }),
+        },
         sdp,
         dialled: offered.dialled,
       },
@@ -160,7 +166,13 @@ export class TieTrunks {
     const call = calls.open({ ...opened, handedOverBy: { nodeId, leavesCallback } });
     legs.attach(legId, call);
     const sinceWallMs = opened.openedWallMs - waitedMs;
-    const position = { departmentId, priority: 0, skills: [], arrivedWallMs: sinceWallMs, trigger: 'handedOver' };
+    const position = {
+      departmentId,
+      priority: 0,
+      skills: [],
+      arrivedWallMs: sinceWallMs,
+      trigger: 'handedOver',
+    };
     const queuePosition = callbackCalls.inheritPosition(call.state, position);
     call.apply({ kind: 'queued', queuePosition, urgentSinceWallMs: sinceWallMs });
     return true;

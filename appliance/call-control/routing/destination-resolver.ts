@@ -58,7 +58,8 @@ export class DestinationResolver {
   find(target: Target, state: CallState): Route | undefined {
     if (target.kind === 'seat') return this.#findSeat(target.seatId, state);
     const nodeId = findTieNodeId(target);
-    if (nodeId !== undefined) return this.#options.findTieRoute(nodeId, state, target.leavesCallback === true);
+    if (nodeId !== undefined)
+      return this.#options.findTieRoute(nodeId, state, target.leavesCallback === true);
     return this.#findTrunk(target, state.homeNodeId, state.caller.party);
   }
 

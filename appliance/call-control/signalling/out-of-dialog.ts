@@ -41,7 +41,9 @@ export class OutOfDialogRequests {
   onOptions(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
     const staffing = listener.describeStaffing(userOf(request.uri), localAddressOf(request));
     const forNodes = staffing === undefined ? {} : { [STAFFING_HEADER]: staffing };
-    response.send(200, undefined, { headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE, ...forNodes } });
+    response.send(200, undefined, {
+      headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE, ...forNodes },
+    });
   }
 
   onRegister(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
@@ -84,7 +86,11 @@ export class OutOfDialogRequests {
       });
       const end = (status: number, reason = '', staffing?: string): void => {
         timer.cancel();
-        resolve({ status, isUntrusted: reason === UNTRUSTED, ...(staffing === undefined ? {} : { staffing }) });
+        resolve({
+          status,
+          isUntrusted: reason === UNTRUSTED,
+          ...(staffing === undefined ? {} : { staffing }),
+        });
       };
       // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
       // attached.
@@ -92,7 +98,8 @@ export class OutOfDialogRequests {
         if (error !== null || request === undefined) end(503);
         else
           request.on('response', (response: SrfResponse) => {
-            if (response.status >= 200) end(response.status, response.reason, header(response, STAFFING_HEADER));
+            if (response.status >= 200)
+              end(response.status, response.reason, header(response, STAFFING_HEADER));
           });
       });
     });

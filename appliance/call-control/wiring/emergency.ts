@@ -13,7 +13,8 @@ export function wireEmergencies(
   >,
 ): Pick<Parts, 'ties' | 'emergencies' | 'phoneWatch'> {
   const { acd, callbackCalls, calls, dialPlan, events, legs, partner, recovery, seats } = parts;
-  const { node, serviceAddresses, nodeEndpoints, isFenced, isStandby, media, signalling, clock, log } = options;
+  const { node, serviceAddresses, nodeEndpoints, isFenced, isStandby, media, signalling, clock, log } =
+    options;
   const isExpected = recovery.isExpected.bind(recovery);
   const ties = new TieTrunks({
     node,
@@ -29,7 +30,18 @@ export function wireEmergencies(
     clock,
     log,
   });
-  const emergencies = new EmergencySupervisor({ events, calls, acd, dialPlan, ties, isFenced, isStandby, isExpected, clock, log });
+  const emergencies = new EmergencySupervisor({
+    events,
+    calls,
+    acd,
+    dialPlan,
+    ties,
+    isFenced,
+    isStandby,
+    isExpected,
+    clock,
+    log,
+  });
   const phoneWatch = new PhoneWatch({
     events,
     calls,

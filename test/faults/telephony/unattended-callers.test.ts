@@ -69,7 +69,10 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
 
   it('rings a colleague within 20 s of a transfer that the ward does not answer', async (t) => {
     const agent = await plugIn(t, '8001');
-    const { callerLeg, agentLeg } = await site.answer(agent, await site.dial(EMERGENCY_NUMBER, '13800141003'));
+    const { callerLeg, agentLeg } = await site.answer(
+      agent,
+      await site.dial(EMERGENCY_NUMBER, '13800141003'),
+    );
     const [colleague, ward] = [await plugIn(t, '8002'), await plugIn(t, '8009', {}, false)];
     await lab.phones.command({ do: 'refer', call: agentLeg, to: ward.extension });
     await lab.phones.command({ do: 'hangUp', call: agentLeg });
@@ -105,7 +108,11 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
 
   it('hands an emergency that reaches the DR site on standby to an agent at the primary site', async (t) => {
     const phone = await plugIn(t, '8002');
-    const callerLeg = await lab.trunk.call('carrier', `sip:${EMERGENCY_NUMBER}@${DR_ADDRESSES.d}`, '13800141007');
+    const callerLeg = await lab.trunk.call(
+      'carrier',
+      `sip:${EMERGENCY_NUMBER}@${DR_ADDRESSES.d}`,
+      '13800141007',
+    );
     await ringsWithin(phone, 3000);
     await site.answer(phone, callerLeg);
   });
@@ -124,48 +131,63 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
     await site.answer(await plugIn(t, '8001'), callerLeg);
   });
 
-  it('cuts nobody off during 90 s of mute, hold and silence suppression, across a takeover', { deadlineMs: 180_000 }, async (t) => {
-    const connect = async (extension: string, more: Partial<OpenUaCommand>, number: string) => {
-      const phone = await plugIn(t, extension, more);
-      const callerLeg = await site.dial(number, `1380014${extension}`);
-      const { id } = await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
-      await lab.phones.command({ do: 'answer', call: id });
-      await site.untilCall(`1380014${extension}`, 'is connected', ({ name }) => name === 'talking');
-      return { phone, callerLeg, agentLeg: id };
-    };
-    const [muted, suppressed] = [{ rtpEvery: 0 }, { rtpEvery: 400 }];
-    await connect('8001', muted, EMERGENCY_NUMBER);
-    await connect('8002', suppressed, EMERGENCY_NUMBER);
-    await connect('8005', muted, MAIN_NUMBER);
-    await connect('8006', suppressed, MAIN_NUMBER);
-    await connect('8007', { ...muted, protocol: 'tcp' }, MAIN_NUMBER);
-    const held = [await connect('8003', muted, EMERGENCY_NUMBER), await connect('8008', muted, MAIN_NUMBER)];
-    for (const { agentLeg } of held) await lab.phones.command({ do: 'hold', call: agentLeg, isHolding: true });
-    // A phone that we did not write, whose TLS connection is lost in the takeover.
-    const baresip = new LabBaresip(t, box, { extension: '8011', server: SERVICE_ADDRESSES.a, transport: 'tls' });
-    await baresip.program.shows(/200 OK.*binding/);
-    const login = { seat: 'seat-8011', command: 'login', numbers: ['1011', examplePin('1011')] } as const;
-    await box.requestCallControl('a', 'commandSeat', login);
-    await site.dial(MAIN_NUMBER, '13800148011');
-    await baresip.program.shows(/Incoming call from/);
-    await baresip.command('accept');
-    await site.untilCall('13800148011', 'is connected', ({ name }) => name === 'talking');
-    await baresip.command('hold');
-    const colleague = await plugIn(t, '8004');
-    const connected = async (node: string) =>
-      (await box.requestCallControl(node, 'calls'))
-        .map(({ name, caller, other }) => `${name} ${String(caller.number)} ${String(other?.seatId)}`)
-        .toSorted();
-    const atFirst = await connected('a');
-    const callsAtColleague = (await lab.phones.calls(colleague.extension)).length;
+  it(
+    'cuts nobody off during 90 s of mute, hold and silence suppression, across a takeover',
+    { deadlineMs: 180_000 },
+    async (t) => {
+      const connect = async (extension: string, more: Partial<OpenUaCommand>, number: string) => {
+        const phone = await plugIn(t, extension, more);
+        const callerLeg = await site.dial(number, `1380014${extension}`);
+        const { id } = await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
+        await lab.phones.command({ do: 'answer', call: id });
+        await site.untilCall(`1380014${extension}`, 'is connected', ({ name }) => name === 'talking');
+        return { phone, callerLeg, agentLeg: id };
+      };
+      const [muted, suppressed] = [{ rtpEvery: 0 }, { rtpEvery: 400 }];
+      await connect('8001', muted, EMERGENCY_NUMBER);
+      await connect('8002', suppressed, EMERGENCY_NUMBER);
+      await connect('8005', muted, MAIN_NUMBER);
+      await connect('8006', suppressed, MAIN_NUMBER);
+      await connect('8007', { ...muted, protocol: 'tcp' }, MAIN_NUMBER);
+      const held = [
+        await connect('8003', muted, EMERGENCY_NUMBER),
+        await connect('8008', muted, MAIN_NUMBER),
+      ];
+      for (const { agentLeg } of held)
+        await lab.phones.command({ do: 'hold', call: agentLeg, isHolding: true });
+      // A phone that we did not write, whose TLS connection is lost in the takeover.
+      const baresip = new LabBaresip(t, box, {
+        extension: '8011',
+        server: SERVICE_ADDRESSES.a,
+        transport: 'tls',
+      });
+      await baresip.program.shows(/200 OK.*binding/);
+      const login = { seat: 'seat-8011', command: 'login', numbers: ['1011', examplePin('1011')] } as const;
+      await box.requestCallControl('a', 'commandSeat', login);
+      await site.dial(MAIN_NUMBER, '13800148011');
+      await baresip.program.shows(/Incoming call from/);
+      await baresip.command('accept');
+      await site.untilCall('13800148011', 'is connected', ({ name }) => name === 'talking');
+      await baresip.command('hold');
+      const colleague = await plugIn(t, '8004');
+      const connected = async (node: string) =>
+        (await box.requestCallControl(node, 'calls'))
+          .map(({ name, caller, other }) => `${name} ${String(caller.number)} ${String(other?.seatId)}`)
+          .toSorted();
+      const atFirst = await connected('a');
+      const callsAtColleague = (await lab.phones.calls(colleague.extension)).length;
 
-    // The sleeps are the subject of the test.
-    await clock.sleep(QUIET_MS / 2);
-    await box.kill('a');
-    await clock.sleep(QUIET_MS / 2);
+      // The sleeps are the subject of the test.
+      await clock.sleep(QUIET_MS / 2);
+      await box.kill('a');
+      await clock.sleep(QUIET_MS / 2);
 
-    assert.equal([atFirst.length, await connected('b')], [8, atFirst]);
-    assert.is((await lab.phones.calls(colleague.extension)).length, callsAtColleague);
-    assert.match(baresip.program.output, /OPTIONS sip:.*[\s\S]*SIP\/2\.0 200[^\n]*\n(?:.+\n)*?CSeq: \d+ OPTIONS/);
-  });
+      assert.equal([atFirst.length, await connected('b')], [8, atFirst]);
+      assert.is((await lab.phones.calls(colleague.extension)).length, callsAtColleague);
+      assert.match(
+        baresip.program.output,
+        /OPTIONS sip:.*[\s\S]*SIP\/2\.0 200[^\n]*\n(?:.+\n)*?CSeq: \d+ OPTIONS/,
+      );
+    },
+  );
 });

@@ -112,7 +112,12 @@ export class FakeCallNode {
    * @param liveRecords Live state left by the previous process.
    * @param network Replaces parts of the fake SIP and rtpengine, for a test that models the parties.
    */
-  constructor(id: 'a' | 'b' | 'd', clock: Clock, liveRecords = new FakeLiveRecords(), network: FakeNetwork = {}) {
+  constructor(
+    id: 'a' | 'b' | 'd',
+    clock: Clock,
+    liveRecords = new FakeLiveRecords(),
+    network: FakeNetwork = {},
+  ) {
     this.#id = id;
     this.#clock = clock;
     this.isStandby = id === 'd';

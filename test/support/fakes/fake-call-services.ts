@@ -81,7 +81,14 @@ export const noopTaps: TapPort = {
 /** For a node that has no IVR flows, no business process, no mixer and no other site. */
 export const noIvr: Pick<
   CallControlOptions,
-  'business' | 'flows' | 'mixer' | 'nodeEndpoints' | 'readings' | 'riskLists' | 'selfService' | 'triageExamples'
+  | 'business'
+  | 'flows'
+  | 'mixer'
+  | 'nodeEndpoints'
+  | 'readings'
+  | 'riskLists'
+  | 'selfService'
+  | 'triageExamples'
 > = {
   nodeEndpoints: new Map(),
   riskLists: { findCallerAction: () => undefined, findBlockedDestinations: () => [] },

@@ -79,7 +79,12 @@ export class EmergencySites {
     this.holderOf(id)?.register(extension);
     await this.clock.advance(10);
     const agentId = extension.replace(/^8/, '1');
-    const login = { seatId: `seat-${extension}`, agentId, notReadyReason: null, revision: this.clock.wallMs() };
+    const login = {
+      seatId: `seat-${extension}`,
+      agentId,
+      notReadyReason: null,
+      revision: this.clock.wallMs(),
+    };
     const site: readonly NodeId[] = id === 'd' ? ['d'] : ['a', 'b'];
     if (!site.some((one) => this.holderOf(one)?.control.seats.restoreLogin(login) === 'loggedIn'))
       throw new Error(`no node dispatches ${extension} at ${id}`);
@@ -100,7 +105,10 @@ export class EmergencySites {
   ringing(party?: string): readonly ModelLeg[] {
     return [...this.legs.values()].filter(
       (leg) =>
-        leg.state === 'ringing' && !leg.isIncoming && !this.dead.has(leg.party) && leg.party === (party ?? leg.party),
+        leg.state === 'ringing' &&
+        !leg.isIncoming &&
+        !this.dead.has(leg.party) &&
+        leg.party === (party ?? leg.party),
     );
   }
 
@@ -189,13 +197,31 @@ export class EmergencySites {
     else
       this.#send(homeNodeId, to, ({ control }) => {
         const callId = control.sip.callIdFor(legId, false);
-        leg.farEnd = this.#add({ legId: `${callId}-0`, homeNodeId: to, party, isIncoming: true, sipCallId: legId });
+        leg.farEnd = this.#add({
+          legId: `${callId}-0`,
+          homeNodeId: to,
+          party,
+          isIncoming: true,
+          sipCallId: legId,
+        });
         leg.farEnd.farEnd = leg;
         const source = { address: ADDRESSES[homeNodeId], port: 5060, protocol: 'udp' };
-        const identity = { user: undefined, claimedNumber: '', isPrivate: true, to: '', dialled: userOf(uri) };
+        const identity = {
+          user: undefined,
+          claimedNumber: '',
+          isPrivate: true,
+          to: '',
+          dialled: userOf(uri),
+        };
         const arrival = { source, localAddress: ADDRESSES[to], listeningPort: 5060, waitedMs: 0 };
         const ids = { callId, sipCallId: legId, legId: leg.farEnd.legId };
-        control.sip.onIncoming({ ...ids, ...identity, ...arrival, sdp: 'offer', handOver: headers[HAND_OVER_HEADER] });
+        control.sip.onIncoming({
+          ...ids,
+          ...identity,
+          ...arrival,
+          sdp: 'offer',
+          handOver: headers[HAND_OVER_HEADER],
+        });
       });
   }
 

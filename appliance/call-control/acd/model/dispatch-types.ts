@@ -66,8 +66,17 @@ export type DispatchEvent =
       readonly priority: number;
       readonly skills: readonly string[];
     }
-  | { readonly kind: 'emergencyRaised'; readonly callId: string; readonly trigger: string; readonly sinceWallMs?: number | undefined }
-  | { readonly kind: 'emergencyOfferedElsewhere'; readonly callId: string; readonly agents: EmergencyMark['agentsElsewhere'] }
+  | {
+      readonly kind: 'emergencyRaised';
+      readonly callId: string;
+      readonly trigger: string;
+      readonly sinceWallMs?: number | undefined;
+    }
+  | {
+      readonly kind: 'emergencyOfferedElsewhere';
+      readonly callId: string;
+      readonly agents: EmergencyMark['agentsElsewhere'];
+    }
   | { readonly kind: 'emergencyUndone'; readonly callId: string }
   /** The external number was busy, did not answer or rejected the call. */
   | { readonly kind: 'emergencyExternalFailed'; readonly callId: string }

@@ -139,7 +139,10 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
 function allAvailableSeats(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
   const urgent = draft.urgentSeats();
   const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId));
-  const seats = [...chooseAllSeats(entry, others, draft.nowWallMs), ...chooseUnattendedPhones(draft, entry, others)];
+  const seats = [
+    ...chooseAllSeats(entry, others, draft.nowWallMs),
+    ...chooseUnattendedPhones(draft, entry, others),
+  ];
   for (const { seatId } of seats) draft.preemptOrdinaryOffers(seatId);
   return seats;
 }

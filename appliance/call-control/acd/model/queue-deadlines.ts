@@ -81,7 +81,8 @@ export function escalateEmergency(draft: DispatchDraft, entry: QueueEntry): void
 
 /** Records since when no agent's phone has rung. This does not count during a takeover, when the seats may not be known yet. */
 function noteUnrung(draft: DispatchDraft, entry: QueueEntry, emergency: EmergencyMark): EmergencyMark {
-  const isRingingHere = entry.offer?.seatIds.some((id) => draft.seats.get(id)?.state !== 'loggedOut') === true;
+  const isRingingHere =
+    entry.offer?.seatIds.some((id) => draft.seats.get(id)?.state !== 'loggedOut') === true;
   const isUnrung = !isRingingHere && emergency.agentsElsewhere !== 'free' && !draft.isTakingOver;
   if (isUnrung === (emergency.unrungSinceWallMs !== undefined)) return emergency;
   const noted = { ...emergency, unrungSinceWallMs: isUnrung ? draft.nowWallMs : undefined };
@@ -191,7 +192,9 @@ function deadlinesOf(entry: QueueEntry, { node, settings }: DispatchState): numb
   if (emergency !== undefined) {
     const { emergencyRingAllAfterMs, emergencyExternalAfterMs } = settings;
     const phones = entry.callback === undefined ? [ASK_OTHERS_MS, emergencyExternalAfterMs] : [];
-    const steps = [emergencyRingAllAfterMs, ...phones].map((afterMs) => ringsSince(emergency, entry) + afterMs);
+    const steps = [emergencyRingAllAfterMs, ...phones].map(
+      (afterMs) => ringsSince(emergency, entry) + afterMs,
+    );
     return [...ring, ...seats, ...dueOf(entry), ...steps, externalDueOf(entry, emergency, settings)];
   }
   const department = settings.departments[entry.departmentId];

@@ -7,11 +7,17 @@ import type { Seat } from './seat.js';
 export const ASK_OTHERS_MS = 500;
 
 /** Chooses them at once if no agent is logged in anywhere, and otherwise together with the external number. */
-export function chooseUnattendedPhones(draft: DispatchDraft, entry: QueueEntry, seats: readonly Seat[]): readonly Seat[] {
+export function chooseUnattendedPhones(
+  draft: DispatchDraft,
+  entry: QueueEntry,
+  seats: readonly Seat[],
+): readonly Seat[] {
   const { emergency, callback } = entry;
   // A phone that is registered at both sites looks unattended here while its agent is logged in there.
   if (emergency === undefined || callback !== undefined || emergency.agentsElsewhere !== undefined) return [];
-  const hasAgents = draft.seats.values().some(({ state, isReachable }) => state !== 'loggedOut' && isReachable);
+  const hasAgents = draft.seats
+    .values()
+    .some(({ state, isReachable }) => state !== 'loggedOut' && isReachable);
   const delayMs = hasAgents ? draft.settings.emergencyExternalAfterMs : ASK_OTHERS_MS;
   if (draft.nowWallMs < emergency.sinceWallMs + delayMs) return [];
   return seats.filter(

@@ -18,14 +18,19 @@ const LADDER_CREDIT_MS_MAX = 5000;
 export function queue(
   draft: CallDraft,
   wanted: QueuePosition,
-  { rule, urgentSinceWallMs = draft.nowWallMs }: { readonly rule?: string; readonly urgentSinceWallMs?: number } = {},
+  {
+    rule,
+    urgentSinceWallMs = draft.nowWallMs,
+  }: { readonly rule?: string; readonly urgentSinceWallMs?: number } = {},
 ): void {
   const queuePosition = wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs };
   const { departmentId: department, priority } = queuePosition;
   const { handedOverBy, caller } = draft.state;
   // Reports count the wait once, at the node that has the caller.
-  if (handedOverBy !== undefined && !caller.isAnswered) draft.note('handedOver', { node: handedOverBy.nodeId });
-  else draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
+  if (handedOverBy !== undefined && !caller.isAnswered)
+    draft.note('handedOver', { node: handedOverBy.nodeId });
+  else
+    draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
   draft.change({ queuePosition, departmentId: queuePosition.departmentId, fallback: undefined });
   draft.do({ kind: 'enqueue', queuePosition });
   if (!caller.isAnswered) playInitialTreatment(draft, queuePosition);
@@ -274,7 +279,10 @@ function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void
  * with the original priority and waiting time, and hears music on hold.
  * @returns false if an ordinary call did not come from a queue.
  */
-export function requeue(draft: CallDraft, trigger: 'transferFailed' | 'phoneLost' = 'transferFailed'): boolean {
+export function requeue(
+  draft: CallDraft,
+  trigger: 'transferFailed' | 'phoneLost' = 'transferFailed',
+): boolean {
   const { departmentId, caller, answeredWallMs, openedWallMs, priority = 0 } = draft.state;
   if (answeredWallMs === undefined) return false;
   if (isUrgent(draft.state)) seekHelp(draft, trigger);
@@ -300,7 +308,8 @@ function transferFailed(
     draft.do({ kind: other.isHolding ? 'startMusic' : 'stopMusic', legId: draft.state.caller.legId });
     draft.do({ kind: 'restoreBridge' });
     draft.change({ name: 'talking' });
-  } else if (recallSeatId !== undefined && !isUrgent(draft.state)) draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
+  } else if (recallSeatId !== undefined && !isUrgent(draft.state))
+    draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
   else if (!requeue(draft)) draft.end('noAnswer');
 }
 

@@ -422,7 +422,12 @@ export type CallEvent =
    * @property rule The ID of the routing rule that chose the queue, if any.
    * @property urgentSinceWallMs Set for an emergency that has already waited at another node.
    */
-  | { readonly kind: 'queued'; readonly queuePosition: QueuePosition; readonly rule?: string; readonly urgentSinceWallMs?: number }
+  | {
+      readonly kind: 'queued';
+      readonly queuePosition: QueuePosition;
+      readonly rule?: string;
+      readonly urgentSinceWallMs?: number;
+    }
   | { readonly kind: 'dialled'; readonly target: Target }
   /** The caller's INVITE, first received by the previous process, has been redelivered to this one. */
   | { readonly kind: 'callerBack'; readonly isAnswered: boolean }

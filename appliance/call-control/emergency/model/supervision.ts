@@ -59,7 +59,10 @@ export function nextSupervision(call: CallState, around: Surroundings, nowWallMs
     return { supervision, events: elapsedMs >= TRANSFER_RING_MS ? [{ kind: 'transferOverdue' }] : [] };
   if (!isAdviceDue(call, supervision, around, nowWallMs)) return { supervision, events: [] };
   const adviceDueWallMs = nowWallMs + (call.caller.isAnswered ? ADVICE_INTERVAL_MS : ANSWER_MS);
-  return { supervision: { ...supervision, alert: 'unanswered', adviceDueWallMs }, events: [{ kind: 'adviceDue' }] };
+  return {
+    supervision: { ...supervision, alert: 'unanswered', adviceDueWallMs },
+    events: [{ kind: 'adviceDue' }],
+  };
 }
 
 function isAdviceDue(

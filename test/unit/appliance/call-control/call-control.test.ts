@@ -1158,7 +1158,7 @@ spec('calling back a dropped call', (it) => {
      */
     const pickUp = async (afterMs: number): Promise<string> => {
       await clock.advance(afterMs);
-      const [, seatLeg = ''] = /^INVITE (.*)/.exec(a.recorded.at(-1) ?? '') ?? [];
+      const [, seatLeg = ''] = a.recorded.findLast((one) => one.startsWith('INVITE '))?.split(' ') ?? [];
       a.answers(seatLeg);
       await clock.advance(SOON_MS);
       return a.addresses.get(seatLeg.replace(/0$/, '1')) ?? 'nowhere';

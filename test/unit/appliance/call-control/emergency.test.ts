@@ -1,4 +1,8 @@
-import { readHandOver, tieUserOf, writeHandOver } from '#appliance/call-control/emergency/model/hand-over-header.js';
+import {
+  readHandOver,
+  tieUserOf,
+  writeHandOver,
+} from '#appliance/call-control/emergency/model/hand-over-header.js';
 import { makeTieKey } from '#firmware-config/secrets/telephony-secrets.js';
 import type { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { EmergencySites, type ModelLeg } from '#test/support/sim/emergency-sites.js';
@@ -22,8 +26,10 @@ async function connect(extension = '8001', dialled = EMERGENCY, from = PATIENT) 
 
 const partiesOf = (legs: readonly ModelLeg[]): string[] => legs.map(({ party }) => party).toSorted();
 const alarmsOf = ({ control }: FakeCallNode): string[] => control.emergencies.alarms.map(({ code }) => code);
-const countOf = ({ played }: FakeCallNode, prompt: string): number => played.filter((one) => one.includes(prompt)).length;
-const callbacksOf = ({ control }: FakeCallNode): number => control.queue.waiting.filter(({ callback }) => callback).length;
+const countOf = ({ played }: FakeCallNode, prompt: string): number =>
+  played.filter((one) => one.includes(prompt)).length;
+const callbacksOf = ({ control }: FakeCallNode): number =>
+  control.queue.waiting.filter(({ callback }) => callback).length;
 
 spec('the transfer of an emergency', (it) => {
   async function transferToWard() {
@@ -50,7 +56,10 @@ spec('the transfer of an emergency', (it) => {
     const { sites, a, clock, call } = await transferToWard();
     await clock.advance(16_000);
     await sites.answer('8009');
-    assert.equal([call()?.other?.party, sites.ringing(), a.control.queue.waiting], [{ kind: 'seat', seatId: 'seat-8009' }, [], []]);
+    assert.equal(
+      [call()?.other?.party, sites.ringing(), a.control.queue.waiting],
+      [{ kind: 'seat', seatId: 'seat-8009' }, [], []],
+    );
   });
 
   it('does not let the caller exchange the emergency for an ordinary callback', async () => {
@@ -66,7 +75,8 @@ spec('an emergency on hold', (it) => {
   it('stays with its agent, and raises an alert from 60 s until it is resumed', async () => {
     const { sites, a, clock, agent, call } = await connect();
     await sites.logIn('b', '8002');
-    const hold = (isHold: boolean) => a.control.legs.findCall(agent.legId)?.apply({ kind: 'holdRequested', legId: agent.legId, isHold });
+    const hold = (isHold: boolean) =>
+      a.control.legs.findCall(agent.legId)?.apply({ kind: 'holdRequested', legId: agent.legId, isHold });
     hold(true);
     await clock.advance(59_000);
     assert.equal(alarmsOf(a), []);
@@ -87,9 +97,28 @@ spec('an emergency that nobody answers', (it) => {
     await sites.clock.advance(29_000);
     assert.equal([caller.state, alarmsOf(a)], ['ringing', []]);
     await sites.clock.advance(35_000);
-    assert.equal([countOf(a, 'emergencyUnanswered'), countOf(a, 'greeting'), alarmsOf(a)], [2, 0, ['emergencyUnanswered']]);
+    assert.equal(
+      [countOf(a, 'emergencyUnanswered'), countOf(a, 'greeting'), alarmsOf(a)],
+      [2, 0, ['emergencyUnanswered']],
+    );
     await sites.answer('8001');
     assert.is(a.control.calls.states[0]?.name, 'talking');
+  });
+
+  it("is answered before the carrier's ring timeout, counted from the INVITE and across a takeover", async () => {
+    const sites = new EmergencySites();
+    for (const { control } of [sites.nodes.a, sites.nodes.b]) {
+      const settings = { ...control.acd.state.settings, emergencyExternalAfterMs: 120_000 };
+      control.acd.apply({ kind: 'settingsChanged', settings });
+    }
+    await sites.logIn('b', '8002');
+    const caller = sites.dial('a', PATIENT, EMERGENCY);
+    await sites.clock.advance(30_000);
+    await sites.kill('a');
+    await sites.clock.advance(14_000);
+    assert.is(caller.state, 'ringing');
+    await sites.clock.advance(2000);
+    assert.is(caller.state, 'up');
   });
 
   it('advises after 10 s if nothing rings at all', async () => {
@@ -161,7 +190,10 @@ spec("an agent's phone that falls silent", (it) => {
     await sites.clock.advance(5000);
     sites.dead.add('8005');
     await sites.clock.advance(29_000);
-    assert.equal([agent.state, session.state.queuePosition, countOf(a, 'reconnecting')], ['over', queuePosition, 1]);
+    assert.equal(
+      [agent.state, session.state.queuePosition, countOf(a, 'reconnecting')],
+      ['over', queuePosition, 1],
+    );
   });
 
   for (const [kind, extension, dialled] of [
@@ -225,7 +257,11 @@ spec('an emergency at a fenced node', (it) => {
   it("rings the DR site's seat with the caller's number, ahead of the external number", async () => {
     const { sites, d } = await callFencedNode();
     assert.equal(partiesOf(sites.ringing()), ['8001', 'node']);
-    assert.equal(d.control.calls.states[0]?.caller.party, { kind: 'trunk', trunkId: 'main', number: PATIENT });
+    assert.equal(d.control.calls.states[0]?.caller.party, {
+      kind: 'trunk',
+      trunkId: 'main',
+      number: PATIENT,
+    });
   });
 
   it('never comes back, and dials the external number once, however long nobody answers', async () => {
@@ -247,7 +283,10 @@ spec('an emergency at a fenced node', (it) => {
     const { sites, a, d } = await callFencedNode();
     await sites.logIn('a', '8003');
     await sites.answer('8003');
-    assert.equal([callbacksOf(a), callbacksOf(d), sites.ringing(), [...d.records.values()]], [0, 0, [], ['transferred']]);
+    assert.equal(
+      [callbacksOf(a), callbacksOf(d), sites.ringing(), [...d.records.values()]],
+      [0, 0, [], ['transferred']],
+    );
   });
 
   it('rings the local seats again if the DR site fails during the conversation', async () => {
@@ -286,7 +325,14 @@ spec('the tie trunks', (it) => {
     const offered = { ...call, departmentId: 'emergency', waitedMs: 0, leavesCallback: true };
     const value = writeHandOver(key, offered);
     assert.equal(readHandOver(key, value), offered);
-    for (const bad of [writeHandOver(otherKey, offered), `x${value}`, value.split('.')[0] ?? '', '', '.', '急.急'])
+    for (const bad of [
+      writeHandOver(otherKey, offered),
+      `x${value}`,
+      value.split('.')[0] ?? '',
+      '',
+      '.',
+      '急.急',
+    ])
       assert.is(readHandOver(key, bad), undefined);
   });
 });

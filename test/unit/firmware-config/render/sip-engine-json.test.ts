@@ -59,18 +59,18 @@ spec('SIP engine config', (it) => {
     assert.is(own?.certFile, sipEngineFiles(node('a')).tlsCertificate);
   });
 
-  it('challenges phones, but exempts carriers from authentication and per-source limits', () => {
+  it('challenges phones, but exempts carriers and the other nodes from authentication and per-source limits', () => {
     const { digest, limits } = read('a');
     assert.is(digest?.realm, 'wardline.example');
     assert.ok(digest?.methods.includes('INVITE') && digest.methods.includes('REGISTER'));
     assert.not.ok(digest?.methods.includes('OPTIONS'));
     assert.equal(digest?.algorithms, ['MD5']);
-    assert.equal(digest?.exemptSources, ['10.77.0.20']);
-    assert.equal(limits.trustedSources, ['10.77.0.20']);
+    assert.equal(digest?.exemptSources, ['10.77.0.20', '10.77.0.12', '10.78.0.11']);
+    assert.equal(limits.trustedSources, digest?.exemptSources);
   });
 
-  it("prevents phones from registering a carrier's or the pair's address", () => {
-    assert.equal(read('a').peers, ['10.77.0.20', '10.77.0.11', '10.77.0.12']);
+  it("prevents phones from registering a carrier's or a node's address", () => {
+    assert.equal(read('a').peers, ['10.77.0.20', '10.77.0.12', '10.78.0.11', '10.77.0.11']);
   });
 
   it("accepts control connections on loopback only, with the node's secret", () => {

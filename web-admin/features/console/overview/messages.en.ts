@@ -135,6 +135,12 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.calls.emergencyRejected': 'Node {node} had to reject an emergency call in the last hour',
   'alarm.calls.emergencyRejected.next':
     'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',
+  'alarm.calls.emergencyUnanswered': 'Nobody answered an emergency call on node {node}',
+  'alarm.calls.emergencyUnanswered.next':
+    'Get someone to an emergency phone now. The caller has been told how to get other help, and stays in the queue or is called back. This alarm clears five minutes after the wait has ended.',
+  'alarm.calls.emergencyHeld': 'An emergency caller on node {node} has been on hold for over a minute',
+  'alarm.calls.emergencyHeld.next':
+    'Find the call on the Calls page, and ask its agent to return to the caller.',
   'alarm.calls.notRecorded': 'Calls on node {node} should be recorded, but no audio is being stored',
   'alarm.calls.notRecorded.next':
     'Calls continue. Check the other recorder alarms, the free disk space and the rtpengine log on that node.',

@@ -114,6 +114,11 @@ export const zh = {
   'alarm.calls.emergencyRejected': '节点 {node} 在最近一小时内拒绝了急救来电',
   'alarm.calls.emergencyRejected.next':
     '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',
+  'alarm.calls.emergencyUnanswered': '节点 {node} 上有急救来电无人接听',
+  'alarm.calls.emergencyUnanswered.next':
+    '请立即安排人员到急救话机接听。系统已告知来电者其他求助方式，来电仍在排队，挂机后会安排回拨。等待结束五分钟后，本告警自动解除。',
+  'alarm.calls.emergencyHeld': '节点 {node} 上有急救来电被保持超过一分钟',
+  'alarm.calls.emergencyHeld.next': '请在“通话”页找到该通话，并提醒坐席恢复通话。',
   'alarm.calls.notRecorded': '节点 {node} 上有通话应当录音，但未保存任何音频',
   'alarm.calls.notRecorded.next': '通话不受影响。请检查该节点的其他录音告警、磁盘剩余空间和 rtpengine 日志。',
   'alarm.calls.ivrFlowBroken': '节点 {node} 上的 IVR 流程不存在，或缺少提示音或科室',

@@ -106,6 +106,9 @@ export const en: Record<keyof typeof zh, string> = {
   'step.callbackRequested': 'Callback requested',
   'step.emergencyRaised': 'Escalated to emergency',
   'step.emergencyUndone': 'Emergency cancelled',
+  'step.handedOver': 'Handed over by another node',
+  'step.phoneSilent': "The agent's phone stopped responding",
+  'step.phoneRecovered': "The agent's phone responds again",
   'step.moved': 'Moved to another department',
   'step.recordingRequested': 'Agent requested recording',
   'step.recordingConsent': 'Recording notice played',
@@ -151,6 +154,7 @@ export const en: Record<keyof typeof zh, string> = {
   'legEncryption.sip+srtp': 'SRTP without TLS',
   'legEncryption.sip+rtp': 'not encrypted',
   'detail.trunk': 'trunk {trunk}',
+  'detail.node': 'node {node}',
   'detail.noKeyword': 'Symptoms entered; no keywords matched',
   'detail.undone': 'later undone',
   'detail.triggers': 'Triggers',
@@ -174,6 +178,14 @@ export const en: Record<keyof typeof zh, string> = {
   'triggerKind.question': 'Possible emergency, not denied when asked',
   'triggerKind.lost': 'Dropped emergency call',
   'triggerKind.transferFailed': 'Unanswered emergency transfer',
+  'triggerKind.phoneSilent': "The agent's phone stopped responding",
+  'triggerKind.phoneLost': "The agent's phone was lost",
+  'triggerKind.handedOver': 'Emergency handed over by another node',
+  'emergencyAlert.ownHold': 'Your emergency caller is still on hold. Return to the call now.',
+  'emergencyAlert.held':
+    'Ext. {seat} has kept an emergency caller on hold for over a minute. Check with the agent.',
+  'emergencyAlert.unanswered':
+    'Nobody is answering an emergency call. Get someone to an emergency phone now.',
 
   'triggerOutcome.done': 'Applied',
   'triggerOutcome.alerted': 'Agent and supervisor alerted',

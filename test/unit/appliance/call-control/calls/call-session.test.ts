@@ -409,22 +409,6 @@ spec('call session', (it) => {
     assert.is(await bench.do(queued, 100), 'enqueue, alone, 503, close, closed refused');
   });
 
-  it("answers a waiting emergency before the carrier's ring timeout", async () => {
-    const bench = new Bench();
-    const emergency = { kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } } as const;
-    assert.is(await bench.do(emergency, 44_000), 'enqueue, 180');
-    assert.match(await bench.do({ kind: 'triggerNoted', triggerId: 't' }, 2000), /^alone, 200, play c-0 /);
-  });
-
-  it('counts that timeout from the original INVITE for an adopted emergency', async () => {
-    const [before, bench] = [new Bench(), new Bench()];
-    await before.do({ kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } });
-    await bench.clock.advance(30_000);
-    bench.call.resume(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
-    assert.is(await bench.do({ kind: 'callerBack', isAnswered: false }, 14_000), 'enqueue, 180');
-    assert.match(await bench.do({ kind: 'triggerNoted', triggerId: 't' }, 2000), /^alone, 200, play c-0 /);
-  });
-
   it('rejects an emergency without a supported codec immediately, so that the carrier can offer another', async () => {
     const bench = new Bench();
     bench.isForeign = true;

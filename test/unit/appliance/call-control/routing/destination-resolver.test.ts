@@ -27,7 +27,7 @@ const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800000000' } as con
 
 function openResolver(config: typeof telephony): DestinationResolver {
   return new DestinationResolver({
-  findTieRoute: () => undefined,
+    findTieRoute: () => undefined,
     telephony: config,
     routing: () => routing,
     addresses: new Map(),

@@ -116,9 +116,9 @@ class FakeEngine {
    * Delivers a response to our last request.
    * @param answer The status line; by default the peer no longer knows the dialog.
    */
-  reply(method: string, answer = '481 Call Does Not Exist'): void {
+  reply(method: string, answer = '481 Call Does Not Exist', meta = META): void {
     const sip = messageOf(`SIP/2.0 ${answer}`, method, 'ours');
-    const notice = { meta: META, transactionId: 'ours', dialogId: 'd', sip };
+    const notice = { meta, transactionId: 'ours', dialogId: 'd', sip };
     for (const socket of this.#sockets) socket.write(encodeFrame(writeDialogMessage('m', notice)));
   }
 
@@ -169,6 +169,7 @@ async function open(t: TestContext) {
     onIncoming: ({ legId }) => void calls.push(legId),
     onLeg: (event) => void events.push(event),
     onReferral: () => 202,
+    describeStaffing: () => undefined,
     credentialsFor: () => ({ username: 'house', password: 'secret' }),
     onEngine: (isConnected) => {
       isThere = isConnected;
@@ -240,6 +241,28 @@ spec('drachtio signalling', (it) => {
     await waitFor('the UPDATE is resent with credentials', () => events.length === 1);
     const cause = 'the remote party no longer has the dialog';
     assert.equal(events, [{ kind: 'ended', legId: 'c1-0', cause, isLost: true }]);
+  });
+
+  it("counts any response to a ping as a sign of life, except the engine's own, and keeps the leg", async (t) => {
+    const { engine, signalling, events, comes } = await open(t);
+    await comes('patient');
+    assert.is(await signalling.answer('c1-0', 'sdp'), true);
+    const ping = async (answer: string, meta = META): Promise<string> => {
+      engine.sent.length = 0;
+      const outcome = signalling.pingDialog('c1-0');
+      await waitFor('the OPTIONS is sent', () => engine.sent.includes('OPTIONS'));
+      engine.reply('OPTIONS', answer, meta);
+      return outcome;
+    };
+    for (const answer of ['200 OK', '405 Not Allowed', '408 Timeout', '503 Unavailable'])
+      assert.is(await ping(answer), 'responded', answer);
+    for (const answer of ['408 Timeout', '503 Unavailable'])
+      assert.is(await ping(answer, { ...META, address: '', port: 0 }), 'silent', answer);
+    assert.is(await ping('481 No Dialog'), 'responded');
+    await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
+    assert.equal(events, []);
+    engine.reply('UPDATE');
+    await waitFor('the leg is lost once the phone has confirmed that', () => events.length === 1);
   });
 
   it("answers a carrier's challenge within an inbound call", async (t) => {

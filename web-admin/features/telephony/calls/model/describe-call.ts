@@ -16,6 +16,7 @@ const DETAILS: Readonly<Record<string, (value: string, translator: Translator) =
   seat: (id, { t, seat }) => t('detail.seat', { seat: seat(id) }),
   agent: (id, { agent }) => agent(id),
   trunk: (trunk, { t }) => t('detail.trunk', { trunk }),
+  node: (node, { t }) => t('detail.node', { node: node.toUpperCase() }),
   number: (number, { t, phone }) => (number === '' ? t('calls.withheld') : phone(number)),
   status: (status, { word }) => {
     const text = word('sipStatus', status);

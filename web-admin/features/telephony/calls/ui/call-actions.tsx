@@ -22,6 +22,7 @@ export function usePartyText(): (party: SnapshotParty | null) => string {
   const { t, seat, phone } = useTranslator();
   return (party) => {
     if (party === null) return '';
+    if (party.nodeId !== undefined) return t('detail.node', { node: party.nodeId.toUpperCase() });
     if (party.kind === 'trunk') return party.number === '' ? t('calls.withheld') : phone(party.number);
     return seat(party.seatId);
   };

@@ -436,7 +436,7 @@ spec('ACD: an emergency', (it) => {
   it('rings the external number promptly when no phone can ring, but not during a takeover', () => {
     const bench = new QueueBench();
     bench.do({ kind: 'takingOver', isTakingOver: true });
-    bench.seat('s1', { state: 'loggedOut' });
+    bench.seat('s1', { state: 'loggedOut', takesEmergencies: false });
     bench.arrive('e1', { trigger: 'number' });
     bench.pass(3000);
     bench.do({ kind: 'takingOver', isTakingOver: false });
@@ -987,6 +987,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     entryLeft: 'ignored',
     entryMoved: 'ignored',
     emergencyRaised: 'ignored',
+    emergencyOfferedElsewhere: 'ignored',
     emergencyUndone: 'ignored',
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
@@ -1016,7 +1017,6 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyRaised: 'ignored',
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'out',
-    offerNoResponse: 'ignored',
   },
 };
 

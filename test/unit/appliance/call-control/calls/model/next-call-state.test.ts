@@ -133,13 +133,16 @@ spec('call state machine', (it) => {
     const lost: CallEvent = { kind: 'legEnded', legId: 'c-1', isLost: true };
     const driver = talking();
     driver.nowMs += 60_000;
-    assert.is(driver.do(lost).take(), 'seatFree s1 true, enqueue, startMusic c-0');
+    assert.is(driver.do(lost).take(), 'seatFree s1 true, enqueue, startMusic c-0, announce reconnecting');
     assert.equal([driver.state.name, driver.state.queuePosition?.arrivedWallMs], ['waiting', START_MS]);
     assert.is(driver.do(offered('s2')).take(), 'ring c-2 s2');
     const back = new CallDriver({ kind: 'seat', seatId: 's1' });
     back.state = { ...back.state, direction: 'outbound', departmentId: 'reception' };
     back.do({ kind: 'dialled', target: external }, takes('c-1'), joined('c-1')).take();
-    assert.is(back.do({ ...lost, legId: 'c-0' }).take(), 'seatFree s1 true, enqueue, startMusic c-1');
+    assert.is(
+      back.do({ ...lost, legId: 'c-0' }).take(),
+      'seatFree s1 true, enqueue, startMusic c-1, announce reconnecting',
+    );
   });
 
   it("ends the call when the caller's line or a directly dialled phone is lost", () => {
@@ -325,7 +328,7 @@ spec('call state machine', (it) => {
   it('returns to the connected state when an escalation is undone', () => {
     const driver = raised().do(offered('s2'));
     driver.take();
-    assert.is(driver.do({ kind: 'emergencyUndone' }).take(), 'endLeg c-2, leaveQueue');
+    assert.is(driver.do({ kind: 'emergencyUndone' }).take(), 'endLeg c-2 true, leaveQueue');
     assert.is(driver.state.name, 'talking');
     driver.do(gone('c-1'));
     assert.is(driver.state.endReason, 'completed');
