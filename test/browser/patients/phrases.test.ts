@@ -143,6 +143,24 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(pages.errors, []);
   });
 
+  it('shows a duty manager the emergencies that are held or unanswered for too long, on any page', async () => {
+    await open('phrases', 'en');
+    const sinceWallMs = Date.now() - 65_000;
+    const held = { ...CALL, emergencyAlert: { kind: 'held', sinceWallMs } } as const;
+    const unanswered = {
+      ...CALL,
+      callId: 'c2',
+      other: null,
+      emergencyAlert: { kind: 'unanswered', sinceWallMs },
+    } as const;
+    await pages.show({ calls: [held, unanswered] });
+    await see('has kept an emergency caller on hold');
+    await see('Nobody is answering an emergency call');
+    await inspect('emergency-alerts');
+    await pages.show({ calls: [CALL] });
+    await pages.page.getByText('Nobody is answering').waitFor({ state: 'detached' });
+  });
+
   it('shows a keyword alert on any page until it is gone', async () => {
     await open('phrases', 'en');
     const keywordAlert = { ruleId: 'life-threatening', phrase: '胸痛', sinceWallMs: Date.now() };

@@ -152,6 +152,15 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     assert.equal(await untilCommand('dismissKeywordAlert'), { call: 'c1', isFalseAlarm: true });
   });
 
+  it('reminds the agent of an emergency caller on hold', async () => {
+    await check(pages, 'emergency-held', async () => {
+      await show({ isEmergency: true, emergencyAlert: { kind: 'held', sinceWallMs: Date.now() - 65_000 } });
+      await pages.page
+        .getByText(/Your emergency caller is still on hold|您的急救来电仍处于保持状态/)
+        .waitFor();
+    });
+  });
+
   it('warns when recognition fails', async () => {
     reportSpeech(pages, { problem: 'not responding' });
     await show({});

@@ -2,13 +2,14 @@
 import { examplePin } from '#firmware-config/defaults/example-telephony.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
-import { LabBaresip } from '#test/support/box/lab-baresip.js';
+import { BARESIP_HZ, LabBaresip, type BaresipOptions } from '#test/support/box/lab-baresip.js';
 import { clock, DR_ADDRESSES, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, StorySite } from '#test/support/site/story.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true });
+const APPOINTMENTS = '01065129114';
 const QUIET_MS = 90_000;
 const AT_DR = { server: { address: DR_ADDRESSES.d, port: 5060 } };
 
@@ -46,6 +47,41 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
     await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`, limitMs);
     console.log(`${extension} rang after ${(clock.monotonicMs() - startMs).toFixed()} ms`);
   }
+
+  /** Connects a caller to an agent whose phone we did not write. */
+  async function connectBaresip(
+    t: TestContext,
+    extension: string,
+    transport: BaresipOptions['transport'],
+    number: string,
+  ) {
+    const baresip = new LabBaresip(t, box, { extension, server: SERVICE_ADDRESSES.a, transport });
+    await baresip.program.shows(/200 OK.*binding/);
+    const [seat, agentId] = [`seat-${extension}`, extension.replace(/^8/, '1')];
+    await box.requestCallControl('a', 'commandSeat', {
+      seat,
+      command: 'login',
+      numbers: [agentId, examplePin(agentId)],
+    });
+    t.defer(async () => {
+      await box.requestCallControl(box.isOn('a') ? 'a' : 'b', 'commandSeat', { seat, command: 'logout' });
+    });
+    const callerLeg = await site.dial(number, `1380014${extension}`);
+    await baresip.program.shows(/Incoming call from/);
+    await baresip.command('accept');
+    await lab.hears(lab.trunk, 'carrier', callerLeg, BARESIP_HZ);
+    return { baresip, callerLeg };
+  }
+
+  it('returns an emergency to a phone that recovers before a colleague answers', async (t) => {
+    const { baresip, callerLeg } = await connectBaresip(t, '8010', 'udp', EMERGENCY_NUMBER);
+    const colleague = await plugIn(t, '8002');
+    baresip.program.child.kill('SIGSTOP');
+    await ringsWithin(colleague, 10_000);
+    baresip.program.child.kill('SIGCONT');
+    await lab.until(lab.phones, colleague.extension, undefined, isOver, 'the colleague stops ringing');
+    await lab.hears(lab.trunk, 'carrier', callerLeg, BARESIP_HZ);
+  });
 
   it("rings a colleague within 10 s when the agent's phone loses power in an emergency", async (t) => {
     const failing = await plugIn(t, '8001');
@@ -128,7 +164,7 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
       { deadlineMs: 35_000, intervalMs: 500 },
     );
     await lab.until(lab.trunk, 'carrier', callerLeg, ({ progress }) => progress === 'up', 'the advice plays');
-    await site.answer(await plugIn(t, '8001'), callerLeg);
+    await site.answer(await plugIn(t, '8003', {}, false), callerLeg);
   });
 
   it(
@@ -148,26 +184,15 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
       await connect('8002', suppressed, EMERGENCY_NUMBER);
       await connect('8005', muted, MAIN_NUMBER);
       await connect('8006', suppressed, MAIN_NUMBER);
-      await connect('8007', { ...muted, protocol: 'tcp' }, MAIN_NUMBER);
+      await connect('8007', { ...muted, protocol: 'tcp' }, APPOINTMENTS);
       const held = [
         await connect('8003', muted, EMERGENCY_NUMBER),
-        await connect('8008', muted, MAIN_NUMBER),
+        await connect('8008', muted, APPOINTMENTS),
       ];
       for (const { agentLeg } of held)
         await lab.phones.command({ do: 'hold', call: agentLeg, isHolding: true });
-      // A phone that we did not write, whose TLS connection is lost in the takeover.
-      const baresip = new LabBaresip(t, box, {
-        extension: '8011',
-        server: SERVICE_ADDRESSES.a,
-        transport: 'tls',
-      });
-      await baresip.program.shows(/200 OK.*binding/);
-      const login = { seat: 'seat-8011', command: 'login', numbers: ['1011', examplePin('1011')] } as const;
-      await box.requestCallControl('a', 'commandSeat', login);
-      await site.dial(MAIN_NUMBER, '13800148011');
-      await baresip.program.shows(/Incoming call from/);
-      await baresip.command('accept');
-      await site.untilCall('13800148011', 'is connected', ({ name }) => name === 'talking');
+      // Its TLS connection is lost in the takeover.
+      const { baresip } = await connectBaresip(t, '8011', 'tls', MAIN_NUMBER);
       await baresip.command('hold');
       const colleague = await plugIn(t, '8004');
       const connected = async (node: string) =>

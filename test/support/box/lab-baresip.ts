@@ -13,7 +13,8 @@ import { makeFolder } from '../store/make-folder.js';
 import { clock } from './test-box.js';
 
 export const BARESIP_HZ = 1000;
-const TONE_SECONDS = 60;
+/** baresip hangs up at the end of the file. */
+const TONE_SECONDS = 180;
 /** baresip sends RTP from the first address of the namespace, whichever address it is given. */
 const ADDRESS = '10.77.0.100';
 
