@@ -124,8 +124,8 @@ export interface ControlEntry {
   readonly callback?: {
     readonly number: string;
     readonly trunkId: string;
-    readonly reason: 'requested' | 'lost';
-    /** The emergency caller could not be reached, and no more attempts are made. */
+    readonly reason: 'requested' | 'lost' | 'abandoned';
+    /** The emergency caller could not be reached or must not be dialled, and no more attempts are made. */
     readonly isGivenUp?: true;
   };
 }

@@ -192,7 +192,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       emergency: { trigger: 'lost', sinceWallMs, isExternal: false },
     };
     await pages.goTo('calls', { calls: [call] });
-    await page.getByText('来电中断，回拨未接通').waitFor();
+    await page.getByText('未能回拨，需人工处理').waitFor();
     await page.getByRole('button', { name: '13800138000' }).click();
     await page.getByRole('button', { name: '人工处理' }).waitFor();
     assert.is(await page.getByLabel('主诉').count(), 0);

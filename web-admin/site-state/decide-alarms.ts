@@ -14,6 +14,7 @@ import type {
 
 type AlarmCode =
   | 'emergencyWaiting'
+  | 'emergencyCallbackWaiting'
   | 'emergencyUnreached'
   | 'emergencyUnstaffed'
   | 'noQualifiedAgent'
@@ -79,6 +80,7 @@ export interface AlarmInput {
 
 /** The service level target is to answer 95 % of emergencies within 10 s. */
 const EMERGENCY_MS_MAX = 10_000;
+const CALLBACK_MS_MAX = 60_000;
 const BACKLOG_MS_MAX = 60_000;
 /** Grace period for the partner link to reconnect. */
 const PARTNER_LINK_GRACE_MS = 3000;
@@ -411,20 +413,29 @@ function emergencyAlarms({
   emergencyDepartmentIds,
   nowWallMs,
 }: AlarmInput): readonly Alarm[] {
-  const waiting = calls.filter(
-    ({ emergency, waitingSinceWallMs }) =>
-      emergency !== null &&
-      waitingSinceWallMs !== null &&
-      hasLasted(emergency.sinceWallMs, nowWallMs, EMERGENCY_MS_MAX),
-  );
-  const since = waiting.map(({ emergency }) => emergency?.sinceWallMs ?? nowWallMs);
+  const waitingAlarms = (code: AlarmCode, some: readonly SnapshotCall[], msMax: number): readonly Alarm[] => {
+    const since = some
+      .flatMap(({ emergency, waitingSinceWallMs }) =>
+        waitingSinceWallMs === null ? [] : (emergency?.sinceWallMs ?? []),
+      )
+      .filter((sinceWallMs) => hasLasted(sinceWallMs, nowWallMs, msMax));
+    return since.length === 0 ? [] : [alarm(code, 'critical', {}, Math.min(...since))];
+  };
+  // Anyone can cause these callbacks, so they must not keep open the alarm that reports a waiting caller.
+  const isCapped = ({ callback }: SnapshotCall): boolean =>
+    callback === 'abandoned' || callback === 'requested';
   // Agent logins are unknown unless call control at the serving site is reachable.
   const isKnown = servingNodesOf(nodes).some(({ isControlReachable }) => isControlReachable);
   const unstaffed = emergencyDepartmentIds.filter(
     (id) => !seats.some(({ agentId, departmentIds }) => agentId !== null && departmentIds.includes(id)),
   );
   return [
-    ...(waiting.length > 0 ? [alarm('emergencyWaiting', 'critical', {}, Math.min(...since))] : []),
+    ...waitingAlarms(
+      'emergencyWaiting',
+      calls.filter((call) => !isCapped(call)),
+      EMERGENCY_MS_MAX,
+    ),
+    ...waitingAlarms('emergencyCallbackWaiting', calls.filter(isCapped), CALLBACK_MS_MAX),
     ...(isKnown ? unstaffed : []).map((department) =>
       alarm('emergencyUnstaffed', 'critical', { department }),
     ),
@@ -467,7 +478,7 @@ function phoneAlarms({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): 
 }
 
 /**
- * Returns an alarm for emergencies whose callback failed, until a user takes responsibility on the Calls page. It omits
+ * Returns an alarm for emergencies whose callback failed or is forbidden, until a user takes responsibility on the Calls page. It omits
  * the caller's number, which not every viewer may see.
  */
 function unreachedCallerAlarms(calls: readonly SnapshotCall[]): readonly Alarm[] {

@@ -178,9 +178,9 @@ const CallView = Type.Object({
   node: id('Node that is handling the call.'),
   state: Type.String(),
   callback: Type.Optional(
-    Type.Enum(['requested', 'lost', 'givenUp'], {
+    Type.Enum(['requested', 'lost', 'abandoned', 'givenUp'], {
       description:
-        'Present for a callback request, absent for a live call. The caller requested a callback, was disconnected, or abandoned an emergency call before it was answered. givenUp: an emergency caller could not be reached.',
+        'Present for a callback request, absent for a live call. The caller requested a callback, was disconnected, or abandoned an emergency call before it was answered. givenUp: an emergency caller could not be reached, or the outbound rules forbid the number.',
     }),
   ),
   direction: Type.String(),

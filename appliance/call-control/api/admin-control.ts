@@ -5,6 +5,7 @@ import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { AbandonedEmergencies } from '../callbacks/abandoned-emergencies.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
@@ -30,6 +31,7 @@ export interface AdminControl {
   readonly acd: Pick<Acd, 'state'>;
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly blf: Pick<BlfNotifier, 'setVoicemails'>;
+  readonly abandonedEmergencies: Pick<AbandonedEmergencies, 'alarms'>;
   readonly callbacks: Pick<CallbackService, 'giveUp' | 'requestForConversation'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly conferenceCommands: ConferenceCommands;

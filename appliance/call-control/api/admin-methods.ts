@@ -211,6 +211,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     alarms: [
       ...control.rejectedEmergencies.alarms,
       ...control.emergencies.alarms,
+      ...control.abandonedEmergencies.alarms,
       ...control.recording.alarms,
       ...deviceAlarms(parts),
       ...control.conferences.alarms,

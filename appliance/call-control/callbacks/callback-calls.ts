@@ -83,8 +83,9 @@ export class CallbackCalls {
     const isMissedEmergency = isUnansweredEmergency(state) && !isServedElsewhere(state, cause);
     // A connected call had finished normally; only the caller's BYE was missed.
     const isServed = cause === 'the SIP engine has lost the call' && state.name === 'talking';
-    if (isMissedEmergency || (isLost === true && !isServed))
-      this.#options.callbacks.requestForLostCall(state);
+    const { callbacks } = this.#options;
+    if (isLost === true && !isServed) callbacks.requestForLostCall(state);
+    else if (isMissedEmergency) callbacks.requestForLostCall(state, missedReasonOf(state));
   }
 
   /**
@@ -93,7 +94,8 @@ export class CallbackCalls {
    */
   onMissedCall(state: CallState): void {
     const isAgain = this.#findCaller(numberOf(state), state.callId) !== undefined;
-    if (!isAgain && isUnansweredEmergency(state)) this.#options.callbacks.requestForLostCall(state);
+    if (!isAgain && isUnansweredEmergency(state))
+      this.#options.callbacks.requestForLostCall(state, missedReasonOf(state));
   }
 
   /**
@@ -168,10 +170,15 @@ export class CallbackCalls {
   }
 }
 
+/** A caller with whom an agent has spoken is no one-ring call, so that callback is not capped. */
+function missedReasonOf({ answeredWallMs }: CallState): 'lost' | 'abandoned' {
+  return answeredWallMs === undefined ? 'abandoned' : 'lost';
+}
+
 /**
- * Whether this is an emergency that no agent has answered. A caller who abandons such a call may be unable to speak.
+ * Whether this is an emergency that no agent has answered, including one that was raised in the survey after a
+ * conversation. A caller who abandons such a call may be unable to speak.
  */
-/** Includes an emergency that was raised in the survey after a conversation. */
 function isUnansweredEmergency(call: CallState): boolean {
   const isUnheard = call.answeredWallMs === undefined || findTalkEndWallMs(call) !== undefined;
   return call.queuePosition?.trigger !== undefined && isUnheard;

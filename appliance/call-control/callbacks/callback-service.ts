@@ -8,7 +8,7 @@
  *       └─────────────────────────────────────────────────┘ ──► given up
  *
  * An emergency whose attempts are exhausted stays in the queue, without being dialled, until a user takes
- * responsibility for it.
+ * responsibility for it. So does an abandoned one whose number the outbound rules forbid.
  *
  * Requests are stored in live state, so a process or node failure loses at most the current ring attempt.
  */
@@ -43,6 +43,8 @@ export interface CallbackServiceOptions {
   readonly closedUntil: (departmentId: string) => number | undefined;
   /** Whether the hospital's dialling rules allow calling this number. */
   readonly mayCall: (number: string, isUrgent: boolean) => boolean;
+  /** Whether they allow dialling an emergency caller who hung up unanswered. */
+  readonly mayCallAbandoned: (number: string) => boolean;
   /** Normalises a number from a carrier-specific format. */
   readonly normalise: (number: string) => string;
   /** Notifies the partner that callbacks to this number are no longer needed. */
@@ -104,7 +106,7 @@ const NO_SUCH_NUMBER: ReadonlySet<number> = new Set([404, 410, 484, 604]);
  * older than the longest public holiday, a restored request therefore gets a new day before it expires.
  */
 const RESTORED_AGE_MS_MAX = 10 * DAY_MS;
-const NEVER_WALL_MS = Number.MAX_SAFE_INTEGER;
+const GIVEN_UP = { dueWallMs: Number.MAX_SAFE_INTEGER, isGivenUp: true } as const;
 /** Higher than any priority in the routing configuration, so that dropped calls are called back first. */
 const LOST_PRIORITY = 1_000_000;
 
@@ -154,7 +156,7 @@ export class CallbackService implements LegOwner {
       ofCallId: state.callId,
       homeNodeId: state.homeNodeId,
       attempts: 0,
-      dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : ORIGINAL_CALL_TIMEOUT_MS),
+      dueWallMs: clock.wallMs() + (reason === 'requested' ? ORIGINAL_CALL_TIMEOUT_MS : 0),
     });
   }
 
@@ -208,8 +210,8 @@ export class CallbackService implements LegOwner {
     return callback !== undefined && normalise(callback.number) === normalise(number);
   }
 
-  /** Creates a callback for a call that was dropped, for example by a node failure. */
-  requestForLostCall(state: CallState): void {
+  /** Creates a callback for a call that was dropped, for example by a node failure, or for an abandoned emergency. */
+  requestForLostCall(state: CallState, reason: 'lost' | 'abandoned' = 'lost'): void {
     const { departmentId, openedWallMs, direction } = state;
     const isServed = state.application?.name === SURVEY_APPLICATION && !state.isEmergency;
     if (departmentId === undefined || direction !== 'inbound' || isServed) return;
@@ -220,7 +222,7 @@ export class CallbackService implements LegOwner {
       arrivedWallMs: openedWallMs,
     };
     const trigger = state.queuePosition?.trigger ?? (state.isEmergency ? 'lost' : undefined);
-    this.keep(state, { ...known, priority: known.priority + LOST_PRIORITY, trigger }, 'lost');
+    this.keep(state, { ...known, priority: known.priority + LOST_PRIORITY, trigger }, reason);
   }
 
   /**
@@ -409,8 +411,7 @@ export class CallbackService implements LegOwner {
     if (isOnTheLine) this.#record({ entryId, queuePosition, callback: again }, 'done');
     else if (attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status)))
       this.#add(entryId, queuePosition, again);
-    else if (isEmergency)
-      this.#add(entryId, queuePosition, { ...again, dueWallMs: NEVER_WALL_MS, isGivenUp: true });
+    else if (isEmergency) this.#add(entryId, queuePosition, { ...again, ...GIVEN_UP });
     else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
   }
 
@@ -503,7 +504,8 @@ export class CallbackService implements LegOwner {
     const { queue, node: mediaNode } = this.#options;
     const queuePosition = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ queuePosition, callback: asked }) ?? 0);
-    const callback = { ...asked, dueWallMs };
+    const isBarred = asked.reason === 'abandoned' && !this.#options.mayCallAbandoned(asked.number);
+    const callback = { ...asked, dueWallMs, ...(isBarred && GIVEN_UP) };
     this.#log.info(
       { entry: entryId, call: callback.ofCallId, reason: callback.reason },
       'callback request queued',

@@ -33,7 +33,7 @@ function callbackOf(row: Row, dataKey: DataKeyPort): CallbackRecord {
     trigger: typeof trigger === 'string' ? trigger : undefined,
     number: dataKey.decrypt('queue_entries.number', String(row['number'])),
     trunkId: String(row['trunk']),
-    reason: row['reason'] === 'lost' ? 'lost' : 'requested',
+    reason: row['reason'] === 'lost' || row['reason'] === 'abandoned' ? row['reason'] : 'requested',
     homeNodeId: String(row['home_node_id']),
     arrivedWallMs: Number(row['arrived_wall_ms']),
     state: row['state'] === 'calling' ? 'calling' : 'waiting',

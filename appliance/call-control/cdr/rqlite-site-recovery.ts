@@ -7,7 +7,7 @@ import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 const OF_NODES = 'node IN (SELECT value FROM json_each(?))';
 const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_emergency, opened_wall_ms,
-  call_id IN (SELECT call_id FROM queue_entries WHERE reason = 'lost') AS has_callback FROM calls`;
+  call_id IN (SELECT call_id FROM queue_entries WHERE reason IN ('lost', 'abandoned')) AS has_callback FROM calls`;
 /** A revision is the wall-clock time of the write (outbox-cdrs.ts). */
 const LAST_WRITE = `SELECT MAX(revision) AS wall_ms FROM
   (SELECT revision FROM calls WHERE ${OF_NODES} ORDER BY opened_wall_ms DESC LIMIT 1000)`;

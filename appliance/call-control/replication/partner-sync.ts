@@ -406,6 +406,6 @@ export function eventOf(message: QueueMessage): DispatchEvent {
     case 'declinePartnerSeat':
       return { kind: 'partnerDeclined', callId: message.callId, seatId: message.seatId };
     case 'rang':
-      return { kind: 'partnerRang', seatId: message.seatId, outcome: message.outcome };
+      return { ...message, kind: 'partnerRang' };
   }
 }

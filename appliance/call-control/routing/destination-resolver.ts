@@ -22,12 +22,20 @@ const TRUNK_RING_MS = 60_000;
 
 /** Short labels that a desk phone displays before the department name. */
 const DISPLAY_LABELS = {
-  zh: { emergency: '急', withheld: '号码隐藏', requested: '回电', lost: '断线回电', diverted: '转自' },
+  zh: {
+    emergency: '急',
+    withheld: '号码隐藏',
+    requested: '回电',
+    lost: '断线回电',
+    abandoned: '未接回电',
+    diverted: '转自',
+  },
   en: {
     emergency: 'EMERGENCY',
     withheld: 'number withheld',
     requested: 'call back',
     lost: 'cut off, call back',
+    abandoned: 'hung up, call back',
     diverted: 'via',
   },
 } as const;

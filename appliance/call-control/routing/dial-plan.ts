@@ -8,6 +8,7 @@ import { decideOutbound } from './model/decide-route.js';
 import type { Peer } from './model/peer.js';
 import {
   mayCallBack,
+  mayCallBackAbandoned,
   mayRedirect,
   planDepartment,
   planRoute,
@@ -70,6 +71,10 @@ export class DialPlan {
 
   mayCallBack(number: string, isUrgent: boolean): boolean {
     return mayCallBack(this.#query(number, '', undefined), isUrgent);
+  }
+
+  mayCallBackAbandoned(number: string): boolean {
+    return mayCallBackAbandoned(this.#query(number, '', undefined));
   }
 
   mayRedirect(number: string, isUrgent: boolean): boolean {

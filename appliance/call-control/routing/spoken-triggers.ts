@@ -30,7 +30,7 @@ export interface SpokenTriggersOptions {
   readonly reportToIvr: (callId: string, event: FlowEvent) => void;
   /** For a caller who has not reached a department. */
   readonly mainDepartment: () => string;
-  readonly callbacks: { requestForLostCall(state: CallState): void };
+  readonly callbacks: { requestForLostCall(state: CallState, reason: 'abandoned'): void };
   readonly log: Log;
 }
 
@@ -156,7 +156,7 @@ export class SpokenTriggers {
   #callBack(state: CallState): void {
     const { callbacks, mainDepartment } = this.#options;
     const departmentId = state.departmentId ?? mainDepartment();
-    callbacks.requestForLostCall({ ...state, departmentId, isEmergency: true });
+    callbacks.requestForLostCall({ ...state, departmentId, isEmergency: true }, 'abandoned');
   }
 
   #onEmergency(call: CallSession, input: SpeechInput, found: Triage<KeywordRule>): void {

@@ -2,6 +2,7 @@
 import { BlfNotifier } from '../agents/blf-notifier.js';
 import { ConnectedIdentity } from '../agents/connected-identity.js';
 import { PhoneRequests } from '../agents/phone-requests.js';
+import { AbandonedEmergencies } from '../callbacks/abandoned-emergencies.js';
 import { CallbackCalls } from '../callbacks/callback-calls.js';
 import { CallbackService } from '../callbacks/callback-service.js';
 import { TestCalls } from '../diagnostics/test-calls.js';
@@ -27,7 +28,7 @@ export function wireCallbacks(
   options: CallControlOptions,
   parts: Pick<Parts, 'calls' | 'legs' | 'acd' | 'dialPlan' | 'destinations' | 'trunkSelector'>,
   later: Later,
-): Pick<Parts, 'callbacks' | 'callbackCalls'> {
+): Pick<Parts, 'callbacks' | 'callbackCalls' | 'abandonedEmergencies'> {
   const { calls, legs, acd, dialPlan, destinations, trunkSelector } = parts;
   const { node, nextCallId, media, signalling, observer, clock, log } = options;
   const publishCallbackOver = (number: string): void => {
@@ -43,6 +44,7 @@ export function wireCallbacks(
     nextCallId,
     newMediaCallId: calls.newMediaCallId.bind(calls),
     mayCall: dialPlan.mayCallBack.bind(dialPlan),
+    mayCallAbandoned: dialPlan.mayCallBackAbandoned.bind(dialPlan),
     normalise: dialPlan.normalise.bind(dialPlan),
     closedUntil: dialPlan.closedUntil.bind(dialPlan),
     publishCallbackOver,
@@ -70,7 +72,7 @@ export function wireCallbacks(
     publishCallbackOver,
     log,
   });
-  return { callbacks, callbackCalls };
+  return { callbacks, callbackCalls, abandonedEmergencies: new AbandonedEmergencies(clock) };
 }
 
 /** Creates the DTMF, keyword and hot key triggers. */

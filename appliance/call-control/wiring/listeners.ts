@@ -9,6 +9,7 @@ export function subscribeToCallEvents(
   parts: Pick<
     Parts,
     | 'events'
+    | 'abandonedEmergencies'
     | 'blf'
     | 'callbacks'
     | 'legs'
@@ -83,6 +84,7 @@ export function subscribeToCallEvents(
   });
   events.on('ended', ({ call, reason }) => {
     parts.rejectedEmergencies.onEnded(call, reason);
+    parts.abandonedEmergencies.onEnded(call, reason);
   });
   return {};
 }

@@ -25,6 +25,7 @@ import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { ConnectedIdentity } from '../agents/connected-identity.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { AbandonedEmergencies } from '../callbacks/abandoned-emergencies.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallApplications } from '../calls/call-applications.js';
@@ -147,6 +148,7 @@ export interface Parts {
   readonly applications: CallApplications;
   readonly blf: BlfNotifier;
   readonly callbackCalls: CallbackCalls;
+  readonly abandonedEmergencies: AbandonedEmergencies;
   readonly callbacks: CallbackService;
   readonly calls: CallRegistry;
   readonly conferenceCommands: ConferenceCommands;

@@ -95,8 +95,8 @@ export interface CallbackRecord {
   readonly number: string;
   /** The trunk on which the original call arrived. */
   readonly trunkId: string;
-  /** `requested`: the caller pressed the callback key. `lost`: the call was dropped. */
-  readonly reason: 'requested' | 'lost';
+  /** `requested`: the caller pressed the callback key. `lost`: the call was dropped. `abandoned`: an emergency caller hung up unanswered. */
+  readonly reason: 'requested' | 'lost' | 'abandoned';
   /** Home node of the service address on which the original call arrived. */
   readonly homeNodeId: string;
   /** Start of the waiting time, which is never reset. */

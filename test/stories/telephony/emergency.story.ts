@@ -1,5 +1,8 @@
 import { rings } from '#test/support/box/call-lab.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { assert } from '#test/support/spec.js';
+import { eventually, notYet, waitFor } from '#test/support/wait.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 
 story('the reserved seat takes an emergency call while an ordinary call keeps waiting', async (site) => {
   const ordinary = await site.dial(MAIN_NUMBER, '13800130101');
@@ -33,4 +36,37 @@ story("a colleague takes over an emergency call when the agent's phone loses pow
     // The clean-up after the story logs the agent out at this phone.
     await lab.plugIn(failing.extension);
   }
+});
+
+story('an emergency caller is answered after a burst of one-ring calls', async (site) => {
+  const [first, second] = [await site.logInAgent('8001'), await site.logInAgent('8003')];
+  const callbacks = async () =>
+    (await site.box.requestCallControl('a', 'queue')).filter(({ callback }) => callback !== undefined);
+  // The last number is domestic, so it is the only one that is called back.
+  const numbers = ['1', '2', '3', '4'].map((digit) => `0088216900010${digit}`).concat('13800130191');
+  for (const [index, number] of numbers.entries()) {
+    const call = await site.dial(EMERGENCY_NUMBER, number);
+    await waitFor(
+      'the call is queued',
+      async () => (await site.box.requestCallControl('a', 'queue')).length > index,
+    );
+    await site.lab.trunk.command({ do: 'hangUp', call });
+    await waitFor('it leaves a callback', async () => (await callbacks()).length > index);
+  }
+  const ringing = await waitFor('a seat rings for a callback', async () =>
+    (await callbacks()).find(({ offer }) => offer !== undefined),
+  );
+  assert.is(ringing.callback?.number, '13800130191');
+
+  const free = ringing.offer?.seatIds.includes('seat-8001') === true ? second : first;
+  await site.answer(free, await site.dial(EMERGENCY_NUMBER, '13800130192'));
+
+  const panel = await site.panel('supervisor');
+  await eventually('the panel shows the burst, and the numbers that a person must deal with', async () => {
+    const codes = (await panel.get<SiteSnapshot>('live')).alarms.map(({ code }) => code);
+    const expected = ['calls.emergencyAbandonBurst', 'emergencyUnreached'];
+    return expected.every((code) => codes.includes(code)) || notYet(codes);
+  });
+  for (const { callId } of await callbacks())
+    await site.box.requestCallControl('a', 'endCallback', { call: callId });
 });

@@ -11,7 +11,7 @@ import type {
   SeatOutcome,
   WithdrawReason,
 } from './dispatch-types.js';
-import type { Offer, QueueEntry } from './queue-entry.js';
+import { isCapped, isDue, rankOf, type Offer, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { RecordDraft } from './record-draft.js';
 import { canRing, type Seat } from './seat.js';
@@ -25,6 +25,8 @@ export class DispatchDraft {
   readonly entries: RecordDraft<QueueEntry>;
   readonly seats: RecordDraft<Seat>;
   readonly asked: RecordDraft<PartnerSeatOffer>;
+  /** The seats that the partner is about to ring for its capped callbacks, keyed by entry ID. Not part of the state. */
+  readonly leftToPartner = new Map<string, string>();
   settings: DispatchSettings;
   handling: DispatchState['handling'];
   isTakingOver: boolean;
@@ -92,18 +94,20 @@ export class DispatchDraft {
 
   /**
    * Counts the emergency seats that ordinary calls may use. The nodes share one reserve, or keep one each while the
-   * link is down.
+   * link is down. A capped callback never takes the last free seat, so without a reserve it would never get one.
    */
   countSpare(): number {
-    return countSpare(this.reachableNonRingingSeats(), this.settings.reserve);
+    const isCallbackDue = (entry: QueueEntry): boolean => isCapped(entry) && isDue(entry, this.nowWallMs);
+    const reserve = this.settings.reserve || Number(this.entries.values().some(isCallbackDue));
+    return countSpare(this.reachableNonRingingSeats(), reserve);
   }
 
   /** Cached until something changes, because hundreds of ringing calls query it in turn. */
   #nonRinging(): readonly Seat[] {
     const { entries, seats, asked } = this;
-    const changes = entries.changes + seats.changes + asked.changes;
+    const changes = entries.changes + seats.changes + asked.changes + this.leftToPartner.size;
     if (this.#nonRingingSeats === undefined || this.#cachedAtChange !== changes) {
-      const ringing = new Set<string>();
+      const ringing = new Set(this.leftToPartner.values());
       for (const { offer } of entries.values())
         for (const seatId of offer?.seatIds ?? []) ringing.add(seatId);
       this.#nonRingingSeats = seats
@@ -125,20 +129,20 @@ export class DispatchDraft {
     return undefined;
   }
 
-  /** Returns the seats on both nodes that are ringing for emergencies. */
-  urgentSeats(): ReadonlySet<string> {
-    const urgent = this.entries.values().filter(({ emergency }) => emergency !== undefined);
+  /** Returns the seats on both nodes that are ringing for calls which this emergency must not pre-empt. */
+  urgentSeats(entry: QueueEntry): ReadonlySet<string> {
+    const urgent = this.entries.values().filter((other) => rankOf(other) <= rankOf(entry));
     return new Set(urgent.flatMap(({ offer }) => offer?.seatIds ?? []));
   }
 
   /**
-   * Withdraws local ordinary offers from a seat that is ringing for an emergency. The partner does the same for its
-   * own.
+   * Withdraws the local offers of less urgent calls from a seat that is ringing for this entry. The partner does the
+   * same for its own.
    */
-  preemptOrdinaryOffers(seatId: string): void {
+  preemptOffers(entry: QueueEntry, seatId: string): void {
     for (const other of this.entries.values())
       if (
-        other.emergency === undefined &&
+        rankOf(other) > rankOf(entry) &&
         this.isOurs(other) &&
         other.offer?.seatIds.includes(seatId) === true
       )
@@ -164,17 +168,19 @@ export class DispatchDraft {
   }
 
   /** Records the outcome of ringing a seat for a local caller and reports it to the node that dispatches the seat. */
-  noteOutcome(seatId: string, outcome: SeatOutcome): void {
+  noteOutcome(seatId: string, outcome: SeatOutcome, isCallingBack = false): void {
     const seat = this.seats.get(seatId);
     if (seat === undefined) return;
-    if (seat.dispatchNode !== this.node) this.effects.push({ kind: 'rang', seatId, outcome });
-    this.applyOutcome(seat, outcome);
+    if (seat.dispatchNode !== this.node)
+      this.effects.push({ kind: 'rang', seatId, outcome, ...(isCallingBack && { isCallingBack }) });
+    this.applyOutcome(seat, outcome, isCallingBack);
   }
 
-  applyOutcome(seat: Seat, outcome: SeatOutcome): void {
+  applyOutcome(seat: Seat, outcome: SeatOutcome, isCallingBack = false): void {
     const { seatId } = seat;
     // No agent state follows the calls of an unattended phone, so nothing would ever end `talking`.
     if (seat.state === 'loggedOut') return;
+    if (isCallingBack) this.setSeat(seatId, { isCallingBack });
     if (outcome === 'answered')
       this.setSeat(seatId, { state: 'talking', unanswered: 0, callsTaken: seat.callsTaken + 1 });
     else if (outcome === 'refused') this.setSeat(seatId, { unanswered: 0, idleSinceWallMs: this.nowWallMs });

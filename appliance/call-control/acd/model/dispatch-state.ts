@@ -23,10 +23,10 @@
  * offers them (partner-events.ts). Emergencies ring any seat without asking.
  *
  * An entry with `callback` holds the position of a caller who will be called back. It gets no announcements, has no
- * maximum wait, and is skipped until `dueWallMs`.
+ * maximum wait, and is skipped until `dueWallMs`. Most emergency callbacks ring one seat at a time (capped-callbacks.ts).
  *
  * Invariants: a seat rings for one call at a time; an unanswered call keeps its position; an emergency never waits for
- * a seat that is ringing for an ordinary call; every event is handled, even a stale one.
+ * a seat that is ringing for an ordinary call, nor an emergency caller for one that is ringing for a callback; every event is handled, even a stale one.
  */
 import { DispatchDraft } from './dispatch-draft.js';
 import type { DispatchSettings } from './dispatch-settings.js';
@@ -35,7 +35,7 @@ import { withHandlingTime } from './estimate-wait.js';
 import { isAnotherFree, offerCalls } from './offer-calls.js';
 import { applyPartner, expirePartnerOffers, type PartnerEvent } from './partner-events.js';
 import { announcePosition, escalateEmergency, applyDeadlines } from './queue-deadlines.js';
-import { openEntry, type QueueEntry } from './queue-entry.js';
+import { isCapped, openEntry, type QueueEntry } from './queue-entry.js';
 import type { Seat, SeatUpdate } from './seat.js';
 
 const EXTERNAL_RETRY_MS = 5000;
@@ -215,7 +215,7 @@ function accept(draft: DispatchDraft, entry: QueueEntry, offerId: string, seatId
   const { callId } = entry;
   draft.withdrawAll(draft.withoutSeat(entry, seatId), 'answeredElsewhere');
   draft.entries.delete(callId);
-  draft.noteOutcome(seatId, 'answered');
+  draft.noteOutcome(seatId, 'answered', isCapped(entry));
   draft.effects.push({ kind: 'connect', callId, seatId, offerId });
 }
 
@@ -255,7 +255,9 @@ function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: s
 
 function changeSeat(draft: DispatchDraft, update: SeatUpdate): void {
   const before = draft.seats.get(update.seatId);
-  const seat = { ...update, ...countsAfter(before, update.state === 'ready', draft.nowWallMs) };
+  const isCallingBack = before?.isCallingBack === true && ['talking', 'wrapUp'].includes(update.state);
+  const counts = countsAfter(before, update.state === 'ready', draft.nowWallMs);
+  const seat = { ...update, ...counts, ...(isCallingBack && { isCallingBack }) };
   // Skip an unchanged seat, which would otherwise be published to the partner again.
   if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(update.seatId, seat);
   draft.withdrawIfUnavailable(seat);

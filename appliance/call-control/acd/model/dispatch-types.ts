@@ -41,6 +41,13 @@ export interface PartnerSeatOffer {
 /** The outcome of ringing a seat, reported to the node that dispatches it. */
 export type SeatOutcome = 'answered' | 'refused' | 'unrung' | 'noAnswer';
 
+export interface RingReport {
+  readonly seatId: string;
+  readonly outcome: SeatOutcome;
+  /** The seat has answered for a capped callback. */
+  readonly isCallingBack?: true;
+}
+
 export type LeaveReason =
   /** The caller hung up. */
   | 'abandoned'
@@ -113,7 +120,7 @@ export type DispatchEvent =
   /** The partner declines a seat because its caller already has one or has gone. */
   | { readonly kind: 'partnerDeclined'; readonly callId: string; readonly seatId: string }
   /** A local seat rang for one of the partner's callers. */
-  | { readonly kind: 'partnerRang'; readonly seatId: string; readonly outcome: SeatOutcome }
+  | ({ readonly kind: 'partnerRang' } & RingReport)
   /** The department's handling times as measured by the partner. */
   | { readonly kind: 'partnerHandled'; readonly departmentId: string; readonly times: HandlingTimes }
   /** The partner has sent all its entries and seats. */
@@ -160,7 +167,7 @@ export type DispatchEffect =
   /** To the partner: the local caller does not need its seat. */
   | { readonly kind: 'declinePartnerSeat'; readonly callId: string; readonly seatId: string }
   /** To the partner: its seat rang for a local caller. */
-  | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome }
+  | ({ readonly kind: 'rang' } & RingReport)
   /** The event had no effect; the reason is logged. */
   | { readonly kind: 'ignored'; readonly event: DispatchEvent['kind']; readonly why: string };
 

@@ -1,8 +1,9 @@
 /** Offers seats to waiting calls in queue order. */
+import { isLiveEmergencyWaiting, offerCappedCallbacks } from './capped-callbacks.js';
 import { chooseAllSeats, chooseEmergencySeat, chooseSeats, isOrdinarySeatFree } from './choose-seats.js';
 import type { DispatchDraft } from './dispatch-draft.js';
 import { PARTNER_OFFER_TIMEOUT_MS } from './partner-events.js';
-import { isAnswering, isDue, ringsSince, type QueueEntry } from './queue-entry.js';
+import { isAnswering, isCapped, isDue, ringsSince, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { isAtWork, isFree, type Seat } from './seat.js';
 import { chooseUnattendedPhones } from './unattended-phones.js';
@@ -11,25 +12,32 @@ import { chooseUnattendedPhones } from './unattended-phones.js';
 export function offerCalls(draft: DispatchDraft): void {
   const entries = draft.entries.values();
   if (!entries.some((entry) => entry.emergency !== undefined || isWaiting(draft, entry))) return;
-  const isAnySeatFree =
-    !draft.isTakingOver && isOrdinarySeatFree(draft.nonRingingSeats(), draft.countSpare());
-  // Emergencies can use seats that ordinary calls cannot. If no seat is free, avoid sorting hundreds of ordinary
-  // entries.
-  const some = entries.filter(
-    (entry) => (entry.emergency !== undefined || isAnySeatFree) && isDue(entry, draft.nowWallMs),
-  );
-  for (const { callId } of inOrder(some, draft.settings.ageingMs, draft.nowWallMs)) {
+  const listDue = (isIncluded: (entry: QueueEntry) => boolean): readonly QueueEntry[] => {
+    const due = entries.filter((entry) => isIncluded(entry) && isDue(entry, draft.nowWallMs));
+    return inOrder(due, draft.settings.ageingMs, draft.nowWallMs);
+  };
+  for (const { callId } of listDue((one) => one.emergency !== undefined && !isCapped(one))) {
     const entry = draft.entries.get(callId);
-    if (entry?.emergency !== undefined) {
-      // The node that owns an emergency rings any seat, including ours.
-      if (draft.isOurs(entry) && !mustLeaveSeats(draft, entry, entry.emergency.sinceWallMs))
-        offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
-    } else if (entry !== undefined && isWaiting(draft, entry) && !offerOrdinary(draft, entry)) return;
+    // The node that owns an emergency rings any seat, including ours.
+    if (entry?.emergency === undefined || !draft.isOurs(entry)) continue;
+    if (!mustLeaveSeats(draft, entry, entry.emergency.sinceWallMs))
+      offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
+  }
+  offerCappedCallbacks(draft);
+  // If no seat is free, avoid sorting hundreds of ordinary entries.
+  if (draft.isTakingOver || !isOrdinarySeatFree(draft.nonRingingSeats(), draft.countSpare())) return;
+  for (const { callId } of listDue((one) => one.emergency === undefined)) {
+    const entry = draft.entries.get(callId);
+    if (entry !== undefined && isWaiting(draft, entry) && !offerOrdinary(draft, entry)) return;
   }
 }
 
-/** Whether earlier emergencies that are moving to this node need all the free emergency seats. */
-function mustLeaveSeats(draft: DispatchDraft, { offer }: QueueEntry, sinceWallMs: number): boolean {
+/**
+ * Whether other emergencies need all the free emergency seats: earlier ones that are moving to this node or, for a
+ * callback, any that is on the line.
+ */
+function mustLeaveSeats(draft: DispatchDraft, { offer, callback }: QueueEntry, sinceWallMs: number): boolean {
+  if (callback !== undefined) return isLiveEmergencyWaiting(draft);
   const earlier = draft.awaited.filter((one) => one.sinceWallMs < sinceWallMs).length;
   if (earlier === 0 || offer !== undefined) return false;
   return draft.nonRingingSeats().filter((seat) => isFree(seat) && takesEmergencies(seat)).length <= earlier;
@@ -129,21 +137,21 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
   return (
     choose((seat) => takesEmergencies(seat) && seat.isUnqualifiedForEmergencies !== true) ??
     choose(takesEmergencies) ??
-    takeFromOrdinary(draft, entry) ??
+    takeFromLessUrgent(draft, entry) ??
     // A seat that is not meant for emergencies is better than none.
     (ringing.length === 0 ? chooseEmergencySeat(entry, [...nonRinging, ...partners], nowWallMs) : undefined)
   );
 }
 
-/** Returns all available seats and withdraws their ordinary offers. */
+/** Returns all available seats and withdraws their less urgent offers. */
 function allAvailableSeats(draft: DispatchDraft, entry: QueueEntry): readonly Seat[] {
-  const urgent = draft.urgentSeats();
+  const urgent = draft.urgentSeats(entry);
   const others = draft.seats.values().filter(({ seatId }) => !urgent.has(seatId));
   const seats = [
     ...chooseAllSeats(entry, others, draft.nowWallMs),
     ...chooseUnattendedPhones(draft, entry, others),
   ];
-  for (const { seatId } of seats) draft.preemptOrdinaryOffers(seatId);
+  for (const { seatId } of seats) draft.preemptOffers(entry, seatId);
   return seats;
 }
 
@@ -164,20 +172,19 @@ function addRinging(
     draft.addSeats(entry, { ...offer, deadlineWallMs }, more);
 }
 
-/** Pre-empts a seat that is ringing for an ordinary call, choosing the call that is last in the queue. */
-function takeFromOrdinary(draft: DispatchDraft, entry: QueueEntry): Seat | undefined {
-  const urgent = draft.urgentSeats();
-  const ordinary = draft.inOrder().reverse();
+/** Pre-empts a seat that is ringing for a less urgent call, choosing the call that is last in the queue. */
+function takeFromLessUrgent(draft: DispatchDraft, entry: QueueEntry): Seat | undefined {
+  const urgent = draft.urgentSeats(entry);
+  const others = draft.inOrder().reverse();
   // Prefer local calls: the partner withdraws its offers only when it learns of the emergency, so its phone may still
   // be busy.
-  for (const other of [...ordinary.filter((one) => draft.isOurs(one)), ...ordinary]) {
-    if (other.emergency !== undefined) continue;
+  for (const other of [...others.filter((one) => draft.isOurs(one)), ...others]) {
     const seatId = other.offer?.seatIds.find(
       (one) =>
         isEmergencySeat(draft, one) && !urgent.has(one) && (entry.skippedUntil[one] ?? 0) <= draft.nowWallMs,
     );
     if (seatId === undefined) continue;
-    draft.preemptOrdinaryOffers(seatId);
+    draft.preemptOffers(entry, seatId);
     return draft.seats.get(seatId);
   }
   return undefined;

@@ -40,7 +40,7 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
       break;
     case 'partnerRang': {
       const seat = draft.seats.get(event.seatId);
-      if (seat?.dispatchNode === draft.node) draft.applyOutcome(seat, event.outcome);
+      if (seat?.dispatchNode === draft.node) draft.applyOutcome(seat, event.outcome, event.isCallingBack);
       break;
     }
     case 'partnerHandled':
@@ -75,7 +75,7 @@ function takeEntry(draft: DispatchDraft, entry: QueueEntry): void {
   draft.entries.set(entry.callId, entry);
   for (const seatId of entry.offer?.seatIds ?? []) {
     draft.asked.delete(seatId);
-    if (entry.emergency !== undefined) draft.preemptOrdinaryOffers(seatId);
+    draft.preemptOffers(entry, seatId);
   }
 }
 

@@ -1,10 +1,11 @@
 /** Deadlines of queued calls. All are wall-clock times so that the partner can continue with them. */
+import { anyAgentWallMsOf } from './capped-callbacks.js';
 import type { DispatchDraft } from './dispatch-draft.js';
 import type { DepartmentSettings, DispatchSettings } from './dispatch-settings.js';
 import type { DispatchState } from './dispatch-types.js';
 import { estimateWait } from './estimate-wait.js';
 import { isAnotherFree } from './offer-calls.js';
-import { ringsSince, type EmergencyMark, type QueueEntry } from './queue-entry.js';
+import { isCapped, isLiveEmergency, ringsSince, type EmergencyMark, type QueueEntry } from './queue-entry.js';
 import { positionOf } from './queue-order.js';
 import { isAtWork } from './seat.js';
 import { ASK_OTHERS_MS } from './unattended-phones.js';
@@ -42,13 +43,14 @@ function applyRingTimeout(draft: DispatchDraft, entry: QueueEntry): QueueEntry {
   const { offer } = entry;
   const isDue = offer?.deadlineWallMs !== undefined && offer.deadlineWallMs <= draft.nowWallMs;
   if (!isDue) return entry;
-  if (entry.emergency !== undefined) {
+  if (entry.emergency !== undefined && !isCapped(entry)) {
     // The seat keeps ringing along with all others, but counts a miss so that the next emergency does not ring a
     // possibly empty seat first.
     for (const seatId of offer.seatIds) draft.noteOutcome(seatId, 'noAnswer');
     return draft.put(entry, { offer: { ...offer, deadlineWallMs: undefined } });
   }
-  const hasOther = draft.departmentOf(entry)?.strategy !== 'ringAll' && isAnotherFree(draft, entry);
+  const hasOther =
+    isCapped(entry) || (draft.departmentOf(entry)?.strategy !== 'ringAll' && isAnotherFree(draft, entry));
   // With no other seat free, keep ringing for a caller who is on the line. A callback releases the phone to other calls
   // for a while.
   if (!hasOther && entry.callback === undefined) return entry;
@@ -68,10 +70,10 @@ function isRungFor({ offer }: QueueEntry, nowWallMs: number): boolean {
 
 /**
  * Escalates an emergency to the external number when due. Runs after seats are offered, because the delay depends on
- * whether any seat is ringing.
+ * whether any seat is ringing. A callback has no caller to pass on.
  */
 export function escalateEmergency(draft: DispatchDraft, entry: QueueEntry): void {
-  if (entry.emergency === undefined || !draft.isOurs(entry)) return;
+  if (entry.emergency === undefined || !isLiveEmergency(entry) || !draft.isOurs(entry)) return;
   const emergency = noteUnrung(draft, entry, entry.emergency);
   if (emergency.isExternalRinging || draft.nowWallMs < externalDueOf(entry, emergency, draft.settings))
     return;
@@ -186,6 +188,7 @@ function deadlinesOf(entry: QueueEntry, { node, settings }: DispatchState): numb
   const { offer, emergency, skippedUntil } = entry;
   const ring = offer?.deadlineWallMs === undefined ? [] : [offer.deadlineWallMs];
   const seats = Object.values(skippedUntil);
+  if (isCapped(entry)) return [...ring, ...seats, ...dueOf(entry), anyAgentWallMsOf(entry)];
   // For a partner's entry, only the times at which local seats may ring matter; the partner handles its other
   // deadlines.
   if (entry.mediaNode !== node) return emergency === undefined ? [...seats, ...dueOf(entry)] : [];

@@ -34,10 +34,10 @@ export interface Callback {
   /** The trunk on which the original call arrived. */
   readonly trunkId: string;
   /**
-   * `requested`: the caller requested it by DTMF. `lost`: the call was dropped, or an emergency caller hung up before being
-   * answered.
+   * `requested`: the patient requested it by DTMF or in a conversation. `lost`: the call was dropped. `abandoned`: an
+   * emergency caller hung up before being answered.
    */
-  readonly reason: 'requested' | 'lost';
+  readonly reason: 'requested' | 'lost' | 'abandoned';
   /** The original call. */
   readonly ofCallId: string;
   /** The home node of the service address on which the call arrived. The entry moves with that address. */
@@ -47,7 +47,8 @@ export interface Callback {
   /** The earliest time for the next attempt. */
   readonly dueWallMs: number;
   /**
-   * Set on an emergency whose attempts are exhausted. It is never due again but stays queued until a user handles it.
+   * Set on an emergency whose attempts are exhausted, or whose number the outbound rules forbid. It is never due but
+   * stays queued until a user handles it.
    */
   readonly isGivenUp?: true;
 }
@@ -89,6 +90,22 @@ export function isDue({ callback }: QueueEntry, nowWallMs: number): boolean {
 /** Whether the seat counts as one that may answer this call. It does not for a while after it has failed to. */
 export function isAnswering({ skippedUntil }: QueueEntry, seatId: string, nowWallMs: number): boolean {
   return (skippedUntil[seatId] ?? -Infinity) <= nowWallMs;
+}
+
+export function isLiveEmergency({ emergency, callback }: QueueEntry): boolean {
+  return emergency !== undefined && callback === undefined;
+}
+
+/** Whether this is an emergency callback that anyone can cause, and whose seats are therefore limited. */
+export function isCapped({ emergency, callback }: QueueEntry): boolean {
+  return emergency !== undefined && callback !== undefined && callback.reason !== 'lost';
+}
+
+/** Returns the entry's class in the queue order, starting at 0. It may take a seat that rings for a higher rank. */
+export function rankOf(entry: QueueEntry): number {
+  if (entry.emergency === undefined) return 3;
+  if (entry.callback === undefined) return 0;
+  return isCapped(entry) ? 2 : 1;
 }
 
 /** Returns when an emergency starts ringing; the escalation stages count from then. */

@@ -1,5 +1,5 @@
 /** Messages that the ACD exchanges with the partner node. */
-import type { SeatOutcome } from './dispatch-types.js';
+import type { RingReport } from './dispatch-types.js';
 import type { HandlingTimes } from './estimate-wait.js';
 import type { QueueEntry } from './queue-entry.js';
 import type { Seat } from './seat.js';
@@ -19,4 +19,4 @@ export type QueueMessage =
   /** Offers one of the sender's free seats to a caller on the receiver. The next two messages report the outcome. */
   | { readonly kind: 'offerSeatToPartner'; readonly callId: string; readonly seatId: string }
   | { readonly kind: 'declinePartnerSeat'; readonly callId: string; readonly seatId: string }
-  | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome };
+  | ({ readonly kind: 'rang' } & RingReport);

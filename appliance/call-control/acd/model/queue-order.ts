@@ -1,14 +1,18 @@
 /**
  * The queue order, which is the same across all departments and both nodes:
  *
- * 1. Emergencies, longest-standing first.
+ * 1. Emergencies: callers on the line, then callbacks to calls that were cut off, then all other emergency callbacks.
+ *    In each group the longest-standing is first.
  * 2. Priority, which grows by one for each `ageingMs` of waiting.
  * 3. Arrival time, with ties broken by ID so that both nodes agree.
  *
  * Starvation bound: once a call of priority p has waited (q - p) * ageingMs, no call of priority q that arrives later
  * is served before it.
  */
-import type { QueueEntry } from './queue-entry.js';
+import { rankOf, type QueueEntry } from './queue-entry.js';
+
+/** A patient who has asked for an emergency callback goes ahead of the calls that were abandoned up to this long before. */
+const REQUEST_LEAD_MS = 600_000;
 
 export function effectivePriority(entry: QueueEntry, ageingMs: number, nowWallMs: number): number {
   const waitedMs = Math.max(0, nowWallMs - entry.arrivedWallMs);
@@ -16,9 +20,12 @@ export function effectivePriority(entry: QueueEntry, ageingMs: number, nowWallMs
 }
 
 function compareEmergency(a: QueueEntry, b: QueueEntry): number {
-  if (a.emergency === undefined || b.emergency === undefined)
-    return Number(a.emergency === undefined) - Number(b.emergency === undefined);
-  return a.emergency.sinceWallMs - b.emergency.sinceWallMs;
+  return rankOf(a) - rankOf(b) || urgentSinceOf(a) - urgentSinceOf(b);
+}
+
+function urgentSinceOf({ emergency, callback }: QueueEntry): number {
+  if (emergency === undefined) return 0;
+  return emergency.sinceWallMs - (callback?.reason === 'requested' ? REQUEST_LEAD_MS : 0);
 }
 
 /** Negative when `a` goes first. */

@@ -32,10 +32,12 @@ export interface Seat {
   readonly callsTaken: number;
   /** Number of consecutive unanswered offers. */
   readonly unanswered: number;
+  /** The seat is dialling, talking or in wrap-up for a capped callback (capped-callbacks.ts). */
+  readonly isCallingBack?: true;
 }
 
 /** The seat fields that are reported to the ACD; it maintains the others itself. */
-export type SeatUpdate = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered'>;
+export type SeatUpdate = Omit<Seat, 'idleSinceWallMs' | 'callsTaken' | 'unanswered' | 'isCallingBack'>;
 
 /** Whether the seat takes its share of calls, which excludes an agent on a break. */
 export function isAtWork(state: SeatState): boolean {

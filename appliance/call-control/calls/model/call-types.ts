@@ -129,8 +129,8 @@ export interface CallbackRequest {
   /** The caller's number in the trunk's format. */
   readonly number: string;
   readonly trunkId: string;
-  /** `lost` means that the call was dropped. */
-  readonly reason: 'requested' | 'lost';
+  /** `lost` means that the call was dropped, and `abandoned` that an emergency caller hung up unanswered. */
+  readonly reason: 'requested' | 'lost' | 'abandoned';
   /** The call that originally held the queue position. */
   readonly ofCallId: string;
   /** Number of attempts, including this one. */

@@ -102,7 +102,7 @@ export function planDepartment(question: RouteQuery, wanted: string): RoutePlan 
 /**
  * Whether a caller with this number may be called back. Caller IDs are forged to trigger expensive calls, and a PBX may
  * present one of the hospital's own numbers. An international number needs an outbound rule that allows it; a domestic
- * one is allowed unless a rule forbids it. Outbound rules do not restrict emergencies.
+ * one is allowed unless a rule forbids it. Outbound rules do not restrict an emergency that was cut off.
  */
 export function mayCallBack(question: RouteQuery, isUrgent: boolean): boolean {
   const { telephony, routing } = question;
@@ -117,6 +117,18 @@ export function mayCallBack(question: RouteQuery, isUrgent: boolean): boolean {
   return (
     plan.kind === 'dial' || (hasNoRule && number?.startsWith(`+${routing.numberPlan.countryCode}`) === true)
   );
+}
+
+/**
+ * Whether an emergency caller who hung up unanswered may be dialled. One ring with a forged number causes such a
+ * callback, so the outbound rules apply. An extension of the hospital's PBX needs no rule.
+ */
+export function mayCallBackAbandoned(question: RouteQuery): boolean {
+  if (mayCallBack(question, false)) return true;
+  const number = normaliseNumber(question.dialled, question.routing.numberPlan) ?? '';
+  const plan = planOutbound(question);
+  const hasNoRule = plan.kind === 'refuse' && plan.reason.key === 'outbound.unknown';
+  return hasNoRule && /^[1-9]/.test(number) && !isPublicEmergencyNumber(number);
 }
 
 /**

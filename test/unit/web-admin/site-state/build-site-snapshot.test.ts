@@ -106,7 +106,11 @@ const withWaiting = (...all: readonly ReturnType<typeof waiting>[]): SiteSnapsho
   return siteSnapshot([snapshot('a', { control: fields }), ...ALL.slice(1)]);
 };
 
-const calledBack = (callId: string, reason: 'requested' | 'lost', fields: Partial<ControlEntry> = {}) => ({
+const calledBack = (
+  callId: string,
+  reason: 'requested' | 'lost' | 'abandoned',
+  fields: Partial<ControlEntry> = {},
+) => ({
   ...waiting(callId, 'reception', NOW - 11_000).entry,
   mediaNode: 'a',
   callback: { number: '139', trunkId: 'main', reason },
@@ -445,6 +449,13 @@ spec('site snapshot', (it) => {
     assert.equal([queue?.waiting, queue?.emergencies, queue?.callbacks], [1, 1, 0]);
     assert.equal(codes(shown), ['emergencyWaiting']);
     assert.is(decideLight(shown).severity, 'emergency');
+  });
+
+  it('reports the callback to an abandoned emergency after a minute, apart from waiting callers', () => {
+    const emergency = { sinceWallMs: NOW, trigger: 'number', isExternalRinging: false };
+    const codesAfter = (waitedMs: number) =>
+      codes(withCallbacks(calledBack('k', 'abandoned', { emergency, arrivedWallMs: NOW - waitedMs })));
+    assert.equal([codesAfter(59_000), codesAfter(61_000)], [[], ['emergencyCallbackWaiting']]);
   });
 
   it('raises an alarm for an emergency whose callback failed, for as long as its queue entry exists', () => {

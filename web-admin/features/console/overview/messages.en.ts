@@ -43,9 +43,12 @@ export const en: Record<keyof typeof zh, string> = {
 
   'alarm.emergencyWaiting': 'An emergency call has been waiting for over 10 s',
   'alarm.emergencyWaiting.next': 'Have any agent answer it now. See Calls.',
-  'alarm.emergencyUnreached': 'An emergency call dropped and repeated callbacks failed',
+  'alarm.emergencyCallbackWaiting': 'An emergency callback has been pending for over a minute',
+  'alarm.emergencyCallbackWaiting.next':
+    'Have more agents become ready, or open the callback under Calls, dial the number and select “Handle manually”.',
+  'alarm.emergencyUnreached': 'An emergency caller could not be called back',
   'alarm.emergencyUnreached.next':
-    'A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
+    'Three attempts failed, or the outbound rules forbid the number. A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
   'alarm.noQualifiedAgent': 'No logged-in agent has the licence or courses that {department} requires',
   'alarm.noQualifiedAgent.next':
     'Log in a qualified agent, or grant an override under Qualifications. Emergency calls still ring.',
@@ -132,6 +135,10 @@ export const en: Record<keyof typeof zh, string> = {
     'Call control on node {node} cannot reach its recorder; calls are not being recorded',
   'alarm.calls.recorderUnreachable.next':
     'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
+  'alarm.calls.emergencyAbandonBurst':
+    '{detail} emergency callers hung up unanswered at node {node} in the last five minutes',
+  'alarm.calls.emergencyAbandonBurst.next':
+    'Check under Calls whether they are real. If so, staff more emergency seats. If they are nuisance calls, ask the carrier to trace and block them.',
   'alarm.calls.emergencyRejected': 'Node {node} had to reject an emergency call in the last hour',
   'alarm.calls.emergencyRejected.next':
     'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',

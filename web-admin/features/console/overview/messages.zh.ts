@@ -41,9 +41,12 @@ export const zh = {
 
   'alarm.emergencyWaiting': '急救来电排队超过 10 秒',
   'alarm.emergencyWaiting.next': '请立即安排坐席接听，详见“通话”页。',
-  'alarm.emergencyUnreached': '急救来电中断，多次回拨均未接通',
+  'alarm.emergencyCallbackWaiting': '急救回拨等待超过 1 分钟',
+  'alarm.emergencyCallbackWaiting.next':
+    '请安排更多坐席就绪，或在“通话”页打开该回拨，手动拨打后点击“人工处理”。',
+  'alarm.emergencyUnreached': '未能回拨急救来电',
   'alarm.emergencyUnreached.next':
-    '请值班主任、主管或坐席在“通话”页打开该来电，再次拨打或派人前往，然后点击“人工处理”。',
+    '三次回拨均未接通，或外呼规则禁止拨打该号码。请值班主任、主管或坐席在“通话”页打开该来电，手动拨打或派人前往，然后点击“人工处理”。',
   'alarm.noQualifiedAgent': '{department}已签入的坐席均不具备所需的执业证书或培训',
   'alarm.noQualifiedAgent.next': '请安排具备资质的坐席签入，或在“资质与培训”中临时授权。急救来电仍会振铃。',
   'alarm.emergencyUnstaffed': '{department}负责接听急救来电，但当前无坐席签入',
@@ -111,6 +114,9 @@ export const zh = {
   'alarm.calls.recorderUnreachable': '节点 {node} 的呼叫控制无法连接录音服务，通话未被录音',
   'alarm.calls.recorderUnreachable.next':
     '通话不受影响。请检查该节点的 wardline-recorder 服务，或排空该节点。',
+  'alarm.calls.emergencyAbandonBurst': '节点 {node} 最近 5 分钟内有 {detail} 个急救来电未接听即挂断',
+  'alarm.calls.emergencyAbandonBurst.next':
+    '请在“通话”页核实。如为真实来电，请增加急救坐席；如为骚扰电话，请联系运营商溯源并拦截。',
   'alarm.calls.emergencyRejected': '节点 {node} 在最近一小时内拒绝了急救来电',
   'alarm.calls.emergencyRejected.next':
     '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',

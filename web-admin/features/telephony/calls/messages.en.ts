@@ -49,7 +49,8 @@ export const en: Record<keyof typeof zh, string> = {
 
   'callback.requested': 'Callback pending',
   'callback.lost': 'Dropped, callback pending',
-  'callback.givenUp': 'Dropped, callback failed',
+  'callback.abandoned': 'Abandoned, callback pending',
+  'callback.givenUp': 'Not reached, handle manually',
 
   'complaint.emergency': '“{word}”: escalated to emergency. An emergency agent is ringing or has answered.',
   'complaint.unsure': '“{word}”: this may be an emergency. Ask the caller, and escalate if it is.',

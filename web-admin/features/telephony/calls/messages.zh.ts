@@ -46,7 +46,8 @@ export const zh = {
 
   'callback.requested': '待回拨',
   'callback.lost': '来电中断，待回拨',
-  'callback.givenUp': '来电中断，回拨未接通',
+  'callback.abandoned': '未接听即挂断，待回拨',
+  'callback.givenUp': '未能回拨，需人工处理',
 
   'complaint.emergency': '“{word}”：已转为急救，急救坐席已接听或正在振铃',
   'complaint.unsure': '“{word}”：可能是急症，请向来电者确认，如属实请转为急救',

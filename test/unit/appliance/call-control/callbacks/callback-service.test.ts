@@ -82,6 +82,7 @@ class Bench {
       }),
       closedUntil: () => this.closedUntilWallMs,
       mayCall: (_number, isUrgent) => isUrgent || !this.isBarred,
+      mayCallAbandoned: () => !this.isBarred,
       normalise: (number) => number.replace(/^86/, ''),
       publishCallbackOver: (number) => this.reported.push(number),
       nextCallId: () => `n${String((this.#ids += 1))}`,
@@ -386,7 +387,7 @@ spec('callbacks', (it) => {
     assert.equal(bench.queue.state.entries, {});
   });
 
-  it('are not created for a barred number, except for an emergency', () => {
+  it('are not created for a barred number, except for an emergency that was cut off', () => {
     const bench = new Bench();
     bench.isBarred = true;
     bench.desk.keep(callOf(PATIENT), queuePosition, 'requested');

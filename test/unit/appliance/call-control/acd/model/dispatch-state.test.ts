@@ -33,7 +33,10 @@ spec('ACD: a callback entry', (it) => {
     const bench = new QueueBench();
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady' });
-    bench.arrive('k1', { callback: { ...callback, dueWallMs: START_MS + 20_000 }, trigger: 'number' });
+    bench.arrive('k1', {
+      callback: { ...callback, reason: 'lost', dueWallMs: START_MS + 20_000 },
+      trigger: 'number',
+    });
     bench.pass(19_999);
     assert.is(bench.take(), '');
     bench.pass(1);
