@@ -4,12 +4,16 @@
  *
  * To collect 300 emergencies within minutes, time runs 30 times faster than in a hospital and one call in ten is an
  * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
+ *
+ * The lab site also gets twelve one-ring calls a minute to the emergency number, which the simulation lacks. They come from
+ * domestic numbers, so each is called back, and the callback holds its seat for as long as any other call.
  */
+import { every } from '#cluster/base/every.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
 import type { UaEvent } from '#ops/softphone/ua-commands.js';
-import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
-import { largeHospital } from '#test/support/box/large-hospital.js';
+import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
+import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
 import { clock, SITE_NODES } from '#test/support/box/test-box.js';
 import { drawExponential, SurgeModel, type SurgeRules } from '#test/support/surge-model.js';
 import type { Metrics } from './figures.js';
@@ -26,10 +30,12 @@ export const metrics: Metrics = {
     unit: 'ms',
     help: 'time from the trunk INVITE to the INVITE at a seat, in simulated hospital time',
   },
+  callbacks: { unit: 'calls', help: 'callbacks to one-ring calls for which a seat rang' },
   refusedCalls: { unit: 'calls', help: 'ordinary calls that were rejected' },
 };
 export const trials = { full: 1, quick: 1 };
 
+const EMERGENCY_NUMBER = '01065129120';
 const SCALE = 30;
 const RULES: SurgeRules = {
   nodes: SITE_NODES,
@@ -44,6 +50,9 @@ const RULES: SurgeRules = {
 const EMERGENCIES = { full: 310, quick: 60 };
 const SIMULATED = 2000;
 const TRIAL_MS_MAX = 310_000;
+const ONE_RING_EVERY_MS = 5000;
+const ONE_RING_MS = 1000;
+const ONE_RING_PREFIX = '137';
 const SOON_MS = 10_000;
 /** Time allowed after the last emergency call for those still waiting. */
 const LAST_MS = 3000;
@@ -68,7 +77,10 @@ class Surge {
   readonly #rangMs = new Map<string, number>();
   /** When each emergency call was placed, by caller number. */
   readonly #calledMs = new Map<string, number>();
+  /** Numbers of the one-ring calls that are still on the line. */
+  readonly #oneRinging = new Set<string>();
   #calls = 0;
+  callbacks = 0;
   refused = 0;
 
   constructor(phones: UaFarm, trunk: UaFarm) {
@@ -87,12 +99,15 @@ class Surge {
       }),
     ];
     const endMs = clock.monotonicMs() + TRIAL_MS_MAX;
+    const stopping = new AbortController();
+    every(ONE_RING_EVERY_MS / SCALE, { clock, signal: stopping.signal }, () => void this.#ringOnce());
     let isFull = false;
     while (this.#calledMs.size < emergencies && clock.monotonicMs() < endMs && !signal.aborted) {
       await clock.sleep(drawExponential(this.#rng, RULES.handlingMs / SCALE / RULES.erlang));
       isFull ||= this.#waiting.size >= RULES.waitingMax;
       this.#arrive(isFull);
     }
+    stopping.abort();
     await clock.sleep(LAST_MS);
     for (const end of ends) end();
     // An emergency call for which no seat has rung counts as an infinite wait.
@@ -109,15 +124,31 @@ class Surge {
   }
 
   async #call(number: string, isEmergency: boolean, isCounted: boolean): Promise<void> {
-    const dialled = isEmergency ? '01065129120' : '01065129000';
+    const dialled = isEmergency ? EMERGENCY_NUMBER : '01065129000';
     const id = await this.#trunk.call(`carrier-${this.#rng.pick(SITE_NODES)}`, dialled, number);
     this.#numbers.set(id, number);
     const { times } = await this.#trunk.report(id);
     if (isCounted && times.invite !== undefined) this.#calledMs.set(number, times.invite);
   }
 
+  async #ringOnce(): Promise<void> {
+    this.#calls += 1;
+    const number = `${ONE_RING_PREFIX}${String(this.#calls).padStart(8, '0')}`;
+    const node = SITE_NODES[this.#calls % SITE_NODES.length] ?? 'a';
+    this.#oneRinging.add(number);
+    const call = await this.#trunk.call(`carrier-${node}`, EMERGENCY_NUMBER, number);
+    await clock.sleep(ONE_RING_MS / SCALE);
+    await this.#trunk.command({ do: 'hangUp', call });
+    // On a busy machine the seat's INVITE can arrive after the hang-up, and must not be answered.
+    await clock.sleep(ONE_RING_MS / SCALE);
+    this.#oneRinging.delete(number);
+  }
+
   #onSeat(event: UaEvent): void {
     if (event.event === 'incoming') {
+      if (this.#oneRinging.delete(event.caller)) return;
+      if (event.caller.startsWith(ONE_RING_PREFIX)) this.callbacks += 1;
+      this.#phones.command({ do: 'answer', call: event.call }).catch(() => undefined);
       this.#waiting.delete(event.caller);
       if (!this.#rangMs.has(event.caller)) this.#rangMs.set(event.caller, event.atMs);
     } else if (event.event === 'up') {
@@ -146,13 +177,15 @@ export async function run(context: BenchContext): Promise<void> {
   context.add('simulatedWithin10s', percentSoon(simulated.slice(SIMULATED / 10)));
   const seats = Math.ceil(RULES.seats / SITE_NODES.length);
   await withBenchBox(largeHospital(RULES.seats, seats, { dispatch }), async (_box, phones, trunk) => {
-    await staffSeats(phones, RULES.seats);
+    // The surge answers the calls, except those that ring once.
+    for (const seat of largeSeats(RULES.seats)) await staffSeat(phones, seat, { policy: { kind: 'ring' } });
     await openCarriers(trunk);
     context.log(`${String(RULES.seats)} seats are ready`);
     const surge = new Surge(phones, trunk);
     const emergencies = context.quick ? EMERGENCIES.quick : EMERGENCIES.full;
     const waitsMs = (await surge.run(emergencies, context.signal)).map((ms) => ms * SCALE);
     context.add('emergencyWithin10s', percentSoon(waitsMs));
+    context.add('callbacks', surge.callbacks);
     context.add('refusedCalls', surge.refused);
     for (const ms of waitsMs) if (Number.isFinite(ms)) context.add('emergencyWaitMs', ms);
   });
