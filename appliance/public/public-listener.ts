@@ -227,8 +227,9 @@ export class PublicListener {
     if (name === undefined) throw publicErrors.PUBLIC_NOT_FOUND();
     await this.#getSettingsFor(request);
     const body = await readBody(request, CHAT_BYTES_MAX);
+    if (name === 'chatCallback') return this.#serveCallback(client, body);
     const { opens, responses } = this.#admission;
-    const params = { ...parseObject(body), mayOpen: opens.left(client) >= 1 } as ParamsOf<
+    const params = { ...parseObject(body), ...this.#admission.opensOf(client) } as ParamsOf<
       PublicContract[typeof name]
     >;
     const result = await this.#pass(client, name === 'chatWait' ? undefined : body, () =>
@@ -239,6 +240,21 @@ export class PublicListener {
     const answer = json(200, result);
     responses.charge(client, answer.body.length);
     return answer;
+  }
+
+  /** The allowance is taken first, so that parallel requests cannot share it. */
+  async #serveCallback(client: string, body: Buffer): Promise<Answer> {
+    const fields = parseObject(body) as ParamsOf<PublicContract['chatCallback']>;
+    const mayCallBack = this.#admission.takeCallback(client);
+    let isValid = false;
+    try {
+      ({ isValid } = await this.#pass(client, body, () =>
+        this.#options.business('chatCallback', { ...fields, mayCallBack }),
+      ));
+      return json(200, { isValid });
+    } finally {
+      if (mayCallBack && !isValid) this.#admission.returnCallback(client);
+    }
   }
 
   #serveWidget({ headers: given }: IncomingMessage): Answer {

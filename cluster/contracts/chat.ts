@@ -34,8 +34,11 @@ export interface ChatView extends Pick<Conversation, 'revision' | 'callback'> {
   readonly ratingPath?: string;
 }
 
-/** Only with `opened` and `stored` is the message kept. `full` concerns the site, and `tooLong` the conversation. */
-export type SendOutcome = 'opened' | 'stored' | 'ended' | 'disabled' | 'full' | 'tooLong';
+/**
+ * Only with `opened` and `stored` is the message in a conversation. `full` concerns the site, and `tooLong` the
+ * conversation. `reported`: the message may be an emergency but could open no chat, and is in an urgent ticket instead.
+ */
+export type SendOutcome = 'opened' | 'stored' | 'ended' | 'disabled' | 'full' | 'reported' | 'tooLong';
 
 export interface ChatStatus {
   /** Whether this node's public listener has made contact in the last 30 s. */
@@ -63,6 +66,7 @@ export const CHAT_WIDGET_CONTRACT = {
    * Stores a patient's message, and then the bot's reply. The first message opens the conversation.
    * @param choice The value of the button that was pressed.
    * @param mayOpen False if the sender's address has opened too many conversations.
+   * @param mayOpenForEmergency False if it has also used up the further ones that an emergency may open.
    * @throws CHAT_UNAVAILABLE
    */
   chatSend: method({
@@ -72,6 +76,7 @@ export const CHAT_WIDGET_CONTRACT = {
     choice: optional(text(60)),
     language: oneOf('zh', 'en'),
     mayOpen: boolean,
+    mayOpenForEmergency: optional(boolean),
   }).returns<{ readonly outcome: SendOutcome }>(),
   /**
    * Answers when the conversation's revision differs from `revision`, or after 10 s.
@@ -79,8 +84,13 @@ export const CHAT_WIDGET_CONTRACT = {
    */
   chatWait: method({ token, revision: integer(0), lastId: optional(text(100)) }).returns<ChatView>(),
   chatEnd: method({ token }).returns<Done>(),
-  /** Accepts the offer of an emergency callback. */
-  chatCallback: method({ token, number: text(40) }).returns<{ readonly isValid: boolean }>(),
+  /**
+   * Accepts the offer of an emergency callback.
+   * @param mayCallBack False if the sender's address has asked for too many.
+   */
+  chatCallback: method({ token, number: text(40), mayCallBack: optional(boolean) }).returns<{
+    readonly isValid: boolean;
+  }>(),
 };
 
 export type PublicContract = typeof CHAT_WIDGET_CONTRACT &

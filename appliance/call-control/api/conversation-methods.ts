@@ -6,8 +6,11 @@ import { localTimeOf } from '../routing/local-time.js';
 import { findOpen } from '../routing/model/decide-route.js';
 import type { AdminControl } from './admin-control.js';
 
-/** Anyone on the internet can type a number into the chat, so such callbacks must never fill the emergency queue. */
-const UNVERIFIED_MAX = 3;
+/**
+ * Anyone on the internet can type a number into the chat. The public listener limits each address, and this limits a
+ * flood from many addresses. The caller of the method turns a refusal into an urgent ticket.
+ */
+const UNVERIFIED_MAX = 30;
 const UNVERIFIED_WINDOW_MS = 600_000;
 
 export function conversationMethods(

@@ -49,6 +49,15 @@ async function sendRaw(port: number, text: string): Promise<string> {
   return data.toString().split('\r\n')[0] ?? '';
 }
 
+/** Returns the priority, number and description of each ticket. */
+async function readTickets(): Promise<readonly unknown[][]> {
+  return (await store.query(['SELECT * FROM tickets ORDER BY number'], 'weak', 10_000)).map((row) => [
+    row['priority'],
+    dataKey.decrypt('tickets.phone', String(row['phone'])),
+    dataKey.decrypt('tickets.description', String(row['description'])),
+  ]);
+}
+
 spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
     store = (await startRqlited(t)).client;
@@ -275,5 +284,45 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     await configure({ openChatsMax: 5 });
     assert.is(await open('203.0.113.3'), 'full');
     assert.is((await a.node.panel('status')).chat?.refused, 5);
+  });
+
+  it('calls back a patient after another address has used up its callbacks, and opens a ticket for the rest', async (t) => {
+    const { a } = await openChatScene(t, store, new FakeClock());
+    await store.execute([['DELETE FROM tickets']], 10_000);
+    const request = async (address: string, index: number): Promise<ChatClient> => {
+      const client = new ChatClient(a.url, address);
+      await client.send('胸痛');
+      await client.requestCallback('not a number');
+      await client.requestCallback(`1390000000${String(index)}`);
+      return client;
+    };
+    const addresses = ['2001:db8::1', '2001:db8::2', '2001:db8::3', '2001:db8::4', '203.0.113.2'];
+    const clients: ChatClient[] = [];
+    for (const [index, address] of addresses.entries()) clients.push(await request(address, index));
+    const views = await Promise.all(clients.map((client) => client.wait()));
+    assert.equal(
+      views.map(({ callback }) => callback),
+      ['requested', 'requested', 'requested', 'refused', 'requested'],
+    );
+    assert.is(views[3]?.messages.at(-1)?.notice, 'callbackRefused');
+    assert.equal(await readTickets(), [['urgent', '+8613900000003', '胸痛']]);
+  });
+
+  it('opens a chat for an emergency when the limits are reached, and then a ticket', async (t) => {
+    const { a, configure } = await openChatScene(t, store, new FakeClock());
+    await store.execute([['DELETE FROM tickets']], 10_000);
+    const open = (address: string, text: string): Promise<string> =>
+      new ChatClient(a.url, address).send(text);
+    for (let index = 0; index < 20; index += 1) await open('203.0.113.1', '你好');
+    await configure({ openChatsMax: 5 });
+    assert.equal([await open('203.0.113.2', '你好'), await open('203.0.113.2', '胸痛')], ['full', 'opened']);
+    const outcomes: string[] = [];
+    for (let index = 0; index < 7; index += 1)
+      outcomes.push(await open('203.0.113.1', `胸痛 ${String(index)}`));
+    assert.equal(outcomes, [...Array<string>(5).fill('opened'), 'reported', 'reported']);
+    const tickets = await readTickets();
+    assert.equal(tickets[0], ['urgent', '', '胸痛 5']);
+    const comments = await store.query(['SELECT text FROM ticket_events'], 'weak', 10_000);
+    assert.is(dataKey.decrypt('ticket_events.text', String(comments.at(-1)?.['text'])), '胸痛 6');
   });
 });

@@ -5,7 +5,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
-import { openInboxScene } from '#test/support/panel/inbox-scene.js';
+import { BARRED_NUMBER, openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { FAMILY_NUMBER } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -150,7 +150,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await whereAre('c'), ['1002']);
   });
 
-  it('puts an emergency first, raises an alarm, and limits callbacks to typed numbers', async (t) => {
+  it('puts an emergency first, raises an alarm, and calls back a fourth typed number too', async (t) => {
     const { queueChat, write, dispatch, whereAre, transcript, inbox, callbacks, setSeats, panel } =
       await open(t);
     await queueChat('plain', '没有胸痛，只是想问问');
@@ -172,10 +172,33 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
       assert.is(await inbox.requestCallback(id, `1390000000${String(index)}`), true);
       await dispatch([]);
     }
-    assert.equal(callbacks, ['+8613900000000', '+8613900000001', '+8613900000002']);
+    assert.equal(callbacks, ['+8613900000000', '+8613900000001', '+8613900000002', '+8613900000003']);
     assert.equal((await transcript('urgent')).slice(0, 3), ['我爸胸口疼', 'emergency', 'queued']);
     assert.ok((await transcript('urgent')).includes('callbackQueued'));
-    assert.ok((await transcript('e3')).includes('callbackRefused'));
+    assert.ok((await transcript('e3')).includes('callbackQueued'));
+  });
+
+  it("opens an urgent ticket for a callback above the site's allowance, and tells the patient", async (t) => {
+    const { write, text, dispatch, transcript, inbox, callbacks, centre } = await open(t);
+    for (let index = 0; index <= 30; index += 1) {
+      await write(`e${String(index)}`, '救命');
+      await inbox.requestCallback(`e${String(index)}`, String(13_900_000_100 + index));
+      if (index >= 29) await dispatch([]);
+    }
+    assert.is(callbacks.length, 30);
+    assert.ok((await transcript('e30')).includes('callbackRefused'));
+    const tickets = () => query('SELECT priority, channel FROM tickets ORDER BY number');
+    assert.equal(await tickets(), [{ priority: 'urgent', channel: 'chat' }]);
+
+    // The sender of an SMS is not affected by the typed numbers, but may have a number that cannot be dialled.
+    for (const from of ['13900000008', BARRED_NUMBER])
+      for (const sms of ['我现在喘不过气', '1']) await text(sms, from);
+    await dispatch([]);
+    assert.is(callbacks.at(-1), '+8613900000008');
+    assert.equal((await tickets())[1], { priority: 'urgent', channel: 'sms' });
+    await waitFor('the patient is told', () =>
+      centre.smsReceived().some((sms) => sms.text.includes('无法立即回电')),
+    );
   });
 
   it('makes one conversation of a number’s texts, and sends each reply once', async (t) => {

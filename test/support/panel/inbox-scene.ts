@@ -32,6 +32,8 @@ import { TriageFeature } from '#appliance/business/patients/triage/feature.js';
 import type { ModelAccess } from '#firmware-config/intent/triage-client.js';
 import { readings } from '../readings.js';
 
+/** Call control refuses to call this number back. */
+export const BARRED_NUMBER = '13900000007';
 const HOST = '127.0.0.1';
 const { routing, telephony } = parseExampleCalls(parseSite(labSite()), true);
 /** The first two accounts that log in. */
@@ -92,7 +94,8 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     seats: { nodes: ['a'], isHolder: () => true },
     trunks: { list: () => [] },
     callbacks: {
-      requestForConversation: (_: string, { number }: { number: string }) => callbacks.push(number) > 0,
+      requestForConversation: (_: string, { number }: { number: string }) =>
+        !number.endsWith(BARRED_NUMBER) && callbacks.push(number) > 0,
     },
   } as unknown as AdminControl;
   const asked = (): never => panel.commands.at(-1)?.params as never;

@@ -120,9 +120,11 @@ export class ChatFeature implements Feature {
         await this.#getChats().end(token);
         return DONE;
       },
-      chatCallback: async ({ token, number }) => {
+      chatCallback: async ({ token, number, mayCallBack }) => {
         this.#getChats();
-        return { isValid: await this.#parts.queue.requestCallback(conversationIdOf(token), number) };
+        return {
+          isValid: await this.#parts.queue.requestCallback(conversationIdOf(token), number, mayCallBack),
+        };
       },
     };
   }

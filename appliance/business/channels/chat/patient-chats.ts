@@ -13,6 +13,7 @@ import {
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -26,7 +27,10 @@ export interface ChatQueue {
   onPatientMessage(conversation: Conversation, text: string): Promise<{ readonly isHandled: boolean }>;
   handOver(id: string): Promise<void>;
   /** @returns False if the number is invalid. */
-  requestCallback(id: string, number: string): Promise<boolean>;
+  requestCallback(id: string, number: string, mayCallBack?: boolean): Promise<boolean>;
+  judge(text: string): Promise<Verdict>;
+  /** Passes an emergency message that could open no chat to a person. */
+  reportUnopened(id: string, text: string): Promise<void>;
 }
 
 export interface PatientChatsParts {
@@ -164,12 +168,28 @@ export class PatientChats {
     return before === undefined ? 'opened' : 'stored';
   }
 
-  async #findRefusal(progress: Progress | undefined, { mayOpen }: Send): Promise<SendOutcome | undefined> {
+  async #findRefusal(progress: Progress | undefined, request: Send): Promise<SendOutcome | undefined> {
     const { isEnabled, openChatsMax } = this.#parts.settings.active.settings;
     if (progress?.conversation.state === 'ended') return 'ended';
     if (progress !== undefined) return progress.messageCount >= MESSAGES_MAX ? 'tooLong' : undefined;
     if (!isEnabled) return 'disabled';
-    return mayOpen && (await this.countOpen()) < openChatsMax ? undefined : 'full';
+    return request.mayOpen && (await this.countOpen()) < openChatsMax
+      ? undefined
+      : this.#findRefusalWhenFull(request);
+  }
+
+  /** Other people may have used up the limits, so a message that may be an emergency always reaches a person. */
+  async #findRefusalWhenFull({
+    token,
+    id,
+    text,
+    mayOpenForEmergency,
+  }: Send): Promise<SendOutcome | undefined> {
+    const { queue } = this.#parts;
+    if ((await queue.judge(text)) === 'routine') return 'full';
+    if (mayOpenForEmergency !== false) return undefined;
+    await queue.reportUnopened(sha256Of(`${token} ${id}`).slice(0, 32), text);
+    return 'reported';
   }
 
   async #answer({ conversation, botState, sealedBot }: Progress, request: Send): Promise<void> {

@@ -14,6 +14,7 @@ import {
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { planConversationTicket } from './conversation-tickets.js';
 
 export interface TrackedConversation extends Conversation {
   /** Since when the agent of an active conversation has owed a reply. */
@@ -114,13 +115,19 @@ export async function findPatientNumber(
   return row === undefined ? phone : readMessage(dataKey, row).text;
 }
 
-/** Records whether call control has queued the emergency callback, and tells the patient. */
-export function planCallbackAnswer(
-  { dataKey, clock }: DataContext,
-  id: string,
-  isQueued: boolean,
-): readonly Statement[] {
+/** Records whether the emergency callback is queued, and tells the patient. If it is not, a person gets an urgent ticket. */
+export async function planCallbackAnswer(
+  context: DataContext,
+  conversation: Conversation,
+  { number, isQueued }: { readonly number: string; readonly isQueued: boolean },
+): Promise<readonly Statement[]> {
+  const { dataKey, clock } = context;
+  const { id } = conversation;
   const notice = noticeOf('callbackAnswer', isQueued ? 'callbackQueued' : 'callbackRefused', clock.wallMs());
   const sql = "UPDATE conversations SET callback = ? WHERE id = ? AND callback = 'requested'";
-  return [planAddMessage(dataKey, id, notice), [sql, isQueued ? 'queued' : 'refused', id]];
+  return [
+    planAddMessage(dataKey, id, notice),
+    [sql, isQueued ? 'queued' : 'refused', id],
+    ...(isQueued ? [] : await planConversationTicket(context, conversation, number)),
+  ];
 }

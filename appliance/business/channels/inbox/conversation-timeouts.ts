@@ -3,7 +3,6 @@ import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
-  CALLBACK_MESSAGE_ID,
   CONVERSATION_COLUMNS,
   inState,
   noticeOf,
@@ -15,10 +14,9 @@ import {
 } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
-import { loadSla } from '../../patients/tickets/sla.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
+import { planConversationTicket } from './conversation-tickets.js';
 
 type OldRow = ConversationRow & Record<'isOwed' | 'isTold', number>;
 
@@ -30,7 +28,6 @@ const SILENCE_MS = {
 /** A chat is not kept for a browser that has been away this long. */
 const AWAY_MS = 10 * MINUTE_MS;
 const BUSY_NOTICE_MS = 3 * MINUTE_MS;
-const DESCRIPTION_MAX = 4000;
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 50;
 
@@ -44,39 +41,6 @@ function timeoutWallMsOf(conversation: Conversation, isOwed: boolean): number {
   const { channel, changedWallMs, seenWallMs, emergencyWallMs } = conversation;
   const awayWallMs = channel === 'chat' && emergencyWallMs === null ? seenWallMs + AWAY_MS : Infinity;
   return Math.min(awayWallMs, changedWallMs + SILENCE_MS[channel][isOwed ? 'patient' : 'agent']);
-}
-
-async function planTicket(
-  context: FeatureContext,
-  conversations: Conversations,
-  { id, channel, department, patientRef, phone, emergencyWallMs }: Conversation,
-): Promise<readonly Statement[]> {
-  const { dataKey, clock } = context;
-  const written = (await conversations.readMessages(id)).filter(({ sender }) => sender === 'patient');
-  const number = phone ?? written.find((message) => message.id === CALLBACK_MESSAGE_ID)?.text ?? '';
-  // An anonymous patient cannot be reached, but an emergency must still be reviewed.
-  if (number === '' && emergencyWallMs === null) return [];
-  const findDueTimes = await loadSla(context);
-  const ticket = planOpenTicket(dataKey, findDueTimes, {
-    ticketId: `unanswered-${id}`,
-    type: 'enquiry',
-    priority: emergencyWallMs === null ? 'normal' : 'urgent',
-    department: department ?? '',
-    channel,
-    contactId: id,
-    patientRef: patientRef ?? undefined,
-    phone: number,
-    subject: '',
-    // The ticket shows the number only masked.
-    description: written
-      .filter((message) => message.id !== CALLBACK_MESSAGE_ID)
-      .map(({ text }) => text)
-      .join('\n')
-      .slice(-DESCRIPTION_MAX),
-    createdBy: '',
-    createdWallMs: clock.wallMs(),
-  });
-  return [ticket];
 }
 
 /**
@@ -103,7 +67,7 @@ export async function endSilentConversations(
     if (timeoutWallMs < nowWallMs)
       statements.push(
         ...planEndConversation(dataKey, id, 'timeout', nowWallMs, ['revision = ?', revision]),
-        ...(isOwed ? await planTicket(context, conversations, conversation) : []),
+        ...(isOwed ? await planConversationTicket(context, conversation) : []),
       );
     else if (channel === 'chat' && answeredWallMs === null && row.isTold === 0)
       statements.push(planAddMessage(dataKey, id, noticeOf('busy', 'closed', nowWallMs), inState('queued')));

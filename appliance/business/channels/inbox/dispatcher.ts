@@ -9,6 +9,7 @@ import type { FeatureAlarm } from '../../base/alarm.js';
 import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { ServiceContext } from '../../base/context.js';
+import { draftSms } from '../sms/model/sms-draft.js';
 import {
   findPatientNumber,
   planAssign,
@@ -17,6 +18,7 @@ import {
   type TrackedConversation,
 } from './conversation-store.js';
 import type { InboxMonitor } from './inbox-monitor.js';
+import { ADVICE_VALID_MS } from './plan-urgency.js';
 
 /** The call control of the serving site. */
 interface Acd {
@@ -36,6 +38,10 @@ const EMERGENCY_ALARM_MS = 30_000;
 /** Limit the work that a flood of chats can cause in call control. */
 const RUN_INTERVAL_MS = 500;
 const OFFERED_MAX = 300;
+const NO_CALLBACK = {
+  zh: '我们无法立即回电，已请工作人员尽快联系您。请不要等待，立即拨打120。',
+  en: 'We cannot call you at once, and have asked our staff to contact you. Do not wait: call 120 now.',
+} as const;
 
 function offerOf(conversation: Conversation): AssignmentRequest['conversations'][number] {
   const { id, department, priority, skills, queuedWallMs, emergencyWallMs, agent } = conversation;
@@ -109,11 +115,24 @@ export class Dispatcher {
     for (const conversation of this.#monitor.conversations) {
       if (conversation.callback !== 'requested') continue;
       const { id, phone } = conversation;
-      const number = await findPatientNumber(this.#context, conversation);
-      const request = { conversationId: id, number: number ?? '', isVerified: number === phone };
-      const isQueued = number !== null && (await this.#acd.ask('requestEmergencyCallback', request)).isQueued;
-      await this.#monitor.write(planCallbackAnswer(this.#context, id, isQueued));
+      const number = (await findPatientNumber(this.#context, conversation)) ?? '';
+      const request = { conversationId: id, number, isVerified: number === phone };
+      const isQueued = number !== '' && (await this.#acd.ask('requestEmergencyCallback', request)).isQueued;
+      await this.#monitor.write(await planCallbackAnswer(this.#context, conversation, { number, isQueued }));
+      if (!isQueued && conversation.channel === 'sms') this.#sendNoCallbackSms(conversation, number);
     }
+  }
+
+  /** The sender of an SMS does not see a conversation's notices. */
+  #sendNoCallbackSms({ id, language }: Conversation, number: string): void {
+    const { business, log } = this.#context;
+    const messages = [{ key: `noCallback ${id}`, ...draftSms(number, { text: NO_CALLBACK[language] }) }];
+    business('queueSms', { purpose: 'reply', validMs: ADVICE_VALID_MS, messages }).catch((error: unknown) => {
+      log.warn(
+        { err: error, conversation: id },
+        'cannot tell the patient by SMS that the callback is not queued',
+      );
+    });
   }
 
   async #takeBack(): Promise<void> {

@@ -10,6 +10,7 @@ import {
 } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
 import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
@@ -18,6 +19,8 @@ import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
+import { planCallbackAnswer } from './conversation-store.js';
+import { planUnopenedTicket } from './conversation-tickets.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency } from './plan-urgency.js';
@@ -125,19 +128,32 @@ export class InboxFeature implements Feature {
 
   /**
    * Accepts the emergency callback that a chat has offered. Without an offer it does nothing.
+   * @param mayCallBack False if the sender's address has used up its callbacks. The request then becomes an urgent
+   *   ticket, unless the patient has proved to have the number.
    * @returns false if the number is not a whole domestic number.
    */
-  async requestCallback(id: string, written: string): Promise<boolean> {
+  async requestCallback(id: string, written: string, mayCallBack = true): Promise<boolean> {
     const { dataKey, routing, nowWallMs } = await this.#getQueueContext();
     const text = normaliseNumber(written.trim(), routing.numberPlan) ?? '';
     const prefix = `+${routing.numberPlan.countryCode}`;
     if (!text.startsWith(prefix) || text.length < prefix.length + NATIONAL_DIGITS_MIN) return false;
     const message = { id: CALLBACK_MESSAGE_ID, sender: 'patient', text, wallMs: nowWallMs } as const;
+    const limited = mayCallBack ? undefined : await this.#conversations.find(id);
+    const isForPerson = limited?.callback === 'offered' && limited.phone !== text;
     await this.#conversations.write([
       planAddMessage(dataKey, id, message, [IS_OFFERED]),
       [`UPDATE conversations SET callback = 'requested' WHERE id = ? AND ${IS_OFFERED}`, id],
+      ...(isForPerson
+        ? await planCallbackAnswer(this.#context, limited, { number: text, isQueued: false })
+        : []),
     ]);
     return true;
+  }
+
+  /** Passes an emergency message that could open no chat to a person. Safe to repeat. */
+  async reportUnopened(id: string, text: string): Promise<void> {
+    const department = mainDepartmentOf(await this.#getRouting());
+    await this.#context.store.write(await planUnopenedTicket(this.#context, department, { id, text }));
   }
 
   /** Applies triage to what a patient has written outside a conversation. */

@@ -22,6 +22,9 @@ export const URGENCY_QUESTION: Readonly<Record<ConversationLanguage, Record<'tex
     },
   };
 
+/** An SMS with emergency advice is not sent after this time. */
+export const ADVICE_VALID_MS = 1_800_000;
+
 const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
 const IS_UNASKED = `${IS_ORDINARY} AND answer_due_wall_ms IS NULL`;

@@ -21,7 +21,13 @@ import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { SEALED } from '../sms/sms-outbox.js';
 import { planQueue, type QueueContext } from './plan-queue.js';
-import { decideUrgency, planUrgency, URGENCY_QUESTION, type Urgency } from './plan-urgency.js';
+import {
+  ADVICE_VALID_MS,
+  decideUrgency,
+  planUrgency,
+  URGENCY_QUESTION,
+  type Urgency,
+} from './plan-urgency.js';
 import type { PlannedReply, PlanReply, ReceivedReply } from './replies-port.js';
 
 export interface SmsConversationParts {
@@ -47,7 +53,6 @@ type OpenRow = Urgency & {
 
 const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
-const ADVICE_VALID_MS = 1_800_000;
 const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
   zh: '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。',
   en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',

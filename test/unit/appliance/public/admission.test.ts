@@ -12,6 +12,8 @@ spec('admission to the public listener', (it) => {
     const keyOf = (forwardedFor: string, peer = PROXY): string => clientKeyOf(peer, forwardedFor, [PROXY]);
     assert.is(keyOf('192.0.2.1', '203.0.113.9'), '203.0.113.9');
     assert.is(keyOf('192.0.2.1, 203.0.113.9'), '203.0.113.9');
+    assert.is(keyOf(`192.0.2.1, 203.0.113.9:50000, ${PROXY}`), '203.0.113.9');
+    assert.is(keyOf('[2001:db8::1]:50000'), keyOf('2001:db8::1'));
     assert.is(keyOf('::ffff:203.0.113.9'), '203.0.113.9');
     assert.equal([keyOf(''), keyOf('unknown')], [PROXY, PROXY]);
     assert.is(keyOf('2001:db8::1'), keyOf('2001:0DB8:0:0:1:2:3:4'));
@@ -27,8 +29,9 @@ spec('admission to the public listener', (it) => {
       40,
     );
     assert.is(
-      countAdmitted(1000, (index) => admission.admitWrite(String(index), 100)),
-      160,
+      countAdmitted(5000, (index) => admission.admitWrite(String(index), 9000)),
+      // The node's reserve has room for a hundred of this size.
+      160 + 100,
     );
     await clock.advance(2000);
     assert.is(
@@ -54,6 +57,33 @@ spec('admission to the public listener', (it) => {
     assert.equal([admission.admitRead('flooder'), admission.admitRead('patient')], [false, true]);
     await clock.advance(11_000);
     assert.ok(admission.admitRead('flooder'));
+  });
+
+  it('still serves a new patient when twenty addresses have used up every limit of the node', () => {
+    const admission = new Admission(new FakeClock());
+    const serve = (client: string): readonly boolean[] => [
+      admission.admitWrite(client, 100),
+      admission.admitRead(client),
+      admission.connections.take(client) !== undefined,
+      admission.pending.take(client) !== undefined,
+    ];
+    for (let index = 0; index < 4000; index += 1) serve(`192.0.2.${String(index % 20)}`);
+    assert.equal(serve('192.0.2.0'), [false, false, false, false]);
+    assert.equal(serve('203.0.113.9'), [true, true, true, true]);
+  });
+
+  it('gives an address three callbacks in ten minutes, and an IPv6 /48 six', async () => {
+    const clock = new FakeClock();
+    const admission = new Admission(clock);
+    const take = (address: string): boolean => admission.takeCallback(clientKeyOf(PROXY, address, [PROXY]));
+    const counts = [
+      countAdmitted(10, () => take('192.0.2.1')),
+      countAdmitted(10, (index) => take(`2001:db8:1:${String(index)}::1`)),
+      countAdmitted(10, (index) => take(`2001:db8:2::${String(index)}`)),
+    ];
+    assert.equal(counts, [3, 6, 3]);
+    await clock.advance(201_000);
+    assert.equal([take('192.0.2.1'), take('192.0.2.1')], [true, false]);
   });
 
   it('limits the connections of one address until one closes', () => {

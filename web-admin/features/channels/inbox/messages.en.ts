@@ -63,7 +63,7 @@ export const en: Record<keyof typeof zh, string> = {
   'conversationNotice.requeued': 'Queued again: the agent has left',
   'conversationNotice.emergency': 'Emergency: the patient is advised to call 120',
   'conversationNotice.callbackQueued': 'Emergency callback queued',
-  'conversationNotice.callbackRefused': 'Emergency callback refused',
+  'conversationNotice.callbackRefused': 'Emergency callback not queued; urgent ticket opened',
   'conversationNotice.closed': 'No agent was free',
   'conversationNotice.ended': 'Ended',
   'suspicion.asked': 'This may be an emergency. The patient has been asked; without an answer it escalates.',

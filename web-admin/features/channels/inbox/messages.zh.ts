@@ -59,7 +59,7 @@ export const zh = {
   'conversationNotice.requeued': '坐席已离开，重新排队',
   'conversationNotice.emergency': '疑似急症，已提示患者拨打 120',
   'conversationNotice.callbackQueued': '急救回拨已排队',
-  'conversationNotice.callbackRefused': '急救回拨未能排队',
+  'conversationNotice.callbackRefused': '急救回拨未能排队，已创建紧急工单',
   'conversationNotice.closed': '暂无空闲坐席',
   'conversationNotice.ended': '会话结束',
   'suspicion.asked': '可能是急症。已询问患者，未答复将自动转为急救。',
