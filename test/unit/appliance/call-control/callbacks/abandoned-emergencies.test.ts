@@ -28,10 +28,10 @@ async function openSite() {
     a,
     b,
     entries,
-    /** Places twelve calls that hang up at once, at both nodes in turn. */
-    flood: async (prefix: string): Promise<void> => {
+    /** Places twelve calls that hang up at once, at node a and the second node in turn. */
+    flood: async (prefix: string, second = b): Promise<void> => {
       for (let index = 0; index < 12; index += 1) {
-        const node = index % 2 === 0 ? a : b;
+        const node = index % 2 === 0 ? a : second;
         const callId = node.calls(`${prefix}${String(10 + index)}`, EMERGENCY);
         await clock.advance(SOON_MS);
         node.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
@@ -67,6 +67,16 @@ spec('a flood of one-ring emergency calls', (it) => {
     const callIds = [a.calls(PATIENT, EMERGENCY), b.calls('13800138001', EMERGENCY)];
     await clock.advance(SOON_MS);
     assert.equal(callIds.map(ringsFor), [1, 1]);
+  });
+
+  it("counts a partner's seat that is dialling for this node", async () => {
+    const { a, b, flood, answerCallbacks, countDialled } = await openSite();
+    for (const seatId of ['seat-8001', 'seat-8003'])
+      await a.control.phones.command(seatId, { kind: 'logout' });
+    await flood('139000000', a);
+    await answerCallbacks();
+    const marked = Object.values(b.control.acd.state.seats).filter(({ isCallingBack }) => isCallingBack);
+    assert.equal([countDialled(), marked.map(({ dispatchNode }) => dispatchNode)], [1, ['b']]);
   });
 
   it('from foreign numbers is left to a person and rings no seat', async () => {
