@@ -43,13 +43,12 @@ export function isLiveEmergencyWaiting(draft: DispatchDraft): boolean {
 export function offerCappedCallbacks(draft: DispatchDraft): void {
   const due = draft.entries.values().filter((entry) => isCapped(entry) && isDue(entry, draft.nowWallMs));
   if (due.length === 0) return;
-  const order = inOrder(due, draft.settings.ageingMs, draft.nowWallMs);
   const [emergency, others] = poolsOf(draft);
-  for (const pool of [emergency, others]) withdrawExcess(draft, pool, order);
+  for (const pool of [emergency, others]) withdrawExcess(draft, pool, due);
   if (isLiveEmergencyWaiting(draft)) return;
-  offerPool(draft, emergency, order);
+  offerPool(draft, emergency, due);
   const isOverdue = (entry: QueueEntry): boolean => anyAgentWallMsOf(entry) <= draft.nowWallMs;
-  offerPool(draft, others, emergency.seats.length === 0 ? order : order.filter(isOverdue));
+  offerPool(draft, others, emergency.seats.length === 0 ? due : due.filter(isOverdue));
 }
 
 /** Returns the emergency seats that are at work, and the other agents. Those include agents on a break only if all are. */
@@ -86,17 +85,18 @@ function countRoom(draft: DispatchDraft, pool: Pool): number {
 }
 
 /** Stops the last callbacks ringing when other calls have taken the free seats, or both nodes have rung at once. */
-function withdrawExcess(draft: DispatchDraft, pool: Pool, order: readonly QueueEntry[]): void {
-  const ringing = order.filter(({ offer }) =>
-    pool.seats.some(({ seatId }) => offer?.seatIds.includes(seatId)),
-  );
+function withdrawExcess(draft: DispatchDraft, pool: Pool, due: readonly QueueEntry[]): void {
   const room = countRoom(draft, pool);
   if (room >= 0) return;
-  for (const entry of ringing.slice(room)) if (draft.isOurs(entry)) draft.withdrawAll(entry, 'escalated');
+  const ringing = due.filter(({ offer }) => pool.seats.some(({ seatId }) => offer?.seatIds.includes(seatId)));
+  for (const entry of inOrder(ringing, draft.settings.ageingMs, draft.nowWallMs).slice(room))
+    if (draft.isOurs(entry)) draft.withdrawAll(entry, 'escalated');
 }
 
-function offerPool(draft: DispatchDraft, pool: Pool, order: readonly QueueEntry[]): void {
-  for (const { callId } of order) {
+function offerPool(draft: DispatchDraft, pool: Pool, due: readonly QueueEntry[]): void {
+  // A flood leaves hundreds of callbacks waiting, which need not be sorted for every event.
+  if (countRoom(draft, pool) <= 0) return;
+  for (const { callId } of inOrder(due, draft.settings.ageingMs, draft.nowWallMs)) {
     const entry = draft.entries.get(callId);
     if (entry === undefined || entry.offer !== undefined || draft.leftToPartner.has(callId)) continue;
     if (countRoom(draft, pool) <= 0) return;
