@@ -11,9 +11,9 @@
  * without further messages.
  */
 import type { DispatchDraft } from './dispatch-draft.js';
-import { isCapped, isDue, isLiveEmergency, type QueueEntry } from './queue-entry.js';
+import { isAnswering, isCapped, isDue, isLiveEmergency, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
-import { canRing, isAtWork, isFree, type Seat } from './seat.js';
+import { isAtWork, isFree, type Seat } from './seat.js';
 
 const ANY_AGENT_AFTER_MS = 60_000;
 const RING_MS = 15_000;
@@ -58,7 +58,7 @@ function poolsOf(draft: DispatchDraft): readonly [Pool, Pool] {
   const seats = atWork.filter(({ takesEmergencies }) => takesEmergencies);
   const others =
     atWork.length === 0
-      ? reachable.filter((seat) => canRing(seat, true))
+      ? reachable.filter(({ state }) => state === 'notReady')
       : atWork.filter(({ takesEmergencies }) => !takesEmergencies);
   return [
     { seats, max: halfOf(seats), keptFree: seats.length > 1 ? 1 : 0 },
@@ -111,7 +111,7 @@ function offerPool(draft: DispatchDraft, pool: Pool, due: readonly QueueEntry[])
 function chooseSeat(draft: DispatchDraft, entry: QueueEntry, idle: readonly Seat[]): Seat | undefined {
   const costOf = (seat: Seat): number =>
     2 * Number(seat.isUnqualifiedForEmergencies === true) + Number(seat.dispatchNode !== entry.mediaNode);
-  const candidates = idle.filter(({ seatId }) => (entry.skippedUntil[seatId] ?? 0) <= draft.nowWallMs);
+  const candidates = idle.filter(({ seatId }) => isAnswering(entry, seatId, draft.nowWallMs));
   return candidates.toSorted(
     (a, b) =>
       a.unanswered - b.unanswered ||

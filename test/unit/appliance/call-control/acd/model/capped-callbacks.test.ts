@@ -77,7 +77,7 @@ spec('ACD: callbacks to abandoned emergencies', (it) => {
     const bench = benchWith(0, 1);
     bench.seat('s1', { state: 'notReady' });
     bench.arrive('k1', ABANDONED);
-    bench.seat('o1', { state: 'loggedOut' });
+    bench.seat('o1', { state: 'loggedOut', takesEmergencies: false });
     assert.is(bench.take(), 'offer k1 o1, withdraw k1 o1 seatGone, offer k1 s1');
   });
 
