@@ -1,6 +1,6 @@
 /** The methods of call control for phones and trunks. Only `phoneSecrets`, `changeDevices` and `exportConfig` return secrets. */
 import type { Flow } from '#firmware-config/flows/model/flow-types.js';
-import type { DeviceChange, DeviceOptions } from '#firmware-config/schema/devices.js';
+import type { DeviceChange, DeviceOptions, MediaAdmission } from '#firmware-config/schema/devices.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Settings } from '#firmware-config/schema/settings.js';
 import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
@@ -41,6 +41,14 @@ export interface ControlDeviceStatus {
   readonly contacts: Readonly<Record<string, readonly string[]>>;
   /** This node's calls, keyed by trunk ID. */
   readonly channels: Readonly<Record<string, number>>;
+}
+
+/** A phone or trunk that cannot be heard until `address` is added to `setting`. */
+export interface BlockedAudio {
+  readonly setting: MediaAdmission['setting'];
+  readonly address: string;
+  /** The phone's extension, or for `mediaNetworks` the trunk's ID. */
+  readonly party: string;
 }
 
 /** Everything that a phone needs to register. */
@@ -94,6 +102,7 @@ const change = object({
     'changeTrunk',
     'removeTrunk',
     'changeOptions',
+    'admitMedia',
     'restore',
   ),
   seen: optional(string),
@@ -116,6 +125,8 @@ export const DEVICE_METHODS = {
   awaitDevices: method({ version: integer(0) }).returns<boolean>(),
   /** The networks from which this node's firewall must admit media now; null before any version has been accepted. */
   mediaNetworks: method({}).returns<readonly string[] | null>(),
+  /** Judges the phones that are registered with this node, and its calls of the last 15 minutes. */
+  blockedAudio: method({}).returns<readonly BlockedAudio[]>(),
   /** Finds a phone by its ID or MAC address. Fails with DEVICE_NOT_FOUND. */
   phoneSecrets: method({ id: optional(id), mac: optional(id) }).returns<PhoneSecrets>(),
   /** Sends OPTIONS to a trunk, or to each contact that a phone has registered with this node. */

@@ -1,13 +1,16 @@
 /** Applies a user's change to the devices config. The result has not been validated. Pure apart from node:crypto. */
 import { randomBytes } from 'node:crypto';
 import { configErrors } from '../errors.js';
-import type { DeviceChange, Devices, PhoneInput } from '../schema/devices.js';
+import type { DeviceChange, Devices, MediaAdmission, PhoneInput } from '../schema/devices.js';
 import type { TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
 import { invalidConfig, type Problem } from '../schema/problems.js';
 import { deviceRevisionOf, omit, optionsOf } from '../derive/devices.js';
+import { phoneNetworksOf } from '../derive/media-networks.js';
+import type { Site } from '../derive/site-nodes.js';
 
 export interface ChangeContext {
+  readonly site: Site;
   readonly realm: string;
   /** IDs of deleted seats for which the staff config still has duties. A new phone must not inherit them. */
   readonly formerIds: readonly string[];
@@ -132,11 +135,24 @@ function changeOneTrunk(devices: Devices, change: Change<'Trunk'>, context: Chan
   return { ...devices, trunks: trunks.map((one) => (one === before ? after : one)) };
 }
 
-function addTrunks(devices: Devices, added: readonly TelephonyTrunk[]): Devices {
-  const { trunks, emergencyExternal } = devices;
-  // Otherwise a new site would have nowhere to send unanswered emergency calls.
-  const trunkIds = trunks.length === 0 ? added.slice(0, 1).map(({ id }) => id) : emergencyExternal.trunkIds;
-  return { ...devices, trunks: [...trunks, ...added], emergencyExternal: { ...emergencyExternal, trunkIds } };
+/** A list that was left to its default starts as that default, so that no source loses its audio. */
+function admitMedia(devices: Devices, { setting, network, parties }: MediaAdmission, site: Site): Devices {
+  const extend = (networks: readonly string[] = []): string[] => [...new Set([...networks, network])];
+  switch (setting) {
+    case 'phoneNetworks':
+      return { ...devices, phoneNetworks: extend(phoneNetworksOf(site, devices)) };
+    case 'unpinnedNetworks':
+      return { ...devices, unpinnedNetworks: extend(devices.unpinnedNetworks) };
+    case 'mediaNetworks':
+      return {
+        ...devices,
+        trunks: devices.trunks.map((trunk) =>
+          parties.includes(trunk.id)
+            ? { ...trunk, mediaNetworks: extend(trunk.mediaNetworks ?? trunk.allowedSources) }
+            : trunk,
+        ),
+      };
+  }
 }
 
 /** Returns to an earlier config without bringing back a password or provisioning key that has been replaced since. */
@@ -166,10 +182,12 @@ export function changeDevices(
     case 'removePhone':
       return changeOnePhone(devices, change, context);
     case 'addTrunks':
-      return addTrunks(devices, change.trunks as readonly TelephonyTrunk[]);
+      return { ...devices, trunks: [...devices.trunks, ...(change.trunks as readonly TelephonyTrunk[])] };
     case 'changeTrunk':
     case 'removeTrunk':
       return changeOneTrunk(devices, change, context);
+    case 'admitMedia':
+      return change.admissions.reduce((changed, one) => admitMedia(changed, one, context.site), devices);
     case 'changeOptions': {
       checkSeen('networks and policy', optionsOf(devices), change.seen);
       const { seats, trunks, retiredNetworks } = devices;

@@ -22,7 +22,7 @@ export function mediaNetworksOf(site: Site, telephony: Networks): readonly strin
   return [...new Set([...phoneNetworksOf(site, telephony), ...trunks, ...nodes])];
 }
 
-function createMatcher(networks: readonly string[]): (address: string) => boolean {
+export function createMatcher(networks: readonly string[]): (address: string) => boolean {
   const subnets = networks.map(parseSubnet);
   return (address) => {
     const value = addressToNumber(address);
@@ -30,12 +30,17 @@ function createMatcher(networks: readonly string[]): (address: string) => boolea
   };
 }
 
+/** Returns a function that decides whether the firewall admits audio from an address. */
+export function createAdmissionRule(site: Site, telephony: Networks): (address: string) => boolean {
+  return createMatcher([...LOCAL_NETWORKS, ...mediaNetworksOf(site, telephony)]);
+}
+
 /**
  * Returns a function that decides whether a party must send from exactly the address and port in its SDP. A party that
  * gives an address which the firewall does not admit can only be behind NAT, so its source has to be learned.
  */
 export function createPinningRule(site: Site, telephony: Telephony): (sdpAddress: string) => boolean {
-  const isAdmitted = createMatcher([...LOCAL_NETWORKS, ...mediaNetworksOf(site, telephony)]);
+  const isAdmitted = createAdmissionRule(site, telephony);
   const isExempt = createMatcher(telephony.unpinnedNetworks ?? []);
   return (sdpAddress) => isAdmitted(sdpAddress) && !isExempt(sdpAddress);
 }

@@ -134,13 +134,15 @@ async function main(): Promise<number> {
   const warnings =
     calls === undefined
       ? []
-      : [...decidePasswordProblems(calls.telephony), ...decideMediaProblems(site, calls.telephony)];
+      : [
+          ...decidePasswordProblems(calls.telephony),
+          ...decideMediaProblems(site, calls.telephony),
+          ...decideNumberProblems(calls.routing),
+        ];
   for (const one of warnings) process.stderr.write(`warning: ${describeProblem(one)}\n`);
   const problems = [
     ...decideHostProblems(facts, site, node),
-    ...(calls === undefined
-      ? []
-      : [...decideDispatchProblems(site, calls), ...decideNumberProblems(calls.routing)]),
+    ...(calls === undefined ? [] : decideDispatchProblems(site, calls)),
   ];
   process.stdout.write(`${problems.map(describeProblem).join('\n') || 'ok'}\n`);
   return problems.length === 0 ? 0 : 1;

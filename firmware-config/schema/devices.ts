@@ -98,6 +98,14 @@ export type DeviceOptions = Static<typeof DeviceOptionsSchema>;
 export type PhoneInput = Static<typeof PhoneInputSchema>;
 export type TrunkInput = Static<typeof TrunkInputSchema>;
 
+/** An address or network to add to a list, so that audio from it is accepted. */
+export interface MediaAdmission {
+  readonly setting: 'phoneNetworks' | 'unpinnedNetworks' | 'mediaNetworks';
+  readonly network: string;
+  /** The extensions that need it, or for `mediaNetworks` the IDs of the trunks that get it. */
+  readonly parties: readonly string[];
+}
+
 /** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
 export type DeviceChange = { readonly seen?: string | undefined } & (
   | { readonly kind: 'addPhones'; readonly phones: readonly PhoneInput[] }
@@ -111,6 +119,7 @@ export type DeviceChange = { readonly seen?: string | undefined } & (
   | { readonly kind: 'changeTrunk'; readonly id: string; readonly trunk: Omit<TrunkInput, 'id'> }
   | { readonly kind: 'removeTrunk'; readonly id: string }
   | { readonly kind: 'changeOptions'; readonly options: DeviceOptions }
+  | { readonly kind: 'admitMedia'; readonly admissions: readonly MediaAdmission[] }
   /** Returns to the content of an earlier version. Phones that still exist keep their current secrets. */
   | { readonly kind: 'restore'; readonly version: number }
 );

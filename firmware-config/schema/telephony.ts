@@ -258,6 +258,7 @@ export const TrunkSchema = Type.Object(
   strict,
 );
 
+/** Without a trunk, the site has no external emergency number, and `number` is never dialled for a waiting caller. */
 const EmergencyExternalSchema = Type.Object(
   {
     trunkIds: Type.Array(id('the trunk'), {
@@ -265,6 +266,8 @@ const EmergencyExternalSchema = Type.Object(
       description: 'List the trunks in the order in which they are tried.',
     }),
     number: number('120'),
+    /** A person has decided that the site needs no such number. The go-live check asks for a trunk or for this. */
+    isDeclined: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
   },
   {
     ...strict,

@@ -277,6 +277,17 @@ function checkPinHashes({ agents }: Telephony): Problem[] {
   });
 }
 
+function checkExternalNumber({ emergencyExternal: { isDeclined, trunkIds } }: Telephony): Problem[] {
+  if (isDeclined !== true || trunkIds.length === 0) return [];
+  return [
+    {
+      path: 'emergencyExternal.trunkIds',
+      problem: 'is not empty, although the external emergency number is declined',
+      fix: 'Remove the trunks, or do not decline the number.',
+    },
+  ];
+}
+
 /** Checks pairs of timeouts in which one must not be shorter than the other, or the other would never take effect. */
 function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
   const notBelow = (path: string, value: number | undefined, name: string, least: number): Problem[] =>
@@ -311,6 +322,7 @@ export function checkTelephony(telephony: Telephony, context: TelephonyContext):
     ...checkExtensions(telephony, context.routing),
     ...checkOnCallNumbers(telephony, context.routing),
     ...checkEmergencies(telephony, context.routing),
+    ...checkExternalNumber(telephony),
     ...telephony.trunks.flatMap(checkTrunk),
     ...checkEncryption(telephony),
     ...checkHashes(telephony),

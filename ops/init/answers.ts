@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { address, count, flag, id, name, names, port, strict } from '#firmware-config/schema/fields.js';
 import { LocationSchema, SiteConfigSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
-import { TrunkSchema } from '#firmware-config/schema/telephony.js';
+import { TelephonyConfigSchema, TrunkSchema } from '#firmware-config/schema/telephony.js';
 import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
 import { invalidConfig } from '#firmware-config/schema/problems.js';
 
@@ -35,6 +35,8 @@ export const AnswersSchema = Type.Object(
     /** Default: `address`. */
     serviceAddress: SiteNodeSchema.properties.serviceAddress,
     publicAddress: Type.Optional(address("the node's public address")),
+    /** Default: the subnets of the sites. */
+    phoneNetworks: TelephonyConfigSchema.properties.phoneNetworks,
     countryCode: Type.Optional(digits('the country code', '86')),
     areaCode: digits('the area code without its prefix', '10'),
     departments: Type.Array(
@@ -61,6 +63,8 @@ export const AnswersSchema = Type.Object(
           transport: trunk.transport,
           /** Default: `host`, if that is an address. */
           allowedSources: Type.Optional(trunk.allowedSources),
+          /** Default: `allowedSources`. */
+          mediaNetworks: trunk.mediaNetworks,
           callerId: trunk.callerId,
           callsMax: count(1, 10_000, 30),
           /** With a user and a password, the trunk registers. */

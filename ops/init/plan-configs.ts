@@ -57,7 +57,7 @@ function planTrunks({ trunk }: Answers): object {
     isEmergencyTrunk: true,
     drWay: 'manual',
   };
-  return { trunks: [first], emergencyExternal: { trunkIds: [TRUNK_ID], number: '120' } };
+  return { trunks: [first] };
 }
 
 /** @throws CONFIG_INVALID */
@@ -66,7 +66,15 @@ export function planConfigs(
   defaults: SetupDefaults,
   sharedSecret: string,
 ): CallConfigs & { readonly site: Site; readonly nodeId: string } {
-  const { siteId = 'hospital', nodeId = 'a', hostName, timeZone, hospital, publicAddress } = answers;
+  const {
+    siteId = 'hospital',
+    nodeId = 'a',
+    hostName,
+    timeZone,
+    hospital,
+    publicAddress,
+    phoneNetworks,
+  } = answers;
   const { address = defaults.address, subnet = defaults.subnet, gateway = defaults.gateway } = answers;
   const { serviceAddress = address } = answers;
   const site = parseSite(
@@ -81,7 +89,14 @@ export function planConfigs(
     }),
   );
   const routing = parseRouting(asJson(planRouting(answers)));
-  const input = { version: 1, realm: `${siteId}.wardline`, sharedSecret, hospital, ...planTrunks(answers) };
+  const input = {
+    version: 1,
+    realm: `${siteId}.wardline`,
+    sharedSecret,
+    hospital,
+    phoneNetworks,
+    ...planTrunks(answers),
+  };
   const telephony = parseTelephony(asJson(input), { site, routing });
   refuseLeadingZeros('site', site);
   refuseLeadingZeros('telephony', telephony);

@@ -159,6 +159,11 @@ export class AcdBridge implements QueueServices {
         call.apply(event);
       return;
     }
+    if (effect.kind === 'ringExternal' && this.#options.telephony.emergencyExternal.trunkIds.length === 0) {
+      // The site has no external number. The ACD asks again later, in case one has been entered by then.
+      this.externalFailed(effect.callId);
+      return;
+    }
     const event = this.#eventOfDispatch(call.state, effect);
     if (event !== undefined) call.apply(event);
     else if (effect.kind === 'announce')

@@ -10,7 +10,7 @@ import type { LoginRecord } from '../ports/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '#firmware-config/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
-import { planDevices, type Binding } from './model/bindings.js';
+import { planDevices, usableBindings, type Binding } from './model/bindings.js';
 import {
   nextAgentState,
   openSeat,
@@ -431,6 +431,11 @@ export class SeatRegistry {
   /** Returns the URIs that are registered with this node, grouped by device. */
   ownDevicesOf(seatId: string): readonly (readonly string[])[] {
     return planDevices([this.#seats.get(seatId)?.bindings ?? []], this.#options.clock.wallMs());
+  }
+
+  /** Returns the seat's usable registrations with this node. */
+  ownBindingsOf(seatId: string): readonly Binding[] {
+    return usableBindings(this.#seats.get(seatId)?.bindings ?? [], this.#options.clock.wallMs());
   }
 
   /** Lists the seats' states for the panel. */

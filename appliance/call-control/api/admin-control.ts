@@ -49,7 +49,10 @@ export interface AdminControl {
   readonly queue: Pick<AcdBridge, 'waiting'>;
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
-  readonly seats: Pick<SeatRegistry, 'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownDevicesOf'>;
+  readonly seats: Pick<
+    SeatRegistry,
+    'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownBindingsOf' | 'ownDevicesOf'
+  >;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;

@@ -35,7 +35,7 @@ import { makeCommand, type SeatCommand } from '../routing/model/feature-codes.js
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
-import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
+import { listUnrepaired } from '../diagnostics/blocked-audio.js';
 import type { SelfTest } from '../diagnostics/self-test.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
@@ -54,7 +54,6 @@ export interface AdminParts extends DeviceParts, FlowParts {
   readonly siteRecovery: Pick<SiteRecovery, 'recovered'>;
   readonly rings: RingSignal;
   readonly selfTest: Pick<SelfTest, 'findFault'>;
-  readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
 }
 
 const SALT_BYTES = 16;
@@ -344,7 +343,10 @@ type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'snaps
 function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>, SnapshotMethod> {
   const { control } = parts;
   const methods = {
-    status: () => ({ ...statusOf(parts), rejectedMedia: parts.rejectedMedia.list() }),
+    status: () => ({
+      ...statusOf(parts),
+      rejectedMedia: listUnrepaired(parts.site, parts.runtimeConfig.telephony, parts.rejectedMedia.list()),
+    }),
     calls: () => control.calls.states.map((call) => describeCall(call, control)),
     seats: () => seatsOf(control),
     trunks: () => trunksOf(control),

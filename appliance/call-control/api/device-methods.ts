@@ -22,6 +22,8 @@ import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
 import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
 import type { EnginePeers } from '../config/engine-peers.js';
 import type { RuntimeConfig } from '../config/open-config.js';
+import { findBlockedAudio } from '../diagnostics/blocked-audio.js';
+import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 import { serverUriOf } from '../trunks/trunk-monitor.js';
@@ -33,6 +35,7 @@ export interface DeviceParts {
   readonly enginePeers: Pick<EnginePeers, 'isApplied' | 'problem' | 'settled'>;
   readonly signalling: Pick<SignallingPort, 'checkSync' | 'probe'>;
   readonly prompts: Pick<PromptResolver, 'has'>;
+  readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
   readonly site: Site;
   readonly clock: Clock;
 }
@@ -182,6 +185,8 @@ export function deviceMethods(parts: DeviceParts): Handlers<Methods> {
       const oldestWallMs = Math.min(...control.calls.states.map(({ openedWallMs }) => openedWallMs));
       return admittedNetworksOf(site, devices.accepted.config, oldestWallMs, clock.wallMs());
     },
+    blockedAudio: () =>
+      findBlockedAudio(site, telephony, (id) => control.seats.ownBindingsOf(id), parts.rejectedMedia.list()),
     testDevice: ({ kind, id }) => {
       const targets =
         kind === 'trunk'

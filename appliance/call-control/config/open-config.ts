@@ -139,6 +139,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
       onAccepted,
       log: log.child({ part: 'devices' }),
       context: () => ({
+        site: options.site,
         realm: given.telephony.realm,
         formerIds: this.staff.accepted.config.seats.map(({ id }) => id),
         routedTrunkIds: this.#rules.outbound.flatMap(({ trunkIds }) => trunkIds),

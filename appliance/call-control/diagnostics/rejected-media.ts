@@ -33,7 +33,7 @@ function endpointOf(sdp: string | undefined): string {
   return endpoint === undefined ? '' : `${endpoint.address}:${String(endpoint.port)}`;
 }
 
-function addressOf(endpoint: string): string {
+export function addressOf(endpoint: string): string {
   return endpoint.replace(/:\d+$/, '');
 }
 

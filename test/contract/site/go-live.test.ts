@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { baseErrors } from '#cluster/base/base-errors.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import type { BlockedAudio } from '#cluster/contracts/call-control-devices.js';
 import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { backupErrors } from '#ops/backup/errors.js';
 import { coverageOf } from '#ops/backup/target/target-status.js';
@@ -60,12 +61,157 @@ function raiseAlarm(site: Site, code: string, severity: 'warning' | 'critical', 
   site.snapshot = { ...site.snapshot, alarms: [alarm] };
 }
 
+function block(site: Site, node: string, setting: BlockedAudio['setting'], party: string): void {
+  site.blockedAudio.set(node, [{ setting, party, address: '10.9.0.7' }]);
+}
+
+function rejectMedia(site: Site, isTrunk: boolean): void {
+  const ends = { source: '10.9.0.7:4002', expected: '10.9.0.7:4000' };
+  site.changeNode('b', {
+    rejectedMedia: [{ ...ends, reason: 'sdpMismatch', partyId: 'x', isTrunk, sinceWallMs: NOW }],
+  });
+  raiseAlarm(site, 'mediaSourceMismatch', 'warning', ends);
+}
+
 const FAULTS: readonly Fault[] = [
+  {
+    line: 'emergency',
+    code: 'AUDIO_BLOCKED',
+    page: 'phones',
+    advice: /not admitted: 8001 \(10\.9\.0\.7\)/,
+    also: ['phones'],
+    cause: (site) => block(site, 'a', 'phoneNetworks', '8001'),
+  },
+  {
+    line: 'phones',
+    code: 'AUDIO_BLOCKED',
+    page: 'phones',
+    advice: /not admitted: 8007 \(10\.9\.0\.7\)/,
+    cause: (site) => block(site, 'd', 'unpinnedNetworks', '8007'),
+  },
+  {
+    line: 'trunks',
+    code: 'AUDIO_BLOCKED',
+    page: 'phones',
+    advice: /not admitted: main \(10\.9\.0\.7\)/,
+    also: ['emergency'],
+    cause: (site) => block(site, 'b', 'mediaNetworks', 'main'),
+  },
+  {
+    line: 'phones',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /audio comes from 10\.9\.0\.7:4002/,
+    cause: (site) => rejectMedia(site, false),
+  },
+  {
+    line: 'trunks',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /audio comes from 10\.9\.0\.7:4002/,
+    cause: (site) => rejectMedia(site, true),
+  },
+  {
+    line: 'emergency',
+    code: 'EXTERNAL_UNDECIDED',
+    page: 'phones',
+    advice: /neither entered nor declined/,
+    cause: ({ config }) => (config.options.emergencyExternal = { trunkIds: [], number: '120' }),
+  },
+  {
+    line: 'emergency',
+    code: 'EXTERNAL_LOOPS',
+    page: 'phones',
+    advice: /01065129120 leads back/,
+    cause: ({ config }) => (config.options.emergencyExternal = { trunkIds: ['main'], number: '01065129120' }),
+  },
+  {
+    line: 'emergency',
+    code: 'UNDIALABLE',
+    page: 'routing',
+    advice: /^110 cannot be dialled/,
+    cause: ({ config }) =>
+      (config.routing = {
+        ...config.routing,
+        outbound: [...config.routing.outbound, { id: 'barred', number: '110', trunkIds: [] }],
+      }),
+  },
+  {
+    line: 'alarms',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /Node b had to reject an emergency call/,
+    cause: (site) => raiseAlarm(site, 'calls.emergencyRejected', 'critical'),
+  },
+  {
+    line: 'nodes',
+    code: 'NODE_DRAINING',
+    page: 'nodes',
+    advice: /Node d is draining/,
+    cause: (site) => site.changeNode('d', { isDraining: true }),
+  },
+  {
+    line: 'nodes',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /does not use the latest phones/,
+    cause: (site) => raiseAlarm(site, 'calls.devicesNotApplied', 'warning'),
+  },
+  {
+    line: 'nodes',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /routing/,
+    cause: (site) => raiseAlarm(site, 'routingRefused', 'warning'),
+  },
+  {
+    line: 'nodes',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /no heartbeat/,
+    cause: (site) => raiseAlarm(site, 'heartbeatLost', 'warning'),
+  },
+  {
+    line: 'firewall',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /cannot be updated/,
+    cause: (site) => raiseAlarm(site, 'mediaNetworksNotApplied', 'warning'),
+  },
+  {
+    line: 'store',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /have not reached the database/,
+    cause: (site) => raiseAlarm(site, 'storeBehind', 'warning'),
+  },
+  {
+    line: 'recordings',
+    code: 'ALARM',
+    page: 'overview',
+    advice: /cannot reach another recorder/,
+    cause: (site) => raiseAlarm(site, 'recorder.recordingPeerUnreachable', 'warning'),
+  },
+  {
+    line: 'custodians',
+    code: 'KEY_HOLDER_ROLES',
+    page: 'keys',
+    advice: /cannot both request and approve/,
+    cause: (site) => (site.roles = { li: ['supervisor'], wang: ['supervisor'] }),
+  },
+  {
+    line: 'drill',
+    code: 'DRILL_FAILED',
+    page: 'drills',
+    advice: /for the same node/,
+    cause: ({ drills }) => drills.push({ ...drills[0]!, params: { node: 'b' }, state: 'failed' }),
+  },
   {
     line: 'nodes',
     code: 'ALARM',
     page: 'overview',
     advice: /disk on node b is 99% full/,
+    also: ['alarms'],
     cause: (site) => raiseAlarm(site, 'diskFull', 'critical', { percent: '99' }),
   },
   {
@@ -80,6 +226,7 @@ const FAULTS: readonly Fault[] = [
     code: 'ALARM',
     page: 'overview',
     advice: /Node b cannot write recordings to its disk/,
+    also: ['alarms'],
     cause: (site) => raiseAlarm(site, 'recorder.recordingDiskFull', 'critical'),
   },
   {
@@ -88,7 +235,7 @@ const FAULTS: readonly Fault[] = [
     page: 'nodes',
     advice: /Node d does not respond.*WAN/,
     isUntested: true,
-    also: ['nodes', 'trunks', 'emergency', 'clock', 'firewall', 'store'],
+    also: ['nodes', 'trunks', 'phones', 'emergency', 'clock', 'firewall', 'store', 'alarms'],
     cause: (site) => site.changeNode('d', { state: 'silent', certificates: [] }),
   },
   {
@@ -528,7 +675,7 @@ const FAULTS: readonly Fault[] = [
     code: 'TOO_FEW_KEY_HOLDERS',
     page: 'keys',
     advice: /vault v knows 1\./,
-    cause: (site) => (site.disabledAccount = 'wang'),
+    cause: (site) => (site.roles = { li: ['dutyManager'] }),
   },
   {
     line: 'alerts',
@@ -676,7 +823,25 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     };
     site.snapshot = { ...site.snapshot, tests: [{ ...test, outcome: 'ok', atWallMs: NOW }] };
     site.machines.set('a', { store: { version: 'v8.30.5' } }).set('b', { store: { version: 'v10.0.1' } });
-    assert.equal(notPassed(linesOf(await site.run(), en)), []);
+    const lines = linesOf(await site.run(), en);
+    assert.equal(notPassed(lines), []);
+    assert.equal(lines.find(({ id }) => id === 'trunks')!.findings, [
+      'Answered: backup',
+      'No answer to OPTIONS, so tested only by a call from the primary site: main',
+    ]);
+  });
+
+  it('accepts a declined external number, a warning, and a failed drill that was repeated', async () => {
+    const site = new Site(vault);
+    site.config.options.emergencyExternal = { trunkIds: [], number: '120', isDeclined: true };
+    raiseAlarm(site, 'trunkFull', 'warning');
+    site.drills.push({ ...site.drills[0]!, state: 'failed' });
+    const lines = linesOf(await site.run(), en);
+    assert.equal(notPassed(lines), []);
+    assert.is(
+      lines.find(({ id }) => id === 'emergency')!.findings.at(-1),
+      'The external number has been declined',
+    );
   });
 
   it('lists every problem of a line, also in the report, and counts a line with any real fault as failed', async () => {

@@ -191,6 +191,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
         backup: 'failed BACKUP_UNUSABLE NO_BACKUP_TARGET',
         custodians: 'failed VAULT_SEALED',
         alerts: 'failed ALERT_UNDELIVERED',
+        alarms: 'failed ALARM',
       },
       text,
     );

@@ -373,6 +373,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('rotationStatus', describeRotation(undefined));
+  for (const node of ['', 'a ', 'b ', 'd ']) answers.set(`${node}blockedAudio`, []);
   answers.set('campaigns', { campaigns: [] });
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];

@@ -1,13 +1,14 @@
 /** A simulated site that passes the go-live check until a test breaks a part of it. Its key vault is real. */
 import type { Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { DeviceAnswer } from '#cluster/contracts/call-control-devices.js';
+import type { BlockedAudio, DeviceAnswer } from '#cluster/contracts/call-control-devices.js';
 import type { ControlDirectory } from '#cluster/contracts/call-control-config.js';
 import type { ControlTest } from '#cluster/contracts/call-control-status.js';
 import type { HostInspection } from '#cluster/contracts/host.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { Store } from '#cluster/store/store.js';
+import { devicesOf, optionsOf } from '#firmware-config/derive/devices.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { TargetStatus, TrialStatus } from '#ops/backup/target/target-status.js';
@@ -59,7 +60,15 @@ function healthySnapshot(): SiteSnapshot {
 export class SimulatedGoLiveSite {
   readonly clock = new SleepClock();
   snapshot = healthySnapshot();
-  config = { realm: telephony.realm, routing, phones: telephony.seats, trunks: telephony.trunks };
+  config = {
+    realm: telephony.realm,
+    routing,
+    phones: telephony.seats,
+    trunks: telephony.trunks,
+    options: optionsOf(devicesOf(telephony)),
+  };
+  /** Keyed by node ID. */
+  readonly blockedAudio = new Map<string, readonly BlockedAudio[]>();
   /** SIP statuses, keyed by seat ID or by `<node> <trunk>`. The default is 200, and null means not registered. */
   readonly statuses = new Map<string, number | null>();
   /** Errors that requests fail with, keyed by `<node> <method>`, or by the ID of an inspected machine. */
@@ -79,7 +88,7 @@ export class SimulatedGoLiveSite {
   recordingWaitMs = 0;
   vault: Partial<VaultStatus> = {};
   hasVault = true;
-  disabledAccount = '';
+  roles: Readonly<Record<string, readonly string[]>> = { li: ['supervisor'], wang: ['dutyManager'] };
   backups: BackupsView = {
     backups: [
       {
@@ -109,7 +118,13 @@ export class SimulatedGoLiveSite {
   targetTrial: TrialStatus | undefined;
   channels = [{ name: 'Duty phone', isEnabled: true }];
   readonly deliveryProblems = new Map<string, DeliveryProblem>();
-  drills = ['nodeFailover', 'shadow'].map((kind) => ({ kind, state: 'passed', startedWallMs: NOW - DAY_MS }));
+  /** Newest first. */
+  drills = ['nodeFailover', 'shadow'].map((kind) => ({
+    kind,
+    params: { node: 'a' },
+    state: 'passed',
+    startedWallMs: NOW - DAY_MS,
+  }));
   readonly #vault: TestVault;
   #marker: unknown;
 
@@ -188,6 +203,7 @@ export class SimulatedGoLiveSite {
           (params['ids'] as string[]).map((id) => [id, node === 'a' ? this.#answersOf(id) : []]),
         ),
       deviceStatus: () => ({ channels: { main: this.usedChannels / 2 } }),
+      blockedAudio: () => this.blockedAudio.get(node) ?? [],
       selfTest: () => ({ fault: this.mediaFault }),
       testCalls: () => ({
         tests: numbers.some(({ number }) => number === NUMBER)
@@ -240,7 +256,7 @@ export class SimulatedGoLiveSite {
           ['a', 'b', 'd'].map((nodeId) => ({ nodeId, problem: this.deliveryProblems.get(nodeId) ?? null })),
       },
       operations: {
-        findLastCompleted: async (...kinds) => this.drills.find(({ kind }) => kinds.includes(kind)) as never,
+        listCompleted: async (...kinds) => this.drills.filter(({ kind }) => kinds.includes(kind)) as never,
       },
       backups: {
         describe: async () => this.backups,
@@ -249,7 +265,7 @@ export class SimulatedGoLiveSite {
           return {};
         },
       },
-      isActiveAccount: (accountId) => accountId !== this.disabledAccount,
+      rolesOf: (accountId) => this.roles[accountId] ?? [],
     };
   }
 }

@@ -16,6 +16,10 @@ import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { parseAnswers } from '#ops/init/answers.js';
+import { changeDevices } from '#firmware-config/changes/change-devices.js';
+import { devicesOf } from '#firmware-config/derive/devices.js';
+import { mediaNetworksOf } from '#firmware-config/derive/media-networks.js';
+import { sipFallback } from '#firmware-config/render/sip-fallback.js';
 import { planConfigs } from '#ops/init/plan-configs.js';
 import { mustBorrowFile, withBusinessLogin } from '#ops/membership/business-login.js';
 import type { PeerContract } from '#ops/membership/contract.js';
@@ -273,6 +277,27 @@ spec('the first node', (it) => {
     assert.is(plan({}).site.nodes[0]?.serviceAddress, '10.0.0.5');
     assert.throws(() => plan({ serviceAddress: '10.9.9.9' }), /serviceAddress: 10.9.9.9 is outside/);
     assert.throws(() => plan({ keys: { custodians: ['Li', 'Li'], pin: '12345678' } }), /keys.custodians/);
+  });
+
+  it('has no external emergency number, whether its first trunk comes from the wizard or the panel', () => {
+    const { site, routing, telephony } = plan({ trunk: { host: '203.0.113.5', callerId: '+861065129000' } });
+    assert.equal(telephony.emergencyExternal.trunkIds, []);
+    assert.is(sipFallback(site, parseNode({ version: 1, nodeId: 'a' }), telephony, routing), undefined);
+
+    const context = { site, realm: telephony.realm, formerIds: [], routedTrunkIds: [] };
+    const change = { kind: 'addTrunks', trunks: telephony.trunks } as const;
+    assert.equal(
+      changeDevices(devicesOf(plan({}).telephony), change, context).emergencyExternal.trunkIds,
+      [],
+    );
+  });
+
+  it('admits audio from the networks that the installer has entered', () => {
+    const { site, telephony } = plan({
+      phoneNetworks: ['10.20.0.0/22'],
+      trunk: { host: '203.0.113.5', callerId: '+861065129000', mediaNetworks: ['203.0.113.16/28'] },
+    });
+    assert.equal(mediaNetworksOf(site, telephony), ['10.20.0.0/22', '203.0.113.16/28', '10.0.0.5']);
   });
 
   it('restarts only the store for renewed certificates', () => {

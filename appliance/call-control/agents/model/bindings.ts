@@ -10,6 +10,8 @@ export interface Binding {
   readonly sipCallId: string;
   readonly cseq: number;
   readonly sinceWallMs: number;
+  /** The IP address from which the REGISTER came. Release 1.1 omits it. */
+  readonly source?: string;
   /** The transport of the REGISTER, if it was TCP or TLS. */
   readonly connection?: string;
   /** The connection is gone and the phone does not accept a new one. */
@@ -49,6 +51,11 @@ export function usableBindings(bindings: readonly Binding[], nowWallMs: number):
 /** Returns the user, host and port of a contact. They identify a binding that has no instance ID. */
 function addressOf(uri: string): string {
   return uri.replace(/^sips?:/i, '').split(/[;?]/, 1)[0] ?? '';
+}
+
+/** Returns the host of a contact, which is the address that the phone believes it has. */
+export function contactHostOf({ uri }: Pick<Binding, 'uri'>): string {
+  return addressOf(uri).replace(/^.*@/, '').replace(/:\d+$/, '');
 }
 
 function isSame(binding: Binding, contact: RegisterRequest['contacts'][number]): boolean {
@@ -102,9 +109,19 @@ export function applyRegister(
     const { sipCallId, cseq } = request;
     const untilWallMs = nowWallMs + Math.min(asked, expiresSecondsMax) * 1000;
     const sinceWallMs = known?.sinceWallMs ?? nowWallMs;
-    const { protocol } = request.source;
+    const { protocol, address: source } = request.source;
     const connection = protocol === 'udp' ? {} : { connection: protocol };
-    const binding = { uri, instance, regId, untilWallMs, sipCallId, cseq, sinceWallMs, ...connection };
+    const binding = {
+      uri,
+      instance,
+      regId,
+      untilWallMs,
+      sipCallId,
+      cseq,
+      sinceWallMs,
+      source,
+      ...connection,
+    };
     bindings = asked === 0 ? others : [...others, binding];
   }
   // Evict the oldest binding, so that a phone that forgets its registrations does not lock itself out.

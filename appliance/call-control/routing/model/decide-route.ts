@@ -1,8 +1,7 @@
 /** Routes a call by dialled number, caller number and time of day. Pure. */
 import type { LocalTime } from '#cluster/base/calendar.js';
-import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { findNumberRule, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { isOpen } from '#cluster/base/business-hours.js';
-import { findNumberRule } from './find-number-rule.js';
 import type { CallerRule, Department, Reason, RoutingConfig, Target } from './routing-types.js';
 
 export interface CallAttributes {

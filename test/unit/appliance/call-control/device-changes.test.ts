@@ -32,6 +32,28 @@ async function openPair() {
   return { a, b, pass, connectCall, seats: a.telephony.seats };
 }
 
+spec('a site without an external emergency number', (it) => {
+  it('keeps an unanswered emergency caller waiting, and rings a number that is entered meanwhile', async () => {
+    const clock = new FakeClock();
+    const node = new FakeCallNode('a', clock);
+    change(node, { emergencyExternal: { trunkIds: [], number: '120' } });
+    node.calls('13800138000', '01065129120');
+    await clock.advance(60_000);
+    assert.equal(
+      node.steps.filter((step) => /dialled|notTaken/.test(step)),
+      [],
+    );
+    assert.equal(
+      node.control.calls.states.map(({ name }) => name),
+      ['waiting'],
+    );
+
+    change(node, { emergencyExternal: { trunkIds: ['main'], number: '+8613900001200' } });
+    await clock.advance(6000);
+    assert.match([...node.addresses.values()].join(), /13900001200/);
+  });
+});
+
 spec('a change to the phones', (it) => {
   it('lets the partner ring a phone that registered before the partner knew it', async () => {
     const { a, b, pass, seats } = await openPair();

@@ -113,6 +113,11 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
     (all) => (all['emergencyExternal'] = { trunkIds: ['ghost'], number: '120' }),
   ],
   [
+    'an external emergency number that is both in use and declined',
+    'emergencyExternal.trunkIds',
+    (all) => (all['emergencyExternal'] = { trunkIds: ['main'], number: '120', isDeclined: true }),
+  ],
+  [
     'an outbound rule with an unknown trunk',
     'routing.outbound[0].trunkIds[1]',
     (all) => (all.trunks[1]!['id'] = 'spare'),

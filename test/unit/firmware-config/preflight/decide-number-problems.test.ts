@@ -23,6 +23,11 @@ spec('public emergency numbers', (it) => {
     assert.is(decideNumberProblems({ ...routing, outbound }).length, 1);
   });
 
+  it('are reported when only the default department would take them', () => {
+    const otherwise = { departmentId: 'reception' } as never;
+    assert.is(decideNumberProblems({ ...withOutbound('+*'), otherwise }).length, 1);
+  });
+
   it('are checked only in China', () => {
     const numberPlan = { ...routing.numberPlan, countryCode: '49' };
     assert.equal(decideNumberProblems({ ...withOutbound('+*'), numberPlan }), []);

@@ -13,7 +13,7 @@ export const goLiveErrors = defineErrors({
     retryable: false,
   },
   GO_LIVE_ALARM: {
-    message: 'node {node} has the alarm {alarm}',
+    message: 'the alarm {alarm} is open',
     action: 'Do what the alarm says under Overview.',
     retryable: false,
   },
@@ -82,6 +82,21 @@ export const goLiveErrors = defineErrors({
   GO_LIVE_PHONES_GUESSABLE: {
     message: 'these phones have a password that is easy to guess: {extensions}',
     action: 'Give each a new password.',
+    retryable: false,
+  },
+  GO_LIVE_AUDIO_BLOCKED: {
+    message: 'these phones or trunks cannot be heard, because their audio is not admitted: {parties}',
+    action: 'Check the addresses, and admit them on the Phones page.',
+    retryable: false,
+  },
+  GO_LIVE_EXTERNAL_UNDECIDED: {
+    message: 'the external number for unanswered emergency calls has been neither entered nor declined',
+    action: 'Enter it with its trunks, or decline it, under Networks and policy.',
+    retryable: false,
+  },
+  GO_LIVE_EXTERNAL_LOOPS: {
+    message: 'the external emergency number {number} leads back to this site',
+    action: 'Enter a number that is answered elsewhere, such as a duty phone.',
     retryable: false,
   },
   GO_LIVE_NO_EMERGENCY_NUMBER: {
@@ -245,6 +260,11 @@ export const goLiveErrors = defineErrors({
       'Have two people enrol a key in their account, and the custodians run "wardline vault approvers pin" for each.',
     retryable: false,
   },
+  GO_LIVE_KEY_HOLDER_ROLES: {
+    message: 'the people with an approval key in vault {vault} cannot both request and approve a playback',
+    action: 'Have a compliance officer or a duty manager enrol a key, and the custodians pin it.',
+    retryable: false,
+  },
   GO_LIVE_NO_ALERT_CHANNEL: {
     message: 'no alert channel is enabled, so an alarm at night would reach no one',
     action: 'Add a channel, such as e-mail, SMS or WeCom.',
@@ -262,7 +282,7 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_DRILL_FAILED: {
     message: 'the last drill {drill} failed',
-    action: 'Open its report, repair what it found, and repeat it.',
+    action: 'Open its report, repair what it found, and repeat it for the same node.',
     retryable: false,
   },
 });

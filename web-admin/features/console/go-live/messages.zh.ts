@@ -7,6 +7,7 @@ export const zh = {
   'goLive.run': '开始检查',
   'goLive.neverRun': '尚未执行过上线检查。请先接好话机，并让一名坐席在急救话机上签入。',
   'goLive.ready': '可以上线：所有检查项均已通过。',
+  'goLive.outdated': '本次检查已通过，但当前存在严重告警。请处理后重新检查。',
   'goLive.notReady': '尚不能上线：{failed} 项未通过，{untested} 项未能检查，{passed} 项通过。',
   'goLive.line': '检查项',
   'goLive.details': '结果与处理方法',
@@ -31,10 +32,12 @@ export const zh = {
   'operationStep.goLive.custodians': '密钥保管',
   'operationStep.goLive.alerts': '告警送达',
   'operationStep.goLive.drill': '最近演练',
+  'operationStep.goLive.alarms': '当前告警',
   'goLive.help.nodes': '所有服务均在运行，虚拟IP均在其归属节点上。',
   'goLive.help.trunks': '每条中继都响应每个节点，并已接受注册。',
-  'goLive.help.phones': '每部话机均已注册并有响应（不振铃）。',
-  'goLive.help.emergency': '每个急救号码都有坐席，拨测能够回到本系统且语音正常。',
+  'goLive.help.phones': '每部话机均已注册并有响应（不振铃），且其语音已被放行。',
+  'goLive.help.emergency':
+    '每个急救号码都有坐席，拨测能够回到本系统且语音正常，外部急救号码已填写或已确认不使用。',
   'goLive.help.clock': '每台机器均已同步，与本机相差不超过半秒。',
   'goLive.help.certificates': '没有证书在 30 天内到期。',
   'goLive.help.firewall': '每台机器的内核都已加载防火墙规则。',
@@ -44,10 +47,15 @@ export const zh = {
   'goLive.help.custodians': '每个密钥库都能解密测试密钥，且有两人可以审批回放。',
   'goLive.help.alerts': '每个渠道都能接收每个节点发出的测试告警。',
   'goLive.help.drill': '30 天内通过了节点切换演练；有灾备站点时还须通过灾备演练。',
+  'goLive.help.alarms': '没有未恢复的严重告警。',
+  'finding.openWarnings': '无严重告警；警告 {value} 条',
+  'finding.trunksCalledOnly': '不响应 OPTIONS，仅由主站点的拨测验证：{value}',
+  'finding.externalNumber': '外部急救号码（本检查不拨打）：{value}',
+  'finding.isExternalNumberDeclined': '已确认不使用外部急救号码',
   'finding.trunksAnswering': '已响应：{value}',
   'finding.phonesAnswering': '已响应的话机：{value} 部',
   'finding.emergencySeats': '已签入的急救坐席：{value} 个',
-  'finding.emergencyTestCalls': '双向语音正常的拨测：{value} 次',
+  'finding.emergencyTestCalls': '中继与节点之间双向语音正常的拨测：{value} 次',
   'finding.machinesTested': '已检查机器：{value} 台',
   'finding.clockOffsetMs': '偏差不超过 {value}',
   'finding.storeVersion': 'rqlited {value}',
@@ -83,6 +91,11 @@ export const zh = {
   'error.GO_LIVE_PHONES_SILENT':
     '以下话机已注册但无响应：{extensions}。请检查其电源，以及话机与节点之间的防火墙或 NAT。',
   'error.GO_LIVE_PHONES_GUESSABLE': '以下话机的密码容易被猜中：{extensions}。请逐一更换密码。',
+  'error.GO_LIVE_AUDIO_BLOCKED':
+    '以下话机或中继的语音未被放行，对方听不到声音：{parties}。请核对地址后在“话机”页放行。',
+  'error.GO_LIVE_EXTERNAL_UNDECIDED':
+    '尚未决定急救来电无人接听时是否呼叫外部号码。请在“网络与策略”中填写该号码及所用中继，或确认不使用。',
+  'error.GO_LIVE_EXTERNAL_LOOPS': '外部急救号码 {number} 会转回本系统。请改填由别处接听的号码，如值班手机。',
   'error.GO_LIVE_NO_EMERGENCY_NUMBER':
     '没有可从外线拨打的急救号码。请为每个对外急救号码单独建立规则，使用 +861065129120 这样的完整格式，并标记为急救号码。',
   'error.GO_LIVE_UNDIALABLE': '内部话机无法拨打 {numbers}。请为 1* 添加外呼规则并指定中继。',
@@ -134,9 +147,12 @@ export const zh = {
     '密钥库 {vault} 已封存，无法回放录音。请保管人在其主机上运行“wardline vault unseal”。',
   'error.GO_LIVE_TOO_FEW_KEY_HOLDERS':
     '回放录音需要两名持有审批密钥的人员，而密钥库 {vault} 只认可 {count} 名。请两人在各自账号中登记审批密钥，再由保管人分别运行“wardline vault approvers pin”。',
+  'error.GO_LIVE_KEY_HOLDER_ROLES':
+    '在密钥库 {vault} 持有审批密钥的人员中，缺少能申请或能批准回放的角色。请合规专员或值班主任登记审批密钥，并由密钥保管人确认。',
   'error.GO_LIVE_NO_ALERT_CHANNEL':
     '没有启用任何通知渠道，夜间的告警将无人知晓。请添加邮件、短信或企业微信等渠道。',
   'error.GO_LIVE_ALERT_UNDELIVERED': '节点 {node} 无法向“{channel}”发送测试告警。{reason}',
   'error.GO_LIVE_NO_DRILL': '最近 30 天内没有执行过“{reason}”。请执行一次该演练。',
-  'error.GO_LIVE_DRILL_FAILED': '最近一次“{reason}”未通过。请查看其报告，修复发现的问题后重新演练。',
+  'error.GO_LIVE_DRILL_FAILED':
+    '最近一次“{reason}”未通过。请查看其报告，修复发现的问题后对同一节点重新演练。',
 };

@@ -11,7 +11,7 @@ import {
   checkRecordings,
   checkStore,
 } from './checks/machines.js';
-import { checkAlerts, checkBackup, checkCustodians, checkLastDrill } from './checks/recovery.js';
+import { checkAlarms, checkAlerts, checkBackup, checkCustodians, checkLastDrill } from './checks/recovery.js';
 import { LINES, stepIdOf, type LineId } from './model/lines.js';
 
 const CHECKS: Readonly<Record<LineId, Check>> = {
@@ -28,6 +28,7 @@ const CHECKS: Readonly<Record<LineId, Check>> = {
   custodians: checkCustodians,
   alerts: checkAlerts,
   drill: checkLastDrill,
+  alarms: checkAlarms,
 };
 
 /** Every request has a short deadline of its own, but a large site has many phones and numbers. */

@@ -18,7 +18,10 @@ function openSite(parts: RouteParts): GoLiveSite {
     alerts,
     operations,
     backups: backupsOf(parts),
-    isActiveAccount: (accountId) => identity.options.cache.findAccount(accountId)?.isDisabled === false,
+    rolesOf: (accountId) => {
+      const account = identity.options.cache.findAccount(accountId);
+      return account?.isDisabled === false ? account.roles : [];
+    },
   };
 }
 

@@ -25,6 +25,9 @@ export const en: Record<keyof typeof zh, string> = {
   'setup.serviceAddressHint':
     "An unused address, for phones, carriers and browsers. If empty, the machine's own address is used until a partner joins.",
   'setup.publicAddress': 'Public address, if behind NAT',
+  'setup.phoneNetworks': "The phones' networks, such as 10.20.0.0/22",
+  'setup.phoneNetworksHint':
+    "A phone elsewhere rings but cannot be heard. Include the DR site's phones, and for phones behind NAT the router's outside address. If empty: the subnets of the nodes.",
   'setup.hostName': 'DNS name of the panel (optional)',
   'setup.timeServer': 'Time server (optional)',
   'setup.timeZone': 'Time zone',
@@ -39,6 +42,9 @@ export const en: Record<keyof typeof zh, string> = {
   'setup.removeDepartment': 'Remove',
   'setup.trunkHost': "The carrier's IP address or host name",
   'setup.trunkSources': 'Addresses from which it sends, if they differ',
+  'setup.trunkMedia': 'Addresses from which it sends audio, if they differ',
+  'setup.externalNumber':
+    'An unanswered emergency call can also ring an external number, such as a duty phone. That is off, so your tests will not dial 120. Before going live, enter or decline it in the panel under Phones → Networks and policy.',
   'setup.trunkPort': 'Port',
   'setup.trunkTransport': 'Transport',
   'setup.callerId': 'Caller ID, such as +861065129000',

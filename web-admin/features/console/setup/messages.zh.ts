@@ -19,6 +19,9 @@ export const zh = {
   'setup.serviceAddress': '虚拟IP',
   'setup.serviceAddressHint': '供话机、运营商和浏览器访问的未占用地址。留空则在对端节点加入前使用本机地址。',
   'setup.publicAddress': '公网地址（位于 NAT 之后时填写）',
+  'setup.phoneNetworks': '话机网段（如 10.20.0.0/22）',
+  'setup.phoneNetworksHint':
+    '其他网段的话机能振铃，但对方听不到声音。请包含灾备站点的话机；话机位于 NAT 之后时，请填写路由器的外侧地址。留空则为节点所在的子网。',
   'setup.hostName': '管理面板域名（可选）',
   'setup.timeServer': '时间服务器（可选）',
   'setup.timeZone': '时区',
@@ -33,6 +36,9 @@ export const zh = {
   'setup.removeDepartment': '删除',
   'setup.trunkHost': '运营商 IP 地址或域名',
   'setup.trunkSources': '运营商来源地址（与上项不同时填写）',
+  'setup.trunkMedia': '运营商媒体地址（与来源地址不同时填写）',
+  'setup.externalNumber':
+    '急救来电无人接听时，可同时呼叫一个外部号码（如值班手机）。该功能默认关闭，测试时不会拨出 120。上线前，请在管理面板的“话机 → 网络与策略”中填写该号码，或确认不使用。',
   'setup.trunkPort': '端口',
   'setup.trunkTransport': '传输协议',
   'setup.callerId': '主叫号码（如 +861065129000）',

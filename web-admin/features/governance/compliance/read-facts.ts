@@ -7,7 +7,7 @@ import { sharingContextOf } from '../sharing/context.js';
 import type { SiteFacts } from './checks.js';
 
 async function findLastRun({ operations }: RouteParts, ...kinds: string[]): Promise<SiteFacts['drill']> {
-  return (await operations.findLastCompleted(...kinds)) ?? null;
+  return (await operations.listCompleted(...kinds))[0] ?? null;
 }
 
 /** A fact that cannot be read makes its own check unknown, and leaves the others valid. */

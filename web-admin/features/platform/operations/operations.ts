@@ -142,13 +142,13 @@ export class Operations {
   }
 
   /**
-   * Returns the latest operation of these kinds that has passed or failed.
+   * Lists the recent operations of these kinds that have passed or failed, newest first.
    * @throws STORE_...
    */
-  async findLastCompleted(...kinds: string[]): Promise<Operation | undefined> {
+  async listCompleted(...kinds: string[]): Promise<readonly Operation[]> {
     const runs = await Promise.all(kinds.map((kind) => this.list({ kind, limit: RECENT_RUNS })));
     const completed = runs.flat().filter(({ state }) => state === 'passed' || state === 'failed');
-    return completed.toSorted((a, b) => b.startedWallMs - a.startedWallMs)[0];
+    return completed.toSorted((a, b) => b.startedWallMs - a.startedWallMs);
   }
 
   /**

@@ -42,6 +42,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'awaitDevices',
     'mediaNetworks',
     'deviceStatus',
+    'blockedAudio',
     'transcript',
     'testDevice',
     'testPhones',

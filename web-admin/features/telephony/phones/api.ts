@@ -67,6 +67,12 @@ const Answers = frozen(
 );
 export type Answers = Static<typeof Answers>;
 
+const MediaAdmission = Type.Object({
+  setting: Type.Enum(['phoneNetworks', 'unpinnedNetworks', 'mediaNetworks']),
+  network: Type.String(),
+  parties: Type.Array(Type.String(), { description: 'Extensions, or trunk IDs for `mediaNetworks`.' }),
+});
+
 const DeviceRequest = Type.Object({
   mac: Type.String(),
   address: Type.String(),
@@ -104,6 +110,27 @@ export const DEVICES_API = {
         }),
       ),
     ),
+  },
+  'GET /api/devices/blocked-audio': {
+    summary:
+      'List the phones and trunks that cannot be heard, by the address or network that would admit them',
+    access: DEVICE_READERS,
+    response: frozen(Type.Array(MediaAdmission)),
+  },
+  'POST /api/devices/blocked-audio/admit': {
+    summary: 'Add these entries of the list of blocked audio to their settings; any other network is refused',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      {
+        networks: Type.Array(TrunkInputSchema.properties.allowedSources.items, {
+          minItems: 1,
+          maxItems: 512,
+          description: 'List the networks to admit.',
+        }),
+      },
+      strict,
+    ),
+    response: Applied,
   },
   'GET /api/devices/versions': {
     summary: 'List the last 50 versions of the phones, trunks and networks, newest first',
@@ -191,7 +218,7 @@ export const DEVICES_API = {
     response: Applied,
   },
   'POST /api/trunks': {
-    summary: 'Add a trunk; the first one also carries unanswered emergency calls',
+    summary: 'Add a trunk',
     access: OPERATOR_ROLES,
     body: TrunkInputSchema,
     response: Applied,

@@ -12,6 +12,11 @@ export const deviceErrors = defineErrors({
     action: 'Edit the phone, and enter its MAC address and vendor.',
     retryable: false,
   },
+  DEVICE_AUDIO_NOT_BLOCKED: {
+    message: 'no phone or trunk is waiting for {network} to be admitted',
+    action: 'Reload the list. To admit any other network, enter it under Networks and policy.',
+    retryable: false,
+  },
   PROVISIONING_NO_FILE: {
     message: 'there is no such file for this device',
     action: 'Approve the device on the Phones page, then restart it.',

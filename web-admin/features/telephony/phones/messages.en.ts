@@ -96,6 +96,12 @@ export const en: Record<keyof typeof zh, string> = {
   'deviceOptions.emergencyNumber': 'External emergency number',
   'deviceOptions.emergencyHelp': 'Rings when no agent answers an emergency',
   'deviceOptions.emergencyTrunks': 'Its trunks, in order',
+  'deviceOptions.emergencyDeclined':
+    'Use no external number: unanswered emergency callers keep waiting for an agent',
+  'deviceOptions.askNetworks':
+    'Which networks are the phones in? Until you enter them, only phones in the subnets of the nodes can be heard.',
+  'deviceOptions.askExternal':
+    'No external number rings when no agent answers an emergency call. Enter one, or decline it, before going live.',
   'deviceOptions.policyHelp':
     'Unencrypted registrations and calls are then rejected. Emergency calls are always accepted.',
   'deviceOptions.caUrl': 'CA certificate URL for Yealink phones',
@@ -112,6 +118,14 @@ export const en: Record<keyof typeof zh, string> = {
   'deviceDifference.removed': 'Deleted',
   'deviceDifference.changed': 'Changed',
 
+  'admission.phoneNetworks': 'Add {network} to the phone networks, for {parties}',
+  'admission.unpinnedNetworks': 'Add {network} to the unpinned networks, for {parties} behind NAT',
+  'admission.mediaNetworks': 'Add {network} to the media addresses of trunk {parties}',
+  'admission.admit': 'Admit this audio',
+
+  'alarm.audioBlocked': 'Some phones or trunks cannot be heard: their audio is not admitted',
+  'alarm.audioBlocked.next':
+    'If the addresses are the hospital’s or its carrier’s, admit them under Overview or Phones. If a phone’s address is unknown, give that phone a new password and tell the security administrator.',
   'alarm.calls.devicesNotApplied': 'Node {node} does not use the latest phones and trunks',
   'alarm.calls.devicesNotApplied.next':
     'Correct the cause shown below, or restore an earlier version under Connections → Phones.',
@@ -135,6 +149,10 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.trunkRemoved': 'Trunk deleted',
   'audit.trunksImported': 'Trunks imported',
   'audit.deviceOptionsChanged': 'Networks and policy changed',
+  'audit.externalNumberSet': 'Networks and policy changed: external emergency number set',
+  'audit.externalNumberDeclined': 'Networks and policy changed: external emergency number declined',
+  'audit.externalNumberRemoved': 'Networks and policy changed: external emergency number removed',
+  'audit.audioAdmitted': 'Blocked audio admitted',
   'audit.devicesRestored': 'Phones and trunks restored',
   'auditDetail.deviceVersion': 'Version {value}',
   'auditDetail.mac': 'MAC {value}',
@@ -142,6 +160,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'error.DEVICE_NOT_FOUND': 'This phone or trunk does not exist. Another user may have deleted it.',
   'error.DEVICE_NOT_PROVISIONED': 'Edit the phone first, and enter its MAC address and vendor.',
+  'error.DEVICE_AUDIO_NOT_BLOCKED': 'The list has changed, so nothing was admitted. Check it and try again.',
   'error.DEVICES_BAD_CSV': 'Nothing was imported. Correct these lines and choose the file again.',
   'error.PROVISIONING_NO_FILE': 'There is no such file for this device.',
 };

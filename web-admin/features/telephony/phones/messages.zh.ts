@@ -84,6 +84,10 @@ export const zh = {
   'deviceOptions.emergencyNumber': '外部急救号码',
   'deviceOptions.emergencyHelp': '急救来电无人接听时转接',
   'deviceOptions.emergencyTrunks': '所用中继（按顺序）',
+  'deviceOptions.emergencyDeclined': '不使用外部号码：无人接听的急救来电继续排队等待坐席',
+  'deviceOptions.askNetworks': '话机位于哪些网段？填写之前，只有节点所在子网内的话机能正常通话。',
+  'deviceOptions.askExternal':
+    '急救来电无人接听时，目前不会呼叫任何外部号码。上线前请填写该号码，或确认不使用。',
   'deviceOptions.policyHelp': '启用后将拒绝未加密的注册和呼叫。急救呼叫始终放行。',
   'deviceOptions.caUrl': '亿联话机的 CA 证书地址',
   'deviceOptions.caUrlHelp': '留空时，自动配置的亿联话机会接受任何证书。',
@@ -98,6 +102,14 @@ export const zh = {
   'deviceDifference.removed': '删除',
   'deviceDifference.changed': '修改',
 
+  'admission.phoneNetworks': '将 {network} 加入话机网段（话机 {parties}）',
+  'admission.unpinnedNetworks': '将 {network} 加入不校验源地址的网段（NAT 之后的话机 {parties}）',
+  'admission.mediaNetworks': '将 {network} 加入中继 {parties} 的媒体地址',
+  'admission.admit': '放行以上语音',
+
+  'alarm.audioBlocked': '部分话机或中继单通：其语音未被放行',
+  'alarm.audioBlocked.next':
+    '如地址属于本院或运营商，请在“总览”或“话机”页放行。如话机的地址来源不明，请更换该话机的密码并通知安全管理员。',
   'alarm.calls.devicesNotApplied': '节点 {node} 未应用最新的话机和中继配置',
   'alarm.calls.devicesNotApplied.next': '请排除下方所示的原因，或在“接入管理 → 话机”页恢复较早的版本。',
   'alarm.mediaNetworksNotApplied': '节点 {node} 的防火墙无法更新，新增的中继和话机网段可能没有声音',
@@ -118,6 +130,10 @@ export const zh = {
   'audit.trunkRemoved': '删除中继',
   'audit.trunksImported': '导入中继',
   'audit.deviceOptionsChanged': '修改网络与策略',
+  'audit.externalNumberSet': '修改网络与策略：设置外部急救号码',
+  'audit.externalNumberDeclined': '修改网络与策略：确认不使用外部急救号码',
+  'audit.externalNumberRemoved': '修改网络与策略：清除外部急救号码',
+  'audit.audioAdmitted': '放行被拦截的语音',
   'audit.devicesRestored': '恢复话机和中继配置',
   'auditDetail.deviceVersion': '版本 {value}',
   'auditDetail.mac': 'MAC {value}',
@@ -125,6 +141,7 @@ export const zh = {
 
   'error.DEVICE_NOT_FOUND': '该话机或中继不存在，可能已被其他用户删除。',
   'error.DEVICE_NOT_PROVISIONED': '请先编辑话机，填写 MAC 地址和厂商。',
+  'error.DEVICE_AUDIO_NOT_BLOCKED': '列表已变化，未放行任何地址。请核对后重试。',
   'error.DEVICES_BAD_CSV': '未导入任何内容。请更正以下各行后重新选择文件。',
   'error.PROVISIONING_NO_FILE': '该设备没有这个配置文件。',
 };

@@ -7,10 +7,12 @@ import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
 import type { Applied } from './api.js';
+import { describeBlocked } from './model/plan-admissions.js';
 
 const CONFIRMATION_TIMEOUT_MS = 3000;
 /** The host service restarts well within this many attempts. */
 const FAILURES_BEFORE_ALARM = 4;
+const NAMED_PARTIES_MAX = 10;
 
 /** Calls a method of a process on any node. */
 export function askNode<S extends Service, Name extends MethodName<Contracts[S]>>(
@@ -82,6 +84,23 @@ export function followMediaNetworks({ commands, live, schedule, settings }: Rout
         failures += 1;
         detail = (error as Error).message;
       }
+    },
+  });
+}
+
+/** Raises an alarm while this node has a phone or trunk that cannot be heard. The alarms of all nodes merge into one. */
+export function watchBlockedAudio({ commands, live, schedule }: RouteParts): void {
+  let parties: readonly string[] = [];
+  live.addAlarms(() => {
+    const detail = parties.slice(0, NAMED_PARTIES_MAX).join(', ');
+    return parties.length === 0 ? [] : [{ code: 'audioBlocked', severity: 'critical', params: { detail } }];
+  });
+  schedule({
+    name: 'blocked-audio',
+    cron: '*/5 * * * * *',
+    run: async () => {
+      // Another alarm reports that call control is down.
+      parties = describeBlocked(await commands.ask('calls', 'blockedAudio').catch(() => []));
     },
   });
 }

@@ -1,18 +1,25 @@
 /** Routes for phones and trunks, which call control validates and applies. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Static, TObject } from 'typebox';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
 import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
-import { PhoneInputSchema, TrunkInputSchema, type DeviceChange } from '#firmware-config/schema/devices.js';
+import {
+  PhoneInputSchema,
+  TrunkInputSchema,
+  type DeviceChange,
+  type DeviceOptions,
+} from '#firmware-config/schema/devices.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { Answers, Applied, Credentials } from './api.js';
 import { deviceErrors } from './errors.js';
 import { provisioningPathOf } from './model/phone-files.js';
+import { planAdmissions } from './model/plan-admissions.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import { addProvisioningRoutes } from './provisioning-routes.js';
-import { askNode, callNodesOf, followMediaNetworks, rollOut } from './rollout.js';
+import { askNode, callNodesOf, followMediaNetworks, rollOut, watchBlockedAudio } from './rollout.js';
 
 type Changed = Applied & { readonly phones: readonly Credentials[] };
 
@@ -202,12 +209,36 @@ function addTrunks(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
+function addBlockedAudio(routes: RouteRegistry, parts: RouteParts): void {
+  const list = async () =>
+    planAdmissions(await askAll(parts, (node) => askNode(parts, node, 'calls', 'blockedAudio')));
+  routes.add('GET /api/devices/blocked-audio', list);
+  // The request names what the user saw, so that a source which has appeared since is not admitted unseen.
+  routes.add('POST /api/devices/blocked-audio/admit', async ({ body: { networks }, session }) => {
+    const admissions = (await list()).filter(({ network }) => networks.includes(network));
+    const unknown = networks.find((one) => admissions.every(({ network }) => network !== one));
+    if (unknown !== undefined) throw deviceErrors.DEVICE_AUDIO_NOT_BLOCKED({ network: unknown });
+    return change(parts, session, { kind: 'admitMedia', admissions }, ['audioAdmitted', networks.join(' ')]);
+  });
+}
+
+/** Names the decision about the external emergency number in the audit log, if the options change it. */
+function describeOptionsChange(before: DeviceOptions, after: DeviceOptions): readonly [string, string] {
+  const { isDeclined, number, trunkIds } = after.emergencyExternal;
+  if (isDeepStrictEqual(before.emergencyExternal, after.emergencyExternal))
+    return ['deviceOptionsChanged', ''];
+  if (trunkIds.length > 0) return ['externalNumberSet', number];
+  return [isDeclined === true ? 'externalNumberDeclined' : 'externalNumberRemoved', ''];
+}
+
 export function addDeviceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands } = parts;
   addPhones(routes, parts);
   addTrunks(routes, parts);
   addProvisioningRoutes(routes, parts);
+  addBlockedAudio(routes, parts);
   followMediaNetworks(parts);
+  watchBlockedAudio(parts);
   routes.add('GET /api/devices', ({ query }) => commands.ask('calls', 'devices', query));
   routes.add('GET /api/devices/status', () =>
     askAll(parts, async (node) => [{ ...(await askNode(parts, node, 'calls', 'deviceStatus')), node }]),
@@ -216,7 +247,13 @@ export function addDeviceRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add('POST /api/devices/versions/:version/restore', ({ params: { version }, session }) =>
     change(parts, session, { kind: 'restore', version }, ['devicesRestored', String(version)]),
   );
-  routes.add('POST /api/devices/options', ({ body: { revision: seen, ...options }, session }) =>
-    change(parts, session, { kind: 'changeOptions', options, seen }, ['deviceOptionsChanged', '']),
-  );
+  routes.add('POST /api/devices/options', async ({ body: { revision: seen, ...options }, session }) => {
+    const { options: before } = await commands.ask('calls', 'devices', {});
+    return change(
+      parts,
+      session,
+      { kind: 'changeOptions', options, seen },
+      describeOptionsChange(before, options),
+    );
+  });
 }

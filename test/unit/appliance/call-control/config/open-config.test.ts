@@ -241,6 +241,30 @@ spec('phones and trunks', (it) => {
     assert.equal([phone('8001')?.departments, phone('8001')?.takesEmergencies], [['appointments'], false]);
   });
 
+  it('keep the default networks when a further one is admitted', async (t) => {
+    const { config, change } = await open(makeFolder(t));
+    await change({ kind: 'addTrunks', trunks: [TRUNK] });
+    await change({
+      kind: 'changeOptions',
+      options: omit(optionsOf(config.devices.accepted.config), 'phoneNetworks'),
+    });
+    await change({
+      kind: 'admitMedia',
+      admissions: [
+        { setting: 'phoneNetworks', network: '10.9.0.7', parties: ['8001'] },
+        { setting: 'unpinnedNetworks', network: '10.77.0.105', parties: ['8005'] },
+        { setting: 'mediaNetworks', network: '198.51.100.9', parties: [TRUNK.id] },
+      ],
+    });
+    const { phoneNetworks, unpinnedNetworks, trunks } = config.telephony;
+    assert.equal(phoneNetworks, ['10.77.0.0/24', '10.78.0.0/24', '10.9.0.7']);
+    assert.equal(unpinnedNetworks, ['10.77.0.105']);
+    assert.equal(
+      trunks.map(({ mediaNetworks }) => mediaNetworks?.join()),
+      ['10.77.0.20', '10.77.0.20', '203.0.113.0/28,198.51.100.9'],
+    );
+  });
+
   it("admit a deleted trunk's media only while an earlier call lasts", async (t) => {
     const { config, change } = await open(makeFolder(t));
     await change({ kind: 'addTrunks', trunks: [TRUNK] });

@@ -1,13 +1,16 @@
 /** The lines for trunks, phones and the emergency path. None of their tests rings a phone. */
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { batchesOf, sum } from '#cluster/base/lists.js';
-import type { DeviceAnswer, SiteConfig } from '#cluster/contracts/call-control-devices.js';
+import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import type { BlockedAudio, DeviceAnswer, SiteConfig } from '#cluster/contracts/call-control-devices.js';
 import type { ControlTest } from '#cluster/contracts/call-control-status.js';
 import { listUndialableServices } from '#firmware-config/preflight/decide-number-problems.js';
 import { isGuessable } from '#firmware-config/preflight/decide-password-problems.js';
 import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Findings } from '#ops/runner/plan.js';
 import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
 import { PATIENCE_MS } from '../../../site/drills/health-check.js';
+import { describeBlocked } from '../../../telephony/phones/model/plan-admissions.js';
 import { goLiveErrors } from '../errors.js';
 import { listFullNodes, listText, type Check, type GoLiveSite, type Problems } from './check.js';
 
@@ -41,11 +44,35 @@ function listSipNodes(site: GoLiveSite, problems: Problems): readonly string[] {
     });
 }
 
+/** Asks every node, because a phone may be registered only at the DR site. No test call would show this fault. */
+async function checkAudio(
+  site: GoLiveSite,
+  problems: Problems,
+  isWanted: (one: BlockedAudio) => boolean,
+): Promise<void> {
+  const found = await Promise.all(
+    listFullNodes(site).map((node) =>
+      problems.attempt(node, () => site.command(node, 'calls', 'blockedAudio')),
+    ),
+  );
+  const parties = describeBlocked(found.flatMap((blocked = []) => blocked.filter(isWanted)));
+  if (parties.length > 0) problems.add(goLiveErrors.GO_LIVE_AUDIO_BLOCKED({ parties: listText(parties) }));
+}
+
+/** Adds the warnings about recent calls in which a trunk, or a phone, was not heard. */
+function addRejectedMedia(site: GoLiveSite, problems: Problems, isTrunk: boolean): void {
+  const rejected = site.snapshot().nodes.flatMap(({ rejectedMedia }) => rejectedMedia);
+  problems.addAlarms(({ params }) =>
+    rejected.some((one) => one.isTrunk === isTrunk && one.source === params['source']),
+  );
+}
+
+/** @returns Whether the trunk has answered this node. Otherwise a test call of a primary node stands in. */
 async function probeTrunk(
   site: GoLiveSite,
   node: string,
   { id: trunk, optionsEverySeconds }: TelephonyTrunk,
-) {
+): Promise<boolean> {
   const answers = await site.command(node, 'calls', 'testDevice', { kind: 'trunk', id: trunk });
   const { trunks, tests } = site.snapshot();
   const status = trunks.find((one) => one.trunkId === trunk && one.node === node);
@@ -62,6 +89,7 @@ async function probeTrunk(
   const refused = status?.registrations.find(({ isRegistered }) => !isRegistered);
   if (refused !== undefined)
     throw goLiveErrors.GO_LIVE_TRUNK_UNREGISTERED({ trunk, node, status: refused.lastStatus });
+  return answers.some(isAlive);
 }
 
 export const checkTrunks: Check = async (site, problems) => {
@@ -69,11 +97,21 @@ export const checkTrunks: Check = async (site, problems) => {
   if (trunks.length === 0) throw goLiveErrors.GO_LIVE_NO_TRUNK();
   const drNodes = site.snapshot().nodes.filter(({ role, location }) => role === 'full' && location === 'dr');
   const nodes = listSipNodes(site, problems);
+  const unanswered: string[] = [];
   for (const trunk of trunks) {
     const users = [...nodes, ...(trunk.drWay === 'manual' ? [] : drNodes.map(({ nodeId }) => nodeId))];
-    await Promise.all(users.map((node) => problems.attempt(node, () => probeTrunk(site, node, trunk))));
+    const answered = await Promise.all(
+      users.map((node) => problems.attempt(node, () => probeTrunk(site, node, trunk))),
+    );
+    if (answered.includes(false)) unanswered.push(trunk.id);
   }
-  return { trunksAnswering: listText(trunks.map(({ id }) => id)) };
+  await checkAudio(site, problems, ({ setting }) => setting === 'mediaNetworks');
+  addRejectedMedia(site, problems, true);
+  const answering = trunks.map(({ id }) => id).filter((id) => !unanswered.includes(id));
+  return {
+    ...(answering.length === 0 ? {} : { trunksAnswering: listText(answering) }),
+    ...(unanswered.length === 0 ? {} : { trunksCalledOnly: listText(unanswered) }),
+  };
 };
 
 /**
@@ -112,6 +150,8 @@ export const checkPhones: Check = async (site, problems) => {
     'GO_LIVE_PHONES_GUESSABLE',
     phones.filter((phone) => isGuessable(phone, realm)),
   );
+  await checkAudio(site, problems, ({ setting }) => setting !== 'mediaNetworks');
+  addRejectedMedia(site, problems, false);
   const answersOf = await probePhones(
     site,
     problems,
@@ -236,13 +276,36 @@ async function placeTestCalls(
   return placed;
 }
 
+/** @returns The finding: the external number, or that a person has declined it. */
+function checkExternalNumber({ options, routing }: SiteConfig, problems: Problems): Findings {
+  const { trunkIds, number, isDeclined } = options.emergencyExternal;
+  if (isDeclined === true) return { isExternalNumberDeclined: true };
+  if (trunkIds.length === 0) problems.add(goLiveErrors.GO_LIVE_EXTERNAL_UNDECIDED());
+  // A short number such as 120 is the hospital's own only inside it.
+  const full = normaliseNumber(number, routing.numberPlan) ?? '';
+  if (trunkIds.length > 0 && full.startsWith('+') && routing.numbers.some((rule) => rule.number === full))
+    problems.add(goLiveErrors.GO_LIVE_EXTERNAL_LOOPS({ number }));
+  return { externalNumber: number };
+}
+
 export const checkEmergencyPath: Check = async (site, problems, { signal }) => {
-  const { routing, trunks } = await site.command(site.node, 'calls', 'exportConfig');
+  const config = await site.command(site.node, 'calls', 'exportConfig');
+  const { routing, trunks, phones } = config;
+  const external = checkExternalNumber(config, problems);
   const undialable = listUndialableServices(routing);
   if (undialable.length > 0) problems.add(goLiveErrors.GO_LIVE_UNDIALABLE({ numbers: listText(undialable) }));
   const nodes = listSipNodes(site, problems);
   const rules = routing.numbers.filter(({ isEmergency }) => isEmergency);
   const emergencySeats = await checkEmergencySeats(site, problems, nodes, rules);
+  // An unanswered emergency rings the department's other seats too, and any trunk may deliver one.
+  const isUrgent = ({ takesEmergencies, departments }: SiteConfig['phones'][number]): boolean =>
+    takesEmergencies || rules.some(({ departmentId }) => departments.includes(departmentId));
+  const extensions = phones.filter(isUrgent).map(({ extension }) => extension);
+  await checkAudio(
+    site,
+    problems,
+    ({ setting, party }) => setting === 'mediaNetworks' || extensions.includes(party),
+  );
   await Promise.all(
     listFullNodes(site).map((node) =>
       problems.attempt(node, () =>
@@ -253,5 +316,6 @@ export const checkEmergencyPath: Check = async (site, problems, { signal }) => {
   return {
     emergencySeats,
     emergencyTestCalls: await placeTestCalls(site, problems, nodes, { trunks, signal }),
+    ...external,
   };
 };

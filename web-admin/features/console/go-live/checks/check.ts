@@ -16,9 +16,10 @@ export interface GoLiveSite extends DrillSite {
   readonly alerts: Pick<AlertService, 'testFromEveryPanel'> & {
     readonly channels: Pick<AlertService['channels'], 'all' | 'refresh'>;
   };
-  readonly operations: Pick<Operations, 'findLastCompleted'>;
+  readonly operations: Pick<Operations, 'listCompleted'>;
   readonly backups: Backups;
-  readonly isActiveAccount: (accountId: string) => boolean;
+  /** Returns no roles for a disabled or unknown account. */
+  readonly rolesOf: (accountId: string) => readonly string[];
 }
 
 /** Tests one line. Its findings are shown only if it has added no problem. */
@@ -56,8 +57,8 @@ export class Problems {
 
   /** Adds those of the site's open alarms that must not be open when it goes live. */
   addAlarms(isBlocking: (alarm: Alarm) => boolean): void {
-    for (const { code, params } of this.#site.snapshot().alarms.filter(isBlocking)) {
-      const details = { ...params, node: params['node'] ?? '', alarm: code, reasonKey: `alarm.${code}` };
+    for (const { alarmId, code, params } of this.#site.snapshot().alarms.filter(isBlocking)) {
+      const details = { ...params, alarm: alarmId, reasonKey: `alarm.${code}` };
       this.add(goLiveErrors.GO_LIVE_ALARM(details));
     }
   }

@@ -14,6 +14,14 @@ import { goLiveErrors } from '../errors.js';
 import { listFullNodes, listText, type Check, type GoLiveSite, type Problems } from './check.js';
 
 const CLOCK_SAMPLES_MAX = 4;
+/** Warnings that a node would not fail over properly, or does not run the config that the other lines judge. */
+const NODE_ALARMS = new Set(['nodeStalling', 'heartbeatLost', 'routingRefused', 'calls.devicesNotApplied']);
+/** Warnings that copies are not being made. A new site has no backlog that would show it. */
+const COPY_ALARMS = new Set([
+  'recorder.recordingPeerUnreachable',
+  'recorder.recordingMirrorDown',
+  'recorder.recordingVaultMissing',
+]);
 
 function listHosts(site: GoLiveSite): readonly string[] {
   const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
@@ -52,20 +60,22 @@ export const checkNodes: Check = async (site, problems, context) => {
   // The partner of a node that stays off has faults too, which end when that node returns.
   const others = nodes.filter((one) => !isOff(one) && !(isPrimary(one) && found.includes(undefined)));
   found.push(...(await Promise.all(others.map(test))));
-  const primary = site.snapshot().nodes.filter((one) => isPrimary(one) && one.state !== 'silent');
+  const running = site.snapshot().nodes.filter(({ state }) => state !== 'silent');
   for (const { address, homeNodeId: node, holder } of site.snapshot().addresses)
-    if (holder !== node && primary.some(({ nodeId }) => nodeId === node))
+    if (holder !== node && running.some(({ nodeId }) => nodeId === node))
       problems.add(drillErrors.DRILL_ADDRESS_MISPLACED({ address, node }));
-  for (const { nodeId: node, isDraining } of primary)
+  for (const { nodeId: node, isDraining } of running)
     if (isDraining) problems.add(goLiveErrors.GO_LIVE_NODE_DRAINING({ node }));
   problems.addAlarms(
-    ({ code, severity }) => code === 'nodeStalling' || (code === 'diskFull' && severity === 'critical'),
+    ({ code, severity }) => NODE_ALARMS.has(code) || (code === 'diskFull' && severity === 'critical'),
   );
   return { servicesUp: sum(found.map((findings) => Number(findings?.['servicesUp'] ?? 0))) };
 };
 
 export const checkRecordings: Check = (site, problems) => {
-  problems.addAlarms(({ code, severity }) => severity === 'critical' && /record/i.test(code));
+  problems.addAlarms(
+    ({ code, severity }) => COPY_ALARMS.has(code) || (severity === 'critical' && /record/i.test(code)),
+  );
   return health.checkRecordings(site);
 };
 
@@ -150,6 +160,8 @@ export const checkFirewalls: Check = async (site, problems) => {
       throw goLiveErrors.GO_LIVE_FIREWALL_CHANGED({ host });
     return host;
   });
+  // The rules can be intact and still lack the networks that were entered in the panel.
+  problems.addAlarms(({ code }) => code === 'mediaNetworksNotApplied');
   return { machinesTested: tested.length };
 };
 
@@ -170,5 +182,7 @@ export const checkStore: Check = async (site, problems, context) => {
     const findings = await problems.attempt(node, () => health.checkStore(site, node, context));
     lagsMs.push(Number(findings?.['storeLagMs'] ?? 0));
   }
+  // The test write uses the panel's login, and call control has its own.
+  problems.addAlarms(({ code }) => code === 'storeBehind');
   return { storeVersion: listText([...new Set(versions)]), slowestReplicaMs: Math.max(0, ...lagsMs) };
 };

@@ -3,7 +3,9 @@ import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { findProgress, HARDWARE_TOKEN_REMARK } from '#ops/backup/target/target-status.js';
 import { canDecrypt } from '#ops/drill/test-token.js';
-import type { Findings } from '#ops/runner/plan.js';
+import type { Findings, Operation } from '#ops/runner/plan.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { APPROVER_ROLES } from '../../../recording/recordings/model/access-request.js';
 import { DRILL_AGE_MS_MAX, failoverKindsOf } from '../../../site/drills/drills.js';
 import { drillErrors } from '../../../site/drills/errors.js';
 import { assertVaultReady } from '../../../site/drills/health-check.js';
@@ -67,14 +69,28 @@ export const checkCustodians: Check = async (site, problems) => {
       if (status?.state === 'sealed') throw goLiveErrors.GO_LIVE_VAULT_SEALED({ vault });
       assertVaultReady(one);
       const pinned = (status?.approvers ?? []).filter(({ state }) => state === 'pinned');
-      const count = new Set(pinned.map(({ credential }) => credential.accountId).filter(site.isActiveAccount))
-        .size;
+      const accountIds = [...new Set(pinned.map(({ credential }) => credential.accountId))];
+      const withRole = (roles: readonly string[]) =>
+        accountIds.filter((id) => site.rolesOf(id).some((role) => roles.includes(role)));
+      const count = withRole([...REQUESTER_ROLES, ...APPROVER_ROLES]).length;
       holders.push(count);
       if (count < KEY_HOLDERS_MIN) problems.add(goLiveErrors.GO_LIVE_TOO_FEW_KEY_HOLDERS({ vault, count }));
+      else if (withRole(REQUESTER_ROLES).length === 0 || withRole(APPROVER_ROLES).length === 0)
+        problems.add(goLiveErrors.GO_LIVE_KEY_HOLDER_ROLES({ vault }));
       if (!(await canDecrypt(vault, ask, site.clock.wallMs())))
         throw drillErrors.DRILL_VAULT_NOT_READY({ vault, state: 'wrong key' });
     });
   return { vaultsDecrypting: vaults.length, keyHolders: Math.min(...holders) };
+};
+
+/** The last line, so that it also sees what has gone wrong during the check. An acknowledged alarm is still open. */
+export const checkAlarms: Check = async (site, problems, { signal }) => {
+  const { nodes, alarms } = await site.poll(signal);
+  // A node that does not respond cannot report its alarms.
+  for (const { nodeId: node, state } of nodes)
+    if (state === 'silent' || state === 'noPanel') problems.add(goLiveErrors.GO_LIVE_NODE_SILENT({ node }));
+  problems.addAlarms(({ severity }) => severity === 'critical');
+  return { openWarnings: alarms.length };
 };
 
 export const checkAlerts: Check = async ({ alerts }, problems, { signal }) => {
@@ -101,6 +117,14 @@ export const checkAlerts: Check = async ({ alerts }, problems, { signal }) => {
   return { channelsDelivering: listText(channels.map(({ name }) => name)) };
 };
 
+/** A drill of the other node, or a smaller drill, says nothing about what an earlier one has found. */
+function repeats(later: Operation, earlier: Operation): boolean {
+  return (
+    later.kind === 'fullSite' ||
+    (later.kind === earlier.kind && later.params['node'] === earlier.params['node'])
+  );
+}
+
 export const checkLastDrill: Check = async (site, problems) => {
   const snapshot = site.snapshot();
   // Any kind of a group counts, and the first is the one to recommend.
@@ -110,12 +134,16 @@ export const checkLastDrill: Check = async (site, problems) => {
   };
   const findings: Record<string, Findings[string]> = {};
   for (const [finding, kinds] of Object.entries(groups)) {
-    const last = await site.operations.findLastCompleted(...kinds);
+    const runs = (await site.operations.listCompleted(...kinds)).filter(
+      ({ startedWallMs }) => site.clock.wallMs() - startedWallMs <= DRILL_AGE_MS_MAX,
+    );
     const nameOf = (drill: string) => ({ drill, reasonKey: `drill.${drill}` });
-    if (last === undefined || site.clock.wallMs() - last.startedWallMs > DRILL_AGE_MS_MAX)
-      problems.add(goLiveErrors.GO_LIVE_NO_DRILL(nameOf(kinds[0])));
-    else if (last.state === 'passed') findings[finding] = last.startedWallMs;
-    else problems.add(goLiveErrors.GO_LIVE_DRILL_FAILED(nameOf(last.kind)));
+    const [last] = runs;
+    if (last === undefined) problems.add(goLiveErrors.GO_LIVE_NO_DRILL(nameOf(kinds[0])));
+    else findings[finding] = last.startedWallMs;
+    for (const [index, run] of runs.entries())
+      if (run.state === 'failed' && !runs.slice(0, index).some((later) => repeats(later, run)))
+        problems.add(goLiveErrors.GO_LIVE_DRILL_FAILED(nameOf(run.kind)));
   }
   return findings;
 };

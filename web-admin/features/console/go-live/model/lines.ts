@@ -28,6 +28,7 @@ export const LINES = [
   { id: 'custodians', page: 'keys', section: 'key-custodians' },
   { id: 'alerts', page: 'alerts', section: 'alert-delivery' },
   { id: 'drill', page: 'drills', section: 'last-drill' },
+  { id: 'alarms', page: 'overview', section: 'open-alarms' },
 ] as const;
 
 export type LineId = (typeof LINES)[number]['id'];
@@ -43,6 +44,9 @@ const PAGES: Readonly<Record<string, string>> = {
   GO_LIVE_UNDIALABLE: 'routing',
   GO_LIVE_EMERGENCY_UNSTAFFED: 'agents',
   GO_LIVE_EMERGENCY_ONE_SIDED: 'phones',
+  GO_LIVE_AUDIO_BLOCKED: 'phones',
+  GO_LIVE_EXTERNAL_UNDECIDED: 'phones',
+  GO_LIVE_EXTERNAL_LOOPS: 'phones',
   GO_LIVE_STORE_FAULTY: 'upgrade',
   DRILL_TEST_CALL_FAILED: 'nodes',
 };

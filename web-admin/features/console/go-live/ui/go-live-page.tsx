@@ -8,6 +8,7 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -60,13 +61,21 @@ function Details({ line }: { readonly line: GoLiveLine }): ReactNode {
 function Verdict(props: { readonly operation: Operation; readonly lines: readonly GoLiveLine[] }): ReactNode {
   const { operation, lines } = props;
   const t = useTexts();
+  const hasCriticalAlarm = useLivePart(
+    ({ snapshot }) => snapshot?.alarms.some(({ severity }) => severity === 'critical') === true,
+  );
   const count = (...states: GoLiveLine['state'][]): number =>
     lines.filter(({ state }) => states.includes(state)).length;
   if (isRunning(operation)) {
     const percent = Math.round((100 * count('passed', 'failed', 'untested')) / lines.length);
     return <Progress percent={percent} aria-label={t('goLiveState.running')} />;
   }
-  if (operation.state === 'passed') return <Notice type="success" title={t('goLive.ready')} />;
+  if (operation.state === 'passed')
+    return hasCriticalAlarm ? (
+      <Notice type="warning" title={t('goLive.outdated')} />
+    ) : (
+      <Notice type="success" title={t('goLive.ready')} />
+    );
   return (
     <Notice
       type="error"

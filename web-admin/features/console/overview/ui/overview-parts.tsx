@@ -8,6 +8,7 @@ import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
+import { AdmitAudio } from '../../../telephony/phones/ui/blocked-audio.tsx';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
 import { ratiosOf } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { percentText } from '#cluster/base/formats.ts';
@@ -76,6 +77,7 @@ export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): React
               <>
                 {next}
                 {detail === undefined ? null : <div className="hint">{detail}</div>}
+                {alarm.code === 'audioBlocked' && <AdmitAudio />}
                 <Acknowledgement alert={alertOf(alarm)} />
               </>
             }

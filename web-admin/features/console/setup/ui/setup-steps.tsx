@@ -3,6 +3,7 @@ import { Button, Col, Form, Input, InputNumber, Row, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { CheckboxField, Field } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 
 type Name = readonly (string | number)[];
 
@@ -72,6 +73,14 @@ function Network(): ReactNode {
         hint={t('setup.serviceAddressHint')}
       />
       <SetupField name={['publicAddress']} label={t('setup.publicAddress')} />
+      <SetupField
+        name={['phoneNetworks']}
+        label={t('setup.phoneNetworks')}
+        hint={t('setup.phoneNetworksHint')}
+        span={24}
+      >
+        {LIST}
+      </SetupField>
       <SetupField name={['hostName']} label={t('setup.hostName')} span={8} />
       <SetupField name={['timeServer']} label={t('setup.timeServer')} span={8} />
       <SetupField name={['timeZone']} label={t('setup.timeZone')} isRequired span={8} />
@@ -140,6 +149,9 @@ function Trunk(): ReactNode {
       <SetupField name={['trunk', 'allowedSources']} label={t('setup.trunkSources')}>
         {LIST}
       </SetupField>
+      <SetupField name={['trunk', 'mediaNetworks']} label={t('setup.trunkMedia')} span={24}>
+        {LIST}
+      </SetupField>
       <SetupField name={['trunk', 'callerId']} label={t('setup.callerId')} isRequired={isUsed} />
       <SetupField name={['trunk', 'transport']} label={t('setup.trunkTransport')} span={4}>
         <Select options={['udp', 'tcp', 'tls'].map((value) => ({ value, label: value.toUpperCase() }))} />
@@ -154,6 +166,9 @@ function Trunk(): ReactNode {
       <SetupField name={['trunk', 'password']} label={t('setup.trunkPassword')}>
         <Input.Password autoComplete="new-password" />
       </SetupField>
+      <Col span={24}>
+        <Notice type="info" title={t('setup.externalNumber')} />
+      </Col>
     </Row>
   );
 }

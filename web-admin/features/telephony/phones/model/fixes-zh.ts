@@ -39,6 +39,8 @@ export const PHONES_FIXES: Readonly<Record<string, string>> = {
     '请先在“路由”页的外呼规则中移除该中继。',
   'Remove the trunk from the external emergency route first.':
     '请先在“网络与策略”的外部急救号码所用中继中移除该中继。',
+  'Remove the trunks, or do not decline the number.': '请清空所用中继，或取消“不使用外部号码”。',
+  'List the networks to admit.': '请列出要放行的地址或网段。',
   'Edit or delete its backup trunk first.': '请先修改或删除它的备用中继。',
   'Provide the text of a CSV file.': '请提供 CSV 文件的内容。',
   'Save the file as CSV, with a header line and 1 to * further lines.':

@@ -1,14 +1,61 @@
 /** The form for the media networks, the external emergency route and the encryption policy. */
-import { Button } from 'antd';
+import { Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { DeviceOptions } from '#firmware-config/schema/devices.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
+import { CheckboxField, Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Notice } from '#web-admin/ui/notice.tsx';
 import type { DevicesView } from '../api.ts';
 import { NetworkSelect } from './network-select.tsx';
 import { useSaving, withoutEmpty } from './use-devices.ts';
+
+type ExternalNumber = DeviceOptions['emergencyExternal'];
+
+function ExternalNumberFields({ devices }: { readonly devices: DevicesView }): ReactNode {
+  const t = useTexts();
+  const {
+    isDeclined = false,
+    number = '',
+    trunkIds = [],
+  } = Form.useWatch<ExternalNumber | undefined>('emergencyExternal') ?? {};
+  // A number without a trunk would look as if it were in use, and never ring.
+  const required = !isDeclined && (number !== '' || trunkIds.length > 0);
+  return (
+    <>
+      <div className="form-row">
+        <TextField
+          name={['emergencyExternal', 'number']}
+          label={t('deviceOptions.emergencyNumber')}
+          extra={t('deviceOptions.emergencyHelp')}
+          inputMode="tel"
+          autoComplete="off"
+          required={required}
+          disabled={isDeclined}
+        />
+        <SelectField
+          name={['emergencyExternal', 'trunkIds']}
+          label={t('deviceOptions.emergencyTrunks')}
+          mode="multiple"
+          options={devices.trunks.map(({ id }) => ({ value: id, label: id }))}
+          required={required}
+          disabled={isDeclined}
+        />
+      </div>
+      <CheckboxField
+        name={['emergencyExternal', 'isDeclined']}
+        label={t('deviceOptions.emergencyDeclined')}
+      />
+    </>
+  );
+}
+
+/** The config always has a number, but without a trunk it is not in use, and the form shows none. */
+function toSaved({ isDeclined, number, trunkIds }: ExternalNumber, unused: string): ExternalNumber {
+  if (isDeclined === true) return { trunkIds: [], number: unused, isDeclined };
+  return { trunkIds, number: trunkIds.length === 0 ? unused : number };
+}
 
 function OptionsForm({
   devices,
@@ -20,13 +67,18 @@ function OptionsForm({
   const t = useTexts();
   const saving = useSaving();
   const { revision, ...options } = devices.options;
+  const external = options.emergencyExternal;
+  const shown = external.trunkIds.length === 0 ? { ...external, number: '' } : external;
+  const save = (values: DeviceOptions) => {
+    const emergencyExternal = toSaved(values.emergencyExternal, external.number);
+    const body = { ...withoutEmpty(values), emergencyExternal, revision };
+    return saving(callApi('POST /api/devices/options', { body }));
+  };
   return (
     <FormFrame<DeviceOptions>
       title={t('deviceOptions.title')}
-      initial={options as DeviceOptions}
-      send={(values) =>
-        saving(callApi('POST /api/devices/options', { body: { ...withoutEmpty(values), revision } }))
-      }
+      initial={{ ...options, emergencyExternal: shown } as DeviceOptions}
+      send={save}
       close={onClose}
     >
       <Field
@@ -43,21 +95,7 @@ function OptionsForm({
       >
         <NetworkSelect />
       </Field>
-      <div className="form-row">
-        <TextField
-          name={['emergencyExternal', 'number']}
-          label={t('deviceOptions.emergencyNumber')}
-          extra={t('deviceOptions.emergencyHelp')}
-          inputMode="tel"
-          autoComplete="off"
-        />
-        <SelectField
-          name={['emergencyExternal', 'trunkIds']}
-          label={t('deviceOptions.emergencyTrunks')}
-          mode="multiple"
-          options={devices.trunks.map(({ id }) => ({ value: id, label: id }))}
-        />
-      </div>
+      <ExternalNumberFields devices={devices} />
       <div className="form-row">
         {(['phones', 'trunks'] as const).map((kind) => (
           <SwitchField key={kind} name={['requireEncryption', kind]} label={t(`requireEncryption.${kind}`)} />
@@ -95,6 +133,22 @@ export function OptionsButton({ devices }: { readonly devices: DevicesView }): R
           }}
         />
       )}
+    </>
+  );
+}
+
+/** Asks for the settings that a new site has not made yet. */
+export function OpenQuestions({ devices }: { readonly devices: DevicesView }): ReactNode {
+  const t = useTexts();
+  const { phoneNetworks, emergencyExternal } = devices.options;
+  const isUndecided = emergencyExternal.trunkIds.length === 0 && emergencyExternal.isDeclined !== true;
+  const action = <OptionsButton devices={devices} />;
+  return (
+    <>
+      {phoneNetworks === undefined && (
+        <Notice type="info" title={t('deviceOptions.askNetworks')} action={action} />
+      )}
+      {isUndecided && <Notice type="warning" title={t('deviceOptions.askExternal')} action={action} />}
     </>
   );
 }

@@ -15,10 +15,11 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../api.ts';
 import { VENDORS } from '../model/vendors.ts';
+import { BlockedAudioNotice } from './blocked-audio.tsx';
 import { CredentialsDialog } from './credentials-dialog.tsx';
 import { CsvImport } from './csv-import.tsx';
 import { History } from './history.tsx';
-import { OptionsButton } from './options-form.tsx';
+import { OpenQuestions, OptionsButton } from './options-form.tsx';
 import { PhoneForm } from './phone-form.tsx';
 import { Provisioning, useDeviceRequests } from './provisioning.tsx';
 import { useDevices, useDeviceStatus, useShowAnswers, type Phone } from './use-devices.ts';
@@ -192,6 +193,8 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   );
   return (
     <>
+      <BlockedAudioNotice />
+      {mayChange ? <OpenQuestions devices={devices} /> : null}
       {mayChange ? buttons : null}
       <Tabs
         key={linked}

@@ -13,6 +13,7 @@ import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
+import { BlockedAudioNotice } from '../../phones/ui/blocked-audio.tsx';
 import { CsvImport } from '../../phones/ui/csv-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
 import { useDevices, useDeviceStatus, useShowAnswers } from '../../phones/ui/use-devices.ts';
@@ -236,6 +237,7 @@ export default function TrunksPage(): ReactNode {
   return (
     <>
       <PageHead title={t('nav.trunks')}>{mayChange ? <PageActions /> : null}</PageHead>
+      <BlockedAudioNotice />
       <DataTable
         rowKey="id"
         columns={columns}

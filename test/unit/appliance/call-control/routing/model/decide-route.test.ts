@@ -1,10 +1,9 @@
 import { isOpen } from '#cluster/base/business-hours.js';
 import { decideOutbound, decideRoute } from '#appliance/call-control/routing/model/decide-route.js';
 import { dryRun } from '#appliance/call-control/routing/model/dry-run.js';
-import { findNumberRule } from '#appliance/call-control/routing/model/find-number-rule.js';
 import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
 import type { LocalTime } from '#cluster/base/calendar.js';
-import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { findNumberRule, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { writeNumber } from '#firmware-config/derive/dialled-forms.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
