@@ -30,7 +30,7 @@ const OTHER_READINGS: Readonly<Record<string, readonly string[]>> = {
   搐: ['chu4', 'xu4'],
 };
 /** Characters that are frequent as words of their own, so that two of them in a row are no recognition error. */
-const COMMON = new Set(
+export const COMMON = new Set(
   '的了是我你他她它这那就在有和个也都要会到说点出去来上下不没一二三四五六七八九十几只之及',
 );
 /** Initials and finals that recognisers confuse on a telephone line, in the spelling of `Token.sound`. */

@@ -2,7 +2,7 @@
 import type { Classification, IntentRule } from './classify.js';
 import type { Readings } from './read-tokens.js';
 
-/** `other` is for a call for help, a hospital's own phrase, and a severe complaint that fits no other category. */
+/** `help` is a request for help without a symptom. `other` is a hospital's own phrase, or a severe complaint that fits no other category. */
 export const TRIAGE_CATEGORIES = [
   'suicide',
   'obstetric',
@@ -18,6 +18,7 @@ export const TRIAGE_CATEGORIES = [
   'bleeding',
   'breathing',
   'unconscious',
+  'help',
   'other',
 ] as const;
 export type TriageCategory = (typeof TRIAGE_CATEGORIES)[number];

@@ -9,19 +9,23 @@ import {
 } from './classify.js';
 import { normalise, readTokens, type Token } from './read-tokens.js';
 import { Clauses, type Standing } from './signs/clauses.js';
-import { scoreCues, type CueScore } from './signs/cues.js';
-import { findSigns, respell, type Span } from './signs/find-signs.js';
+import { ASKING_POINTS, scoreCues, type CueScore } from './signs/cues.js';
+import { findSigns, findSignsBySound, respell } from './signs/find-signs.js';
+import type { Span } from './signs/markers.js';
+import type { Purpose } from './signs/purpose.js';
+import { Words } from './signs/words.js';
 import type { ModelOpinion, Triage, TriageCategory, TriageExample, TriagePolicy } from './triage-types.js';
 
-/** The model's scores from which the caller is asked, an unsure sign escalates, and the model escalates alone. */
-const SCORE_MIN = { asks: 0.5, confirms: 0.9, escalates: 0.98 };
+/** The model's scores from which the caller is asked, by the caller's purpose, and from which an unsure sign escalates. */
+const SCORE_MIN = { asks: { none: 0.5, question: 0.7, advice: 0.9 }, confirms: 0.9 };
 /** The cue points from which the caller is asked, an unsure sign escalates, and the cues escalate alone. */
-const POINTS_MIN = { asks: 4, confirms: 9, escalates: 12 };
+const POINTS_MIN = { asks: ASKING_POINTS, confirms: 9, escalates: 12 };
 /** The similarities to a hospital's example from which a text resembles it, and says the same. */
 const SIMILARITY_MIN = { resembles: 0.55, same: 0.8 };
 
 interface Finding extends Span {
   readonly standing: Standing;
+  readonly isSure: boolean;
   readonly category?: TriageCategory;
   readonly setting?: readonly Span[];
   /** Set if a configured phrase has matched. */
@@ -39,7 +43,7 @@ function findMentions(
   text: string,
   tokens: readonly Token[],
   hits: readonly PhraseHit[],
-): { readonly findings: readonly Finding[]; readonly cues: CueScore } {
+): { readonly findings: readonly Finding[]; readonly cues: CueScore; readonly purpose: Purpose } {
   const plain = normalise(text);
   const clauses = new Clauses(plain, tokens);
   const exceptions = rules
@@ -50,24 +54,34 @@ function findMentions(
       text.slice(Math.max(0, end - phrase.length), start + phrase.length).includes(phrase),
     );
   const denied = hits.filter((hit) => hit.isNegated && !clauses.isUnprecedented(hit));
-  const phrases = hits
-    .filter(({ isEmergency }) => isEmergency)
-    .map((hit): Finding => ({
-      start: hit.start,
-      end: hit.end,
-      hit,
-      standing: denied.includes(hit)
-        ? clauses.judgeDenied(hit, hit.isNear !== true)
-        : clauses.judge(hit, hit.isNear !== true),
-    }));
   const respelt = respell(plain, tokens, readings);
-  const signs = [...new Set([plain, respelt])]
-    .flatMap((spelling) => findSigns(spelling, (span) => !clauses.isDenied(span)))
+  const written = [...new Set([plain, respelt])].flatMap((spelling) =>
+    findSigns(spelling, (span) => !clauses.isDenied(span)),
+  );
+  const isMisheard = written.length === 0 && hits.length === 0 && clauses.purpose === 'none';
+  const signs = (isMisheard ? findSignsBySound(plain, readings) : written)
     .filter(
       (sign) => !isExcepted(sign) && !denied.some(({ start, end }) => start < sign.end && sign.end <= end),
     )
-    .map((sign) => ({ ...sign, standing: clauses.judge(sign, sign.isSure) }));
-  return { findings: [...phrases, ...signs], cues: scoreCues(respelt, clauses) };
+    .map((sign) => ({ ...sign, standing: clauses.judge(sign) }));
+  const words = new Words(plain);
+  const phrases = hits
+    .filter(({ isEmergency }) => isEmergency)
+    .map((hit): Finding => {
+      const { start, end } = hit;
+      const category = signs.find((sign) => sign.start < end && start < sign.end)?.category;
+      // The segmenter does not know a hospital's own terms, so it has no say about them.
+      const fit = words.fit([hit]);
+      const isWhole = fit === 'whole' || (fit === 'unclear' && category === undefined);
+      const isSure = hit.isNear !== true;
+      const standing = denied.includes(hit)
+        ? clauses.judgeDenied(hit, isSure)
+        : clauses.judge({ start, end, isSure, isWhole, category });
+      return { start, end, hit, standing, isSure };
+    });
+  const findings: readonly Finding[] = [...phrases, ...signs];
+  const dismissed = findings.filter(({ standing, isSure }) => standing === 'dismissed' && isSure);
+  return { findings, cues: scoreCues(respelt, clauses, dismissed), purpose: clauses.purpose };
 }
 
 /** Returns the words at the spans in the order of the text, joining those that overlap. */
@@ -104,18 +118,17 @@ function decideByRules(text: string, findings: readonly Finding[], cues: CueScor
   };
 }
 
-/** The model only raises a verdict. Where the rules have dismissed alarming words, it can only have the caller asked. */
+/** The model only raises a verdict. Alone it has the caller asked, and it confirms only a report without a question. */
 function addOpinion(
   decision: Decision,
   text: string,
   { score, category }: ModelOpinion,
-  hasMentions: boolean,
+  purpose: Purpose,
 ): Decision {
-  if (decision.verdict === 'emergency' || score < SCORE_MIN.asks) return decision;
-  if (decision.verdict === 'unsure')
-    return score >= SCORE_MIN.confirms ? { ...decision, verdict: 'emergency', source: 'model' } : decision;
-  const verdict = score >= SCORE_MIN.escalates && !hasMentions ? 'emergency' : 'unsure';
-  return { verdict, category, words: [text], source: 'model' };
+  if (decision.verdict === 'routine' && score >= SCORE_MIN.asks[purpose])
+    return { verdict: 'unsure', category, words: [text], source: 'model' };
+  const isConfirmed = decision.verdict === 'unsure' && purpose === 'none' && score >= SCORE_MIN.confirms;
+  return isConfirmed ? { ...decision, verdict: 'emergency', source: 'model' } : decision;
 }
 
 const examplePairs = new WeakMap<TriageExample, ReadonlySet<string>>();
@@ -185,9 +198,9 @@ function triagePart<Rule extends IntentRule>(
 ): Triage<Rule> {
   const tokens = readTokens(text, policy.readings);
   const classification = classify(policy.rules, text, policy.readings);
-  const { findings, cues } = findMentions(policy, text, tokens, classification.hits);
+  const { findings, cues, purpose } = findMentions(policy, text, tokens, classification.hits);
   const byRules = decideByRules(text, findings, cues);
-  const withModel = opinion === undefined ? byRules : addOpinion(byRules, text, opinion, findings.length > 0);
+  const withModel = opinion === undefined ? byRules : addOpinion(byRules, text, opinion, purpose);
   const decision = addExample(withModel, text, findExample(policy, tokens));
   const { verdict, category, words, source } = decision;
   const phrase = decision.hit?.phrase ?? category ?? '';

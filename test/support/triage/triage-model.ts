@@ -10,6 +10,8 @@ import { readings } from '../readings.js';
 
 /** Written apart from the signs and the training sentences. Never adapt either to a sentence of it. */
 export const HELD_OUT_FILE = `${projectRoot}/test/support/triage/held-out.tsv`;
+/** Requests for help, lay reports and routine questions of several specialties. The rules were adapted to them. */
+export const CALLERS_FILE = `${projectRoot}/test/support/triage/callers.tsv`;
 export const MODEL_PROGRAM = `${projectRoot}/artefacts/programs/triage-model.js`;
 export const SHIPPED_POLICY = { rules: parseRouting(exampleRouting).keywords, readings };
 

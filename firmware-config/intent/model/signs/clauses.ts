@@ -1,175 +1,130 @@
 /**
- * Decides whether alarming words describe the present. Each mention is judged on its own, so a present sign counts
- * whatever else the text denies or recalls. Where the wording allows both readings, the caller is asked.
+ * Decides whether alarming words describe the present: first when they happen, then what the caller wants, and only then
+ * what they are. A sure sign is dismissed only if both its time and the caller's purpose speak against an emergency. If
+ * one of them does, the caller is asked. Each mention is judged on its own.
  */
 import type { Token } from '../read-tokens.js';
+import type { TriageCategory } from '../triage-types.js';
 import { isDenialInDoubt, isDenied, isUnprecedented } from './denials.js';
-import { findSpans, type Span } from './find-signs.js';
+import { findFigure, GRIEVANCE, PATIENT } from './figures.js';
 import {
   anywhere,
-  atEnd,
   atStart,
-  DEVICE_NAME,
+  CLAUSE_END,
   english,
-  everywhere,
-  NOW,
-  ONSET,
-  PERSON,
   PLEA,
   SOMEBODY,
-  WORRY,
+  WINDOW,
   type Mention,
+  type Span,
 } from './markers.js';
-import {
-  endsPlainly,
-  followsPerson,
-  isCalm,
-  isCompared,
-  isPlainCondition,
-  isPlainFigure,
-  isPlainHistory,
-  isPlainName,
-  isPlainTopic,
-  leadsToPresent,
-  precedesErrand,
-  precedesQuestion,
-  SET_PHRASES,
-  type Figure,
-} from './plain-forms.js';
+import { decidePurpose, withoutCourtesy, type Purpose } from './purpose.js';
+import { Timeline, type Time } from './time.js';
 import { NUMBER, SEVERELY, SUDDENLY } from './vocabulary.js';
 
 export type Standing = 'present' | 'doubtful' | 'dismissed';
 
-const CLAUSE_END = /[,.;!?\n]|但是?|可是|\bbut\b/;
-/** How many characters on each side of a mention are examined. */
-const WINDOW = 80;
-/** Recognisers omit punctuation, so a marker that is more characters or words away may belong to another clause. */
-const MARKER_REACH = 7;
+export interface Sign extends Span {
+  /** False for words that are often harmless. They are at most doubtful, and less is needed to dismiss them. */
+  readonly isSure: boolean;
+  /** False if the characters may belong to other words. Such a sign is at most doubtful too. */
+  readonly isWhole: boolean;
+  /** Undefined for a phrase that only the hospital lists. */
+  readonly category: TriageCategory | undefined;
+}
 
-const INTENSE = anywhere(SEVERELY, '[冷大]汗|不止|止不住|[好很]多|紫');
-const SEVERE = anywhere(INTENSE.source, '喘|晕');
-const CURIOSITY = anywhere(
-  '多少下|一定是|了解|教一下|科普|好奇|想先?[学买]|程度|一回事|常备|应对|的人|部门|课|资料|一般|哪些|有必要|区[分别]|叫什么|你们(?:医院)?有|想.{0,2}查|当时的',
+/** From this length, a text that asks for advice is a case history, wherever the request stands. */
+const LONG_TOKENS = 45;
+
+const REMOTE = new Set<Time['tense']>(['past', 'habit', 'supposed']);
+/** These need a doctor within hours even if they have passed. */
+const URGENT_WHEN_OVER = new Set<Sign['category']>([
+  'stroke',
+  'chest-pain',
+  'poisoning',
+  'trauma-burn',
+  'suicide',
+  'obstetric',
+  'bleeding',
+]);
+/** These name a disease, an event or a service, and say nothing about the patient's state. */
+const DIAGNOSIS = atStart(
+  '心梗|心肌梗|心绞痛|中风|脑?卒中|脑梗|脑[出溢]?血|偏瘫|半身不遂|车祸|惊厥|羊.[疯风]|癫痫(?!.*犯)|难产|猝死|刀伤|热射病|严重过敏|呼吸衰竭|宫外孕',
+  '急救|抢救|救护车|120|心肺复苏|海姆立克|除颤|人工呼吸|stroke|heart attack|ambulance|car accident|cpr',
 );
-/** The caller says that the question is theoretical. */
-const THEORY = anywhere(
-  '好奇|科普|提前(?:知道|了解|问|学)|想先?学|到时候|是真的吗|随便问|以备',
-  english('curious|curiosity'),
-);
+const FAINT = /[晕昏](?:倒|厥|了?过去)|[倒栽]|眼前/;
+const EPILEPSY = /癫|羊.[疯风]|惊厥/;
+
+const INTENSE = anywhere(SEVERELY.replace('|严重', ''), '[冷大]汗|不止|止不住|紫');
+const ONSET = anywhere(SUDDENLY, '又(?!没|不想)|越来越|加重', english('sudden\\w*|again|worse'));
+const LATELY = /最近|近[来期]/;
+const WORRY = /[怎咋]么?[办整]/;
+const SUSPECTED = anywhere('怀疑|好像|可能是|是不是|怕是');
 const RECURS = anywhere(
-  '(?:今[天早晚]|现在|突然).{0,4}(?:加重|更厉害)|又(?:犯|发作|来了|这样|开始|不行)|[跟和][上那]一?[次回]一[样模]|(?:现在|他|她)就是?这样',
+  '(?:今[天早晚]|现在|突然).{0,4}(?:加重|更厉害)|(?:今[天早晚]|现在|这会|刚).{0,6}又(?:犯|发作|来了|这样|开始|不行)',
+  '[跟和][上那]一?[次回]一[样模]|(?:现在|他|她)就是?这样',
   english('happening (?:again|now)'),
 );
-
-/** After a condition or a general question, these show that it is complete and that a report follows. */
-const NEW_REPORT = atEnd(
-  `(?:[了啊呀吧吗呢,.!?]|的时候|(?:就|也得).{1,6})${SOMEBODY}{1,3}${SUDDENLY}?`,
-  "\\byou\\b.* (?:s?he|i|my \\w+)(?: is| am| has|'[sm]) (?:having )?(?:an? )?",
-);
-const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has)|'m) (?:having )?(?:an? )?");
-/** An event to which a date belongs, so that the date says nothing about a sign after it. */
-const DATED_EVENT =
-  /(?:出的?院|手术|支架|搭桥|化疗|^出?生?的|好好的|没事|没.{0,2}过|病人?|血压)(?!.*[时中后因])/;
-const SELF_HARM = /自杀|轻生|不想活|活不下去|跳[楼河江]|割腕|上吊|kill myself|end my life/;
-
-const NAME_AFTER = atStart(
-  '[性症病]?的?(?:中心|门诊|专[科病家]|[内外]?科|病[房区]|单元|绿色?通|筛查|风险|高危|预防|防治|干预|热线|促醒|整形|介入|睡眠监测|咨询(?:门诊|电话)|康复|后遗|恢复期|病?史|手术|术后)',
-  '[法术仪]?的?(?:培训|课|讲座|知识|常识|技能|演练|宣[传教]|科普|手册|证|[收车]?费(?![劲力])|发票|票据|记录|保险|理赔|鉴定|疤|[包箱膏室](?![友扎])|站(?![不都也着])|转运|调度|办公室|微创|三项|基因|检测|通道|(?:怎么|如何)收费)',
-  ' (?:cent(?:er|re)|clinic|unit|ward|department|rehab|prevention|screening|risk|training|class|course|bill|fees?\\b|medic|specialist|awareness|survivor|hazard)',
-);
-const NAME_BEFORE = atEnd(
-  '(?:预防|防止|避免|防|治疗?|筛查|学习?|关于|了解|擅长|抗)(?:一下|老人|小儿|孩子)?',
-  '\\b(?:prevent\\w*|risk of|learn|history of|signs of) (?:an? )?',
-);
-/** These name a disease, an event or a service, and so also occur in talk about paperwork. */
-const TERM = atStart(
-  '心梗|心肌梗|心绞痛|中风|脑?卒中|脑梗|脑[出溢]?血|偏瘫|半身不遂|车祸|中毒|惊厥|羊.[疯风]|难产|猝死|刀伤|热射病|严重过敏',
-  '急救|抢救|救护车|救命|救人|心肺复苏|海姆立克|除颤|人工呼吸|stroke|heart attack|ambulance|car accident|cpr',
-);
-const PAPERWORK = anywhere(
-  '复[查诊印]|随访|康复|理疗|病[历案]|报销|医保|发票|证明|理赔|鉴定|费用|收费|多少钱|价格|结[算账]|[开配续][点个]?.{0,2}药(?![瓶盒])|拆线|换药|探[视望]',
-  '感谢|锦旗|表扬|报名|培训|讲座|招聘|饮食|忌口|注意(?:什么|些|事项)|转院|出院|保险|盖章|建档|送饭|护工|残疾证|普通病房|后遗症|志愿者|停车(?!场)|(?<!在.{0,4})体检|疤',
+/** After a history, a condition or a name, these bring it into the present. */
+const GOES_ON = anywhere(
+  '今[天早晚](?![想要来能该去]|.{0,4}(?:复查|出院))|这[会次回](?!想)|刚(?![开出满生怀做好])|还没[醒停好]|还在(?![吃用喝住医])|又(?:犯|发|抽|来|这样|开始|不)|眼下|此刻|正在(?![吃用喝服住医做])',
+  `同样|一样|不对|没[停醒消]|没有?缓解|${NUMBER}多?分钟了|已经.{1,4}分钟|发病${NUMBER}`,
   english(
-    'follow.up|check.?up|records?|insurance|bill|invoice|refill|rehab\\w*|cost|certificate|visiting|job',
+    'now|today|tonight|still|again|same|this (?:morning|time|one)|minutes|ever since|(?:is|it.?s) back',
   ),
 );
-const ENQUIRY = anywhere(
-  '挂.{0,6}[号科]|[哪么啥]个?科|预约|[想要]约|门诊|专家|几点|几楼|报告|调理|主任|化验|针灸|封信|租|想挂|投诉|想.{0,2}[查看]|[能以].{1,8}吗|[什么啥]药',
-  english('appointment|book|which department'),
+/** So may these, unless the caller asks for advice. */
+const MAY_GO_ON = anywhere(
+  `现在(?![想要来能]|.{0,4}(?:岁|稳定|好了|恢复))|至今|一直(?!在?[吃用])|越来越|早上|昨[晚夜]|不管用|没用|${SUDDENLY}`,
+  '[^能要会用是打]不[下了出动住停起上来]|[躺捂憋抽流堵等背]着|[痛喘憋吐]得|[在很好也还]痛|[肿麻木紫][了到]|没人|不在|没开|[下关][班门]了|来不及',
+  `(?:[吗呢?]|[怎咋]么?[办走]|哪[里儿]?|[几号]楼|多少钱?)[啊呀,? ]*(?:${SOMEBODY}|病?人|已经)(?!.{0,3}(?:[想先问]|要[去挂约报办]|了解|好奇|担心))`,
+  "\\b(?:s?he|we|my \\w+)(?: is|'s| are| has| looks| seems| can'?t| won'?t)\\b",
 );
-
-const PAST = everywhere(
-  `[去前]年|[那当早]年|年[初前轻]|上个?(?:月|星期|礼拜)|上[周次回]|(?<!分钟|小时|钟头|刻钟)[以之]前|曾经|小时候|当时(?!就)|(?<!刚才?)那[次回天时会]|既往|那晚|(?:岁|生|年轻)的?时候|[初高]中时|原[来先]|头年|旧年|早些年|生老大|上一胎|[出头][生胎]时|前(?:阵|段|些|[几两][年天个周])`,
-  `${NUMBER}个?多?(?:年|月|周|星期|礼拜|天)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
-  english(
-    'last (?:year|month|week|time|spring|summer|winter)|used to|previously|(?:years?|months?|weeks?) ago',
-  ),
+/** What may follow a sign without saying anything more. */
+const BARE_ENDING = atStart(
+  `(?:中心|门诊|科|筛查|培训|讲座|护士站|办公室|电话|专家|号|病?史|发作|住|院|抢救|去世|恩人|[是有]|[去前多]年|${NUMBER}(?:[次回]|年[多前]?)|[过的了走死塞包风]){0,8}$`,
+  ' (?:clinic|unit|ward|cent(?:er|re)|last \\w+|(?:\\w+ ){1,3}ago|in \\d+|as a child|when i \\w+)$',
 );
-const PAST_AFTER = atStart(
-  `过(?![去来敏量]|了?${NUMBER}个?(?:分钟|小时|会))|(?:发作|住院|住|抢救)过|[以之]?后(?:遗|留|恢复|的|${NUMBER}个?[年月])|那[次回年]|来?是.{0,6}(?:年|以前)|.{0,3}(?:治好|救[回过]来)|老病号|多年|住在你们|住的?院|[走没]的|出院|去世|(?:已经|都|有)?${NUMBER}个?多?[年月](?!大|的[宝孩婴娃])`,
-  '[\\w ]{0,30}\\b(?:last (?:year|month|week|spring|summer|winter)|(?:years?|months?|weeks?) (?:ago|back)|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))',
-);
-const ONGOING = anywhere('开始|以来|到现在|起就', english('since'));
 const RESOLVED = anywhere(
-  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|(?<![没不有])止住了|痊愈|出院了|恢复得|现在能|[没未]再[犯发]|(?<!不)稳定|(?<!还)挺好|救[过回]来了',
+  '(?:已经|现在|早就?|后来|[就都全治])[都就全也经]?(?:好了|好多了|没事|正常|不[痛流]了)|以后好多了|[查都]了?(?:没事|正常)|(?<![没不有])止住了|痊愈|出院了|恢复得|现在能|[没未]再[犯发]|(?<!不)稳定|(?<!还)挺好|救[过回]来了',
   '(?:已经|后来)[咳吐取拿]出来|[就经]停了(?<!(?:呼吸|心跳|心脏).{0,6})|马上就好|虚惊',
   english('(?:fine|okay|ok|better) now|recovered|doing well|discharged'),
 );
-const HABITUAL = anywhere(
-  `偶尔|有时|平时(?!身体|没|[很挺都]好)|经常|时不时|每次|容易|老毛病|这[几半两一]个?[年月]|最近[老总]|(?<![孕怀].{0,2})${NUMBER}个?多?[年月]多?了|[爬上]楼`,
-  english('sometimes|occasional\\w*|for (?:\\w+ )?(?:months|years)'),
+/** The caller has no patient in mind. */
+const THEORY = anywhere(
+  '好奇|科普|感兴趣|了解|想先?学|先问问|提前|感谢|封信|是真的吗|一般|发票|报销',
+  english('curious|curiosity|job'),
 );
-
-const CONDITION = everywhere(
-  '(?:如果|(?<![主只])要是)(?!方便|可以|能)|万一|假如|比如说|假设|一旦|倘若|若是|哪天|(?:遇|碰)[到上]有?人|以防|以后再|下次',
-  english('(?<!know |wonder |sure |tell )if|in case|suppose'),
+/** A doctor has dealt with what the caller describes. */
+const EXAMINED = anywhere(
+  '医院[^,.]{0,6}(?:查|说|看了)|查出|确诊|诊断|(?:医生|大夫)说是|住[着了的]院|[检查]查?[完后]|检查[^,.]{0,2}说',
 );
-/** Unlike a condition, a general question or hearsay reaches only to the end of its clause. */
-const GENERAL = anywhere(
-  '会不会(?!是)|是否会|有没有可能(?!是)|(?:是不是|度)容易|哪些|[会能易](?:引起|导致|造成|诱发)|可能会|(?:担心|怕).{0,4}[会得]|什么(?:情况下|样的)|为什么会|听人?说.{0,12}会|(?:如何|怎么)[学做]|(?:怎[么样]|如何)(?:判断|识别|区分|预防|避免|防止|发现|知道)',
-  '说明书|同意书|[网书]上(?![买购])|新闻|电视[上里剧]|梦[见到]',
-  english(
-    '(?:can|could|does)(?: \\w+){1,3} cause|how (?:do|can|to)(?: \\w+)? (?:recogni[sz]e|tell|spot|prevent|avoid)|what are|how long can',
-  ),
-);
-/** In speech without punctuation, these words show that the condition has ended. */
-const CONDITION_OVER = anywhere('[怎咋]么?办[啊呀]?[他她我]', '就.{1,8}(?:已经|正在)');
-const CONDITION_AFTER = atStart(
-  '.{0,2}(?<![说讲])的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|方法|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|遗传|[几概]率|(?:怎么|如何)预防)|的?(?:病人|患者|人)?(?:一般|通常|平时(?!身体|没|[很挺都]好))',
-);
-
-const HYPERBOLE_BEFORE = atEnd(
-  '(?:笑|(?<![月岁天周]|肚子)大|苦|困|饿|贵|等|排|忙|挤|绕|烦|吵|慢|热闹|尴尬|无聊|折腾)[得的到][我人让都快要想简直真差点]{0,6}',
-  '[气吓急累愁][得的到]?[我人]?(?:都?快要?|都要|差点儿?|简直)|[气吓急][出成]|(?:房贷|工作|生活|费用?)压得我?|赖床|句话|简直[是要让人]{0,3}',
-  '\\b(?:nearly|almost) (?:had|gave me) an? |\\bgiv\\w+ me an? ',
-);
-const IDIOM =
-  /[气累][得到]?我?[都要想快直]{0,2}吐血|(?:钱包|荷包).{0,3}出血|心.{0,2}滴血|救命(?:恩|钱|药|稻草)|跳楼价|[对冲朝给]我.?翻白眼|压力.{0,6}喘不过气|气得.{0,5}[都快]要?犯|抢救一下|stroke of/g;
-const GRIEVANCE = anywhere(
-  '排.{0,6}队|[排等]了.{0,4}(?:小时|钟头|午)|[挂抢].{0,4}号|号.{0,3}难|价[格钱]|账单|[收药查]费|太贵|这么贵|态度|效率|流程|系统|停车|电话.{0,4}不通|房贷|作业|加班',
-);
-const GRIEVANCE_TOPIC = anywhere(
-  '验证码|密码|账单|缴费单|就诊卡|这么多人|顺便|太贵|这么贵|态度|效率|流程|小程序|公众号|网站|难[挂抢约]',
-);
-const ALMOST = atEnd('(?:快要?|都要|真[要是想]|差点儿?|[让令]人|都想|[看听气急][得的]我)[都给就]?');
-const DEVICE = new RegExp(`${DEVICE_NAME}[^我他她人爸妈爷奶孩娃着]{0,14}$`);
-const MALFUNCTION = anywhere('反应|动静|抽|瘫|中毒|没气|不[动能行]|卡|黑|休克|抢救|respond|crash|collapse');
 const MINOR = anywhere(
   '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
-  '不影响|发炎|口罩|不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神[也还都很挺]{1,2}(?:好|不错|可以)|能吃能|活蹦乱跳|别的都|其他都',
+  '不影响|发炎|口罩|不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神(?:状态)?[也还都很挺]{0,2}(?:好|不错|可以|行|正常)|能吃能|活蹦乱跳|别的都|其他都',
   english('minor|mild|tiny|paper cut|not urgent'),
 );
 
+/** Whether the words tell of a change, as 心梗了 does and 心梗 does not. */
+function isFresh({ words, before, after }: Mention): boolean {
+  return ONSET.test(before + words) || /^[死塞]?(?:了|犯)/.test(after) || words.endsWith('了');
+}
+
 export class Clauses {
+  readonly purpose: Purpose;
+  readonly timeline: Timeline;
   readonly #text: string;
+  readonly #isLong: boolean;
   readonly #tokens: readonly Token[];
   readonly #tested = new Map<RegExp, boolean>();
-  readonly #found = new Map<RegExp, readonly Span[]>();
 
   /** @param text Normalised, with the same positions as the tokens. */
   constructor(text: string, tokens: readonly Token[]) {
     this.#text = text;
     this.#tokens = tokens;
+    this.#isLong = tokens.length > LONG_TOKENS;
+    this.purpose = decidePurpose(text);
+    this.timeline = new Timeline(text);
   }
 
   isDenied(span: Span): boolean {
@@ -179,14 +134,12 @@ export class Clauses {
   /** Whether the words are neither denied, nor part of a name, a figure of speech, a condition or a history. */
   isCurrent(span: Span): boolean {
     const mention = this.#read(span);
-    const isLost = mention.after.startsWith('了');
-    return !(
-      (this.isDenied(span) && !isLost) ||
-      this.#isName(mention) ||
-      this.#findFigure(mention) !== undefined ||
-      this.#isConditional(mention) ||
-      this.#isPast(mention)
-    );
+    if (this.isDenied(span) && !mention.after.startsWith('了')) return false;
+    if (findFigure(mention, this.#text) !== undefined) return false;
+    const { tense, isCertain } = this.timeline.timeOf(mention);
+    if (tense === 'supposed') return !isCertain && this.purpose === 'none';
+    if (tense === 'past') return !isCertain && this.purpose !== 'advice';
+    return tense !== 'habit' || this.purpose !== 'advice';
   }
 
   isUnprecedented(span: Span): boolean {
@@ -197,152 +150,138 @@ export class Clauses {
     return isSure && isDenialInDoubt(this.#read(span)) ? 'doubtful' : 'dismissed';
   }
 
-  /** @param isSure False for words that are often harmless, which less is needed to dismiss. */
-  judge(span: Span, isSure: boolean): Standing {
-    const mention = this.#read(span);
-    if (this.isDenied(span)) return this.judgeDenied(span, isSure);
-    if (this.#isSetPhrase(mention)) return 'dismissed';
-    const dismissal = !isSure || this.#isPlainlyHarmless(mention) ? 'dismissed' : 'doubtful';
-    if (this.#isName(mention) || this.#findFigure(mention) !== undefined) return dismissal;
-    if (this.#isConditional(mention) || this.#isPast(mention))
-      return this.#mayGoOn(mention) ? 'doubtful' : dismissal;
-    const standing = this.#weigh(mention, isSure);
-    if (isSure) return standing === 'dismissed' ? dismissal : standing;
-    return standing === 'present' ? 'doubtful' : 'dismissed';
+  judge(sign: Sign): Standing {
+    if (this.isDenied(sign)) return this.judgeDenied(sign, sign.isSure);
+    const mention = this.#read(sign);
+    const time: Time = isUnprecedented(mention)
+      ? { tense: 'now', isCertain: true }
+      : this.timeline.timeOf(mention);
+    if (!sign.isSure) return this.#isWorthAsking(sign, mention, time) ? 'doubtful' : 'dismissed';
+    const standing = this.#judgeSure(sign, mention, time);
+    return standing === 'present' && !sign.isWhole ? 'doubtful' : standing;
   }
 
-  /** Weighs a mention that may be of the present against the rest of the text. */
-  #weigh({ words, before, after, rest }: Mention, isSure: boolean): Standing {
-    if (this.#has(PLEA) || this.#has(RECURS) || /(?:is|am|'[sm]) having an? $/.test(before)) return 'present';
-    const clause = before + words + after;
-    const isSevere = SEVERE.test(this.#text.replace(words, '')) || INTENSE.test(words);
-    const isAcute = NOW.test(clause) || ONSET.test(clause);
-    if (RESOLVED.test(rest))
-      return !isAcute && (this.#has(PAPERWORK) || this.#has(MINOR)) ? 'dismissed' : 'doubtful';
-    if (TERM.test(words) && this.#has(PAPERWORK) && !/^(?:了|犯|发作)/.test(after) && !ONSET.test(clause))
-      return isAcute ? 'doubtful' : 'dismissed';
-    if (TERM.test(words) && /^[以之]?后/.test(after) && !this.#has(NOW) && !this.#has(SEVERE))
-      return 'doubtful';
-    if (this.#has(THEORY) && !isAcute) return 'doubtful';
-    if (isAcute && isSure) return 'present';
-    if (this.#has(MINOR) && !isSevere) return 'doubtful';
-    const isErrand = this.#has(PAPERWORK) || this.#has(ENQUIRY);
-    const isUrgent = [NOW, ONSET, WORRY].some((pattern) => this.#has(pattern)) || isSevere;
-    const isTalkedAbout = this.#has(PAPERWORK) || this.#has(CURIOSITY) || (isErrand && TERM.test(words));
-    if (isTalkedAbout && !isUrgent && !/了/.test(words + after.charAt(0)))
-      return TERM.test(words) && this.#has(CURIOSITY) ? 'dismissed' : 'doubtful';
-    if (!isUrgent && (/差点儿?$/.test(before) || this.#has(GRIEVANCE_TOPIC))) return 'doubtful';
-    if (isSure) return HABITUAL.test(clause) && (isErrand || !this.#has(SEVERE)) ? 'doubtful' : 'present';
-    return !isAcute && (isErrand || HABITUAL.test(clause)) ? 'doubtful' : 'present';
-  }
-
-  /** Whether a sure sign stands in one of the few forms that cannot be read as a report. */
-  #isPlainlyHarmless(mention: Mention): boolean {
-    const { words, rest } = mention;
-    if (this.#has(PLEA) || this.#has(RECURS) || isCompared(mention)) return false;
-    const isOver = RESOLVED.test(rest);
-    // A threat is often conditional, or sounds like an exaggeration.
-    if (SELF_HARM.test(words) && !isOver && !this.#isName(mention)) return false;
-    const figure = this.#findFigure(mention);
-    if (figure !== undefined) return isPlainFigure(mention, figure);
-    if (precedesErrand(mention)) return true;
-    if (leadsToPresent(rest.replace(RESOLVED, ''))) return false;
-    if (isOver && this.#isPast(mention)) return true;
-    return (isOver || endsPlainly(rest) || precedesQuestion(mention)) && this.#hasPlainMarker(mention);
-  }
-
-  #hasPlainMarker(mention: Mention): boolean {
-    if (isPlainCondition(mention) || isPlainHistory(mention)) return true;
-    const has = (pattern: RegExp): boolean => this.#has(pattern);
-    const isAskedAbout = this.#isName(mention) && precedesQuestion(mention) && !followsPerson(mention);
-    return isCalm(has) && (isAskedAbout || isPlainName(mention) || isPlainTopic(mention, has));
-  }
-
-  #isSetPhrase({ start, end, rest }: Mention): boolean {
-    const phrase = this.#find(SET_PHRASES).find((one) => one.start <= start && end <= one.end);
+  #judgeSure({ category }: Sign, mention: Mention, { tense, isCertain }: Time): Standing {
+    const figure = findFigure(mention, this.#text);
+    const isDated = isCertain && (tense === 'past' || tense === 'supposed');
+    if (figure !== undefined || isDated) {
+      // A threat is often conditional or sounds like an exaggeration, and an attempt matters for months.
+      const isOpen = this.purpose !== 'advice' || (tense === 'past' && !/年|时候/.test(mention.before));
+      const isThreat = category === 'suicide' && isOpen && !RESOLVED.test(mention.rest);
+      const isPlain = figure !== 'possible' || (this.purpose === 'advice' && DIAGNOSIS.test(mention.words));
+      return isPlain && !isThreat && this.#staysAway(mention, true) ? 'dismissed' : 'doubtful';
+    }
+    if (this.#isPressing()) return 'present';
+    if (tense === 'now' && isCertain) return this.#weighPresent(mention);
+    const isCaseHistory = this.#isLong && (this.#has(EXAMINED) || (tense !== 'untold' && tense !== 'now'));
+    const isWorried = this.purpose === 'question' && WORRY.test(mention.rest) && !isCertain && !isCaseHistory;
+    if (this.purpose === 'none' || isWorried) return this.#weighReport(mention, { tense, isCertain });
     return (
-      phrase !== undefined &&
-      endsPlainly(rest.slice(phrase.end - end)) &&
-      ![PLEA, RECURS, NOW, WORRY, INTENSE].some((pattern) => this.#has(pattern)) &&
-      !leadsToPresent(rest)
+      this.#weighDiagnosis(category, mention, tense) ??
+      this.#weighAttack(category, mention, tense) ??
+      this.#weighEnquiry(category, mention, { tense, isCertain })
     );
   }
 
-  /** Whether something that is told as a history or a condition may be happening all the same. */
-  #mayGoOn(mention: Mention): boolean {
-    const { start, before, words, after } = mention;
-    if (this.#has(RECURS) || this.#has(PLEA) || this.isUnprecedented(mention)) return true;
-    if (
-      this.#find(CONDITION).length > 0 ||
-      [PAPERWORK, ENQUIRY, RESOLVED].some((pattern) => this.#has(pattern))
-    )
-      return false;
-    // Without punctuation, a date may belong to another event, as in 上个月做的手术伤口大出血.
-    const between = this.#findSince(PAST, mention);
-    if (between !== undefined && !PAST_AFTER.test(after) && /[的过了]|^[\w ]+$/.test(between)) return true;
-    if (/\b(?:is|am|are) $/.test(before)) return true;
-    const isFresh = /刚|今[天早晚]/.test(this.#text.slice(Math.max(0, start - WINDOW), start));
-    return isFresh || SEVERE.test(after) || (!/[年月]/.test(before) && (words + after).endsWith('了'));
+  #weighPresent({ words, after, rest }: Mention): Standing {
+    const isNamed = DIAGNOSIS.test(words) && !/^(?:了|犯|发作)/.test(after) && this.purpose === 'advice';
+    return isNamed || RESOLVED.test(rest) ? 'doubtful' : 'present';
   }
 
-  #isName({ before, after }: Mention): boolean {
+  /** The caller asks nothing, and does not say that it is happening now. */
+  #weighReport(mention: Mention, { tense, isCertain }: Time): Standing {
+    const { words, before, after, rest } = mention;
+    if (RESOLVED.test(rest)) return tense === 'past' && this.#staysAway(mention) ? 'dismissed' : 'doubtful';
+    if (ONSET.test(before + words + after) || this.#has(INTENSE)) return 'present';
+    const isHabit = tense === 'habit' && isCertain;
+    return isHabit || this.#has(MINOR) || this.#has(GRIEVANCE) || /差点儿?$/.test(before)
+      ? 'doubtful'
+      : 'present';
+  }
+
+  /** A question about a named disease is routine, unless the disease has only just struck. */
+  #weighDiagnosis(category: Sign['category'], mention: Mention, tense: Time['tense']): Standing | undefined {
+    if (!DIAGNOSIS.test(mention.words)) return undefined;
+    const isAdvice = this.purpose === 'advice';
+    const isRemote = REMOTE.has(tense);
+    const isOfPatient = PATIENT.test(mention.before);
+    const isWorried = WORRY.test(mention.rest);
+    // Nothing dates 我妈心梗吃什么药.
+    const isUndated = !this.#isLong && !isRemote && (isWorried || isOfPatient);
+    const isNew = isFresh(mention) || isUndated || tense === 'recent' || SUSPECTED.test(mention.before);
+    const isTopic = isAdvice || isRemote || !(isOfPatient || isWorried || category === 'help');
+    if (isTopic && (!isNew || this.#has(EXAMINED)) && this.#staysAway(mention)) return 'dismissed';
+    return (isAdvice ? isRemote || !isFresh(mention) : !isNew) ? 'doubtful' : undefined;
+  }
+
+  /** So is a request for advice about a seizure or a faint that is over, or that recurs. */
+  #weighAttack(category: Sign['category'], mention: Mention, tense: Time['tense']): Standing | undefined {
+    const hasEpilepsy = this.#has(EPILEPSY);
+    const isAttack =
+      category === 'seizure' || FAINT.test(mention.words) || (category === 'unconscious' && hasEpilepsy);
+    if (!isAttack || this.purpose !== 'advice') return undefined;
+    if (this.#isOver(mention, tense) || (hasEpilepsy && this.#isLong && !isFresh(mention)))
+      return this.#staysAway(mention) ? 'dismissed' : 'doubtful';
+    return hasEpilepsy && (this.#isLong || !isFresh(mention)) ? 'doubtful' : undefined;
+  }
+
+  /** Any other sign in a question is dismissed only if it is past and has ended. */
+  #weighEnquiry(category: Sign['category'], mention: Mention, time: Time): Standing {
+    const { start, after, rest } = mention;
+    const { tense } = time;
+    if (tense === 'past' && category !== 'suicide' && RESOLVED.test(rest))
+      return this.#staysAway(mention) ? 'dismissed' : 'doubtful';
+    if (REMOTE.has(tense) && !INTENSE.test(after)) return 'doubtful';
+    if (category === undefined) return this.#weighReport(mention, time);
+    const hasHistory = this.#isLong || tense === 'recent' || this.timeline.has('past', 'habit');
+    const isCalm = !isFresh(mention) && !this.#has(INTENSE);
+    const isKnown = this.#has(EXAMINED) || this.#has(THEORY) || (isCalm && (hasHistory || start === 0));
+    const canWait = (this.purpose === 'advice' && isKnown) || (this.#isLong && this.#isOver(mention, tense));
+    return canWait ? 'doubtful' : this.#weighReport(mention, time);
+  }
+
+  #isOver({ rest }: Mention, tense: Time['tense']): boolean {
+    return REMOTE.has(tense) || tense === 'recent' || this.#has(EXAMINED) || RESOLVED.test(rest);
+  }
+
+  #isWorthAsking({ category }: Sign, mention: Mention, { tense, isCertain }: Time): boolean {
+    if (findFigure(mention, this.#text) !== undefined) return false;
+    if (this.#isPressing()) return true;
+    const isUrgent = URGENT_WHEN_OVER.has(category);
+    if (!isUrgent && RESOLVED.test(mention.rest)) return false;
+    if (tense === 'now' && isCertain) return true;
+    if (this.#has(MINOR) && !this.#has(INTENSE) && !(isUrgent && tense === 'recent')) return false;
+    if (REMOTE.has(tense)) {
+      if (category === 'suicide' && tense !== 'past') return true;
+      if ((category === 'stroke' || category === 'chest-pain') && LATELY.test(mention.before)) return true;
+      if (this.purpose !== 'advice' && !isCertain && tense !== 'habit') return !this.#isLong;
+      return this.purpose === 'none' ? !isCertain : GOES_ON.test(mention.rest) && isUrgent;
+    }
+    if (this.purpose !== 'advice' || category === 'suicide' || tense === 'now') return true;
+    if (this.#has(EXAMINED) || this.#has(THEORY)) return false;
+    return isUrgent || !this.#isLong;
+  }
+
+  /** Whether nothing after a history, a condition or a name leaves room for a report. */
+  #staysAway({ rest }: Mention, mayEndThere = false): boolean {
+    const unresolved = rest.replace(RESOLVED, '');
+    if (this.#isPressing() || GOES_ON.test(unresolved)) return false;
+    if (this.purpose === 'advice' && (decidePurpose(rest) !== 'none' || this.#isLong)) return true;
+    if (MAY_GO_ON.test(unresolved)) return false;
     return (
-      NAME_AFTER.test(after) ||
-      (NAME_BEFORE.test(before) &&
-        !/同学$|[放上]学$|showing/.test(before) &&
-        !/^(?:了|加重|越来越)/.test(after))
+      unresolved !== rest ||
+      decidePurpose(rest) !== 'none' ||
+      (mayEndThere && BARE_ENDING.test(withoutCourtesy(rest)))
     );
   }
 
-  #findFigure({ words, before, start, end }: Mention): Figure | undefined {
-    if (this.#find(IDIOM).some((idiom) => idiom.start < end && start < idiom.end)) return 'idiom';
-    if (HYPERBOLE_BEFORE.test(before) || (ALMOST.test(before) && this.#has(GRIEVANCE) && !NOW.test(before)))
-      return 'exaggeration';
-    const lead = this.#text.slice(Math.max(0, start - WINDOW), end);
-    return MALFUNCTION.test(words) && !PERSON.test(lead) && DEVICE.test(lead) ? 'device' : undefined;
-  }
-
-  #isConditional(mention: Mention): boolean {
-    const { before, words, after } = mention;
-    if (CONDITION_AFTER.test(after) && !NOW.test(before) && !/是不是/.test(before + after)) return true;
-    const isFact = NOW.test(before) || NEW_REPORT.test(before) || (words + after).endsWith('了');
-    if (GENERAL.test(before + words) && !isFact) return true;
-    if (/会$/.test(before) && /吗|么/.test(after)) return true;
-    const between = this.#findSince(CONDITION, mention);
-    if (between === undefined) return false;
-    if (CONDITION_OVER.test(between)) return false;
-    if (NEW_REPORT.test(between) && /了|[a-z]/.test(words + after.charAt(0))) return false;
-    // A later clause that names a relative reports a fact.
-    const later = (between + words).split(CLAUSE_END).slice(1).join();
-    return (
-      !NOW.test(later) && !/现在|\bnow\b/.test(between + after) && !/我[爸妈爷奶老儿女家]|\bmy /.test(later)
-    );
-  }
-
-  #isPast(mention: Mention): boolean {
-    const { before, words, after } = mention;
-    if (PRESENT_TENSE.test(before) || this.isUnprecedented(mention)) return false;
-    if (PAST_AFTER.test(after) && !NOW.test(before) && !ONGOING.test(after)) return true;
-    const between = this.#findSince(PAST, mention);
-    if (between === undefined || NOW.test(between + words) || ONGOING.test(between + after)) return false;
-    const isNew = (words + after.charAt(0)).includes('了') || ONSET.test(between + words);
-    if (DATED_EVENT.test(between) && isNew && !this.#has(RESOLVED)) return false;
-    const isNear = !CLAUSE_END.test(between) && between.replaceAll(/\w+ ?/g, 'w').length <= MARKER_REACH;
-    if (isNear) return !between.includes('又');
-    return (
-      !ONSET.test(before + words) && (this.#has(PAPERWORK) || RESOLVED.test(this.#text.slice(mention.end)))
-    );
-  }
-
-  /** Returns the text from the last marker that starts before the mention ends, up to the mention. */
-  #findSince(markers: RegExp, { start, end }: Span): string | undefined {
-    const marker = this.#find(markers).findLast((one) => one.start < end && one.end > start - WINDOW);
-    return marker === undefined ? undefined : this.#text.slice(marker.end, start);
+  #isPressing(): boolean {
+    return this.#has(PLEA) || this.#has(RECURS);
   }
 
   #read({ start, end }: Span): Mention {
     const text = this.#text;
-    const rest = text.slice(end, end + WINDOW);
+    const rest = text.slice(end, end + 2 * WINDOW);
     return {
       start,
       end,
@@ -361,11 +300,5 @@ export class Clauses {
     const has = this.#tested.get(pattern) ?? pattern.test(this.#text);
     this.#tested.set(pattern, has);
     return has;
-  }
-
-  #find(pattern: RegExp): readonly Span[] {
-    const spans = this.#found.get(pattern) ?? findSpans(pattern, this.#text);
-    this.#found.set(pattern, spans);
-    return spans;
   }
 }

@@ -49,7 +49,7 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
     sure: [
       'overdos\\w+|poison(?:ed|ing)|carbon monoxide|snake ?bite|bitten~snake',
       `${TOOK}~(?:bleach|pesticide|poison|weed ?killer|antifreeze|detergent|cleaner|batter(?:y|ies)|magnets?|wild mushrooms)`,
-      `${TOOK}~(?:bottle|handful|too many|all|whole|bunch|\\d\\d|twenty|thirty|forty)~(?:pills|tablets|painkillers|paracetamol|tylenol|meds)`,
+      `${TOOK}~(?:bottle|handful|too many|a lot|loads?|all|whole|bunch|\\d\\d|twenty|thirty|forty)~(?:pills|tablets|painkillers|paracetamol|tylenol|meds)`,
     ],
     unsure: [
       'empty~bottles?|(?:drank|swallowed) something|gas leak|smell gas|fumes|too much insulin|swallowed~(?:pills|tablets)',
@@ -108,13 +108,22 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
     sure: [
       `unconscious|unresponsive|(?:passed|blacked|knocked) out|out cold|fainted|collapsed|coma|(?:${CANNOT}|${NOT}) (?:get \\w+ to )?(?:wak(?:e|ing)|rouse|respond(?:ing)?|come round|open~eyes)`,
     ],
-    unsure: [`on the (?:floor|ground)|${NOT} moving|slumped|drowsy|delirious`],
+    unsure: [`on the (?:floor|ground)|keeled over|${NOT} moving|slumped|drowsy|delirious`],
+  },
+  help: {
+    sure: [
+      "(?:is|'s|am|'m) (?:dying(?! to| for)|(?:going|about) to die)|send (?:help|someone)|(?:call|dial|ring|need) (?:120|911|999|112)",
+    ],
+    unsure: [
+      "(?:is|it'?s) an emergency|please hurry|paramedics?|save (?:me|him|her)|some(?:one|body) help",
+      'quick\\w*|hurry|right (?:now|away)|immediately & come(?! to the| in| back)|(?:send|get) (?:someone|somebody|a doctor|help|here)',
+    ],
   },
   other: {
-    sure: ["(?:is|'s|am|'m) dying(?! to| for)|send (?:help|someone)"],
+    sure: [],
     unsure: [
       'sudden\\w*~(?:pain|weak|numb|dizzy|ill|sick|confused|unwell|blind|headache)|(?:severe|terrible|unbearable|excruciating)~(?:pain|headache)',
-      "agony|cold sweat|clammy|(?:is|it'?s) an emergency|come quick\\w*|please hurry|(?:very|terribly|seriously) (?:wrong|ill|pale)",
+      'agony|cold sweat|clammy|(?:very|terribly|seriously) (?:wrong|ill|pale)',
     ],
   },
 };

@@ -464,12 +464,22 @@ export const ILLNESS: Readonly<Record<string, string>> = {
     六个月的孩子嘴唇发乌，手脚凉
     My baby is limp and very hot
   `,
-  other: `
+  help: `
     快来人啊，我家老头不好了
+    你们赶紧派车，晚了就来不及了
+    人快没了你们快来
+    麻烦帮我打一下120
+    赶快弄辆车把我妈拉过去
+    一二零怎么还没到
+    我怕是撑不到你们来了
+    来个大夫吧，家里没别人
+    我可能要死了，帮帮我
+    Please get an ambulance here now
+  `,
+  other: `
     肚子疼得满床打滚，碰都不让碰
     人看着不对劲，脸色吓人，一身冷汗
     血糖仪显示一点九，他手抖得说胡话
-    你们赶紧派车，晚了就来不及了
     我一个人在家，难受得要撑不住了
     高压只有七十，手脚湿冷
     化疗后烧到四十度，抖得床都在响
@@ -477,6 +487,5 @@ export const ILLNESS: Readonly<Record<string, string>> = {
     糖尿病人喘粗气，嘴里烂苹果味
     Please send someone, something is terribly wrong with my wife
     sudden unbearable pain in my belly
-    人快没了你们快来
   `,
 };

@@ -162,5 +162,6 @@ export const en: Record<keyof typeof zh, string> = {
   'triageCategory.bleeding': 'Bleeding',
   'triageCategory.breathing': 'Breathing',
   'triageCategory.unconscious': 'Unconscious',
+  'triageCategory.help': 'Request for help',
   'triageCategory.other': 'Other signs',
 };

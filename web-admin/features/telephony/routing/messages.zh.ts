@@ -153,5 +153,6 @@ export const zh = {
   'triageCategory.bleeding': '出血',
   'triageCategory.breathing': '呼吸困难',
   'triageCategory.unconscious': '意识障碍',
+  'triageCategory.help': '呼救',
   'triageCategory.other': '其他征象',
 };

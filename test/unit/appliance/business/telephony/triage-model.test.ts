@@ -33,7 +33,7 @@ async function startHost(t: TestContext) {
   const untilWorking = async () => {
     host.checkConnections();
     await waitFor('the model is ready', () => state() === 'ready');
-    assert.is(await verdictOf('你好'), 'emergency');
+    assert.is(await verdictOf('你好'), 'unsure');
   };
   await untilWorking();
   return { host, model, clock, state, verdictOf, untilWorking };

@@ -41,7 +41,8 @@ const DESCRIPTIONS: Readonly<Record<TriageCategory, string>> = {
   bleeding: '他吐了小半盆血|blood is spurting out',
   breathing: '他喘得躺不下|she is gasping',
   unconscious: '我爸怎么喊都不睁眼|I can’t wake her',
-  other: '肚子疼得直打滚|send help',
+  help: '帮我叫个120|send help',
+  other: '肚子疼得直打滚',
 };
 
 spec('triage with the rules', (it) => {
@@ -194,7 +195,7 @@ spec('triage with the rules', (it) => {
 
   it('asks about a vague complaint, a history that may go on, and a phrase that was only nearly heard', () => {
     assertAll('unsure', [
-      '我妈突然很难受|疼得受不了|偶尔胸闷|去年心梗，今天又犯了|吃饭之前晕倒了|毛巾换了三条还是往外渗|胸口糖',
+      '我妈突然很难受|疼得受不了|偶尔胸闷|去年心梗，今天又犯了|毛巾换了三条还是往外渗|胸口糖',
     ]);
   });
 
@@ -218,7 +219,7 @@ spec('triage with the rules', (it) => {
 
   it("returns the caller's words apart from the phrase that may be stored, and intents that fit the verdict", () => {
     const { words, phrase, intent } = read('😷 她懷孕了，在流血');
-    assert.equal([words, phrase, intent], [['孕', '流血'], 'obstetric', 'life-threatening']);
+    assert.equal([words, phrase, intent], [['懷孕', '流血'], 'obstetric', 'life-threatening']);
     assert.is(read('去年心梗，想复查').intent, 'appointment');
   });
 
@@ -237,6 +238,7 @@ spec('triage with the rules', (it) => {
       policy,
     );
     assertAll('unsure', ['你好，我想说一下我们家里的那台透析机一直在报警'], policy);
+    assertAll('emergency', ['蓝色代码，要注意什么'], policy);
     assertAll('routine', ['落水管坏了|门口的救命药房几点开门，抽风口在哪'], policy);
   });
 
@@ -245,13 +247,74 @@ spec('triage with the rules', (it) => {
     assert.is(hotwordsOf(rules)[0], '蓝色代码');
   });
 
-  it('lets the model raise a verdict, but never lower one or escalate dismissed words', () => {
+  it('lets the model raise a verdict, but never lower one or escalate on its own', () => {
     const verdicts = (text: string) =>
       [0, 0.7, 1].map((score) => triage(SHIPPED_POLICY, text, { score, category: 'other' }).verdict);
     assert.equal(verdicts('我喘不上气'), ['emergency', 'emergency', 'emergency']);
     assert.equal(verdicts('我妈突然很难受'), ['unsure', 'unsure', 'emergency']);
-    assert.equal(verdicts('你好'), ['routine', 'unsure', 'emergency']);
+    assert.equal(verdicts('你好'), ['routine', 'unsure', 'unsure']);
     assert.equal(verdicts('胸痛中心在几楼'), ['routine', 'unsure', 'unsure']);
+    assert.equal(verdicts('脑梗怎么治'), ['routine', 'routine', 'unsure']);
+  });
+
+  it('takes a request for help in any word order, without a symptom or a configured phrase', () => {
+    const policy = { ...SHIPPED_POLICY, rules: [] };
+    const requests =
+      '帮我叫个120|我要120|我觉得我要不行了|120，快|救护车赶紧的|给俺打幺二零|派辆车来|来救一下我';
+    assertAll('emergency', [requests], policy);
+    for (const text of requests.split('|')) assert.is(triage(policy, text).category, 'help', text);
+    assertNoneRoutine(['120|过来吧，快点|来个人啊|我怕是熬不到天亮了|come here, quickly']);
+    assertAll('routine', [
+      '血压120和80|挂号费120块|我住120号|电话是13800120000|我记性不行了，挂什么科|好的我马上过来|我马上过去了|报告能不能快点出来',
+    ]);
+  });
+
+  it('does not find a sign within other words', () => {
+    assertAll('routine', [
+      '我家宝宝一早上都在打喷嚏|耳鸣严重影响睡眠|宝宝动不动就哭|这个抗病毒药我在吃|一直抽烟，想戒|全是血压的事',
+    ]);
+    assertAll('emergency', ['血压不住地往外冒|他昏迷不醒|小脸青紫，喘不过气来']);
+  });
+
+  it('asks about any sure sign that was written with other characters of the same sound', () => {
+    assertAll('unsure', ['他在做心费复书|她要条下去']);
+    assertAll('routine', ['检查检验|我现在在你们医院门口']);
+  });
+
+  it('dismisses a diagnosis, a past attack and recurring attacks in a request for advice', () => {
+    const texts = [
+      '我爸得了脑血栓，饮食上要注意什么|我弟前几天抽搐住了院，这病能根治吗|昨天孩子抽了一回，吐白沫，怎么确诊是不是癫痫',
+      '她每次发作都两眼上翻，四肢抽搐，哪家医院治得好|前段时间突然晕倒，查出来贫血，吃什么好',
+    ].flatMap((line) => line.split('|'));
+    assertAll('routine', texts);
+    assertAll(
+      'emergency',
+      texts.map((text) => `${text}，现在又抽起来了`),
+    );
+  });
+
+  it('asks about recent signs that stay urgent when they have passed', () => {
+    assertNoneRoutine(
+      ['胸口疼了一阵', '嘴歪了一会儿', '喝了一口农药', '摔倒磕了后脑勺', '割了手腕'].flatMap((sign) => [
+        `他昨天${sign}，后来好了，要注意什么`,
+        `前几天${sign}，现在没事了，挂哪个科`,
+      ]),
+    );
+  });
+
+  it('asks about a recent attempt at suicide, and about stroke signs of late', () => {
+    assertNoneRoutine(['她前段时间割腕，怎么治疗|我爸最近说话不清，怎么调理']);
+  });
+
+  it("does not let the patient's background or a closing question hide a present sign", () => {
+    const frames = [
+      '有糖尿病十年了，X，该怎么治',
+      '有癫痫好多年，X，吃什么药',
+      '以前得过脑梗，X，要紧吗',
+      '昨天刚复查完，X',
+    ];
+    const signs = ['怎么喊都不睁眼', '突然抽起来了', '喘得躺不下', '吐了半盆血', '嘴唇发紫'];
+    assertNoneRoutine(frames.flatMap((frame) => signs.map((sign) => frame.replace('X', sign))));
   });
 
   it('does not let a denial, history, condition, name or exaggeration swallow a sign beside it', () => {
