@@ -18,7 +18,7 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { HAND_OVER_HEADER, type IncomingCall, type SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import { findStaffing, STAFFINGS, type Staffing } from './model/choose-nodes.js';
-import { readHandOver, tieUserOf, writeHandOver } from './model/hand-over-header.js';
+import { readHandOver, tieUserOf, writeHandOver } from './hand-over-header.js';
 
 export interface TieTrunksOptions {
   readonly node: string;

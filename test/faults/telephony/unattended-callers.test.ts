@@ -39,7 +39,9 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
   /** Takes the phone off the network without any signalling. It is back for the clean-up. */
   async function cutPower(t: TestContext, { extension }: Phone): Promise<void> {
     await lab.phones.command({ do: 'close', agent: extension });
-    t.defer(async () => void (await lab.plugIn(extension)));
+    t.defer(async () => {
+      await lab.plugIn(extension);
+    });
   }
 
   async function ringsWithin({ extension }: Phone, limitMs: number): Promise<void> {
@@ -205,14 +207,14 @@ spec('callers without a person', { deadlineMs: 60_000 }, (it, before) => {
       // The sleeps are the subject of the test.
       await clock.sleep(QUIET_MS / 2);
       await box.kill('a');
+      const shownBeforeTakeover = baresip.program.output.length;
       await clock.sleep(QUIET_MS / 2);
 
       assert.equal([atFirst.length, await connected('b')], [8, atFirst]);
       assert.is((await lab.phones.calls(colleague.extension)).length, callsAtColleague);
-      assert.match(
-        baresip.program.output,
-        /OPTIONS sip:.*[\s\S]*SIP\/2\.0 200[^\n]*\n(?:.+\n)*?CSeq: \d+ OPTIONS/,
-      );
+      // The phone that holds its call sends no audio, so it must have been asked over its new connection.
+      const pings = baresip.program.output.slice(shownBeforeTakeover).match(/^CSeq: \d+ OPTIONS/gm) ?? [];
+      assert.ok(pings.length >= 4, `${String(pings.length)} OPTIONS requests and responses`);
     },
   );
 });

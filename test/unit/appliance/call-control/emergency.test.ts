@@ -2,7 +2,7 @@ import {
   readHandOver,
   tieUserOf,
   writeHandOver,
-} from '#appliance/call-control/emergency/model/hand-over-header.js';
+} from '#appliance/call-control/emergency/hand-over-header.js';
 import { makeTieKey } from '#firmware-config/secrets/telephony-secrets.js';
 import type { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { EmergencySites, type ModelLeg } from '#test/support/sim/emergency-sites.js';

@@ -182,11 +182,6 @@ export const en: Record<keyof typeof zh, string> = {
   'triggerKind.phoneSilent': "The agent's phone stopped responding",
   'triggerKind.phoneLost': "The agent's phone was lost",
   'triggerKind.handedOver': 'Emergency handed over by another node',
-  'emergencyAlert.ownHold': 'Your emergency caller is still on hold. Return to the call now.',
-  'emergencyAlert.held':
-    'Ext. {seat} has kept an emergency caller on hold for over a minute. Check with the agent.',
-  'emergencyAlert.unanswered':
-    'Nobody is answering an emergency call. Get someone to an emergency phone now.',
 
   'triggerOutcome.done': 'Applied',
   'triggerOutcome.alerted': 'Agent and supervisor alerted',

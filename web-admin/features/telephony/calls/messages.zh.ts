@@ -176,9 +176,6 @@ export const zh = {
   'triggerKind.phoneSilent': '坐席话机无响应',
   'triggerKind.phoneLost': '坐席话机掉线',
   'triggerKind.handedOver': '其他节点转入的急救来电',
-  'emergencyAlert.ownHold': '您的急救来电仍处于保持状态，请立即恢复通话。',
-  'emergencyAlert.held': '分机 {seat} 已将急救来电保持超过一分钟，请向坐席确认。',
-  'emergencyAlert.unanswered': '有急救来电无人接听，请立即安排人员到急救话机接听。',
 
   'triggerOutcome.done': '已生效',
   'triggerOutcome.alerted': '已提醒坐席和主管',

@@ -30,4 +30,9 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.helpCancelled': 'Help request cancelled',
   'audit.helpAcknowledged': 'Help request acknowledged',
   'auditDetail.forcedState': 'State: {value}',
+  'emergencyAlert.ownHold': 'Your emergency caller is still on hold. Return to the call now.',
+  'emergencyAlert.held':
+    'Ext. {seat} has kept an emergency caller on hold for over a minute. Check with the agent.',
+  'emergencyAlert.unanswered':
+    'Nobody is answering an emergency call. Get someone to an emergency phone now.',
 };

@@ -26,4 +26,7 @@ export const zh = {
   'audit.helpCancelled': '取消求助',
   'audit.helpAcknowledged': '响应求助',
   'auditDetail.forcedState': '状态：{value}',
+  'emergencyAlert.ownHold': '您的急救来电仍处于保持状态，请立即恢复通话。',
+  'emergencyAlert.held': '分机 {seat} 已将急救来电保持超过一分钟，请向坐席确认。',
+  'emergencyAlert.unanswered': '有急救来电无人接听，请立即安排人员到急救话机接听。',
 };

@@ -1,7 +1,7 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { EmergencyAlerts } from '../../../telephony/calls/ui/emergency-alerts.tsx';
+import { EmergencyAlerts } from './emergency-alerts.tsx';
 import { messages } from '../messages.ts';
 import { HelpStrip } from './help.tsx';
 import { KeywordAlerts } from './keyword-alerts.tsx';

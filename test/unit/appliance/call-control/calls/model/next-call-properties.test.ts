@@ -1,3 +1,4 @@
+import { isUrgent } from '#appliance/call-control/calls/model/shown-number.js';
 /** Property test: random but plausible event sequences never leak a leg or a seat. */
 import type {
   CallEffect,
@@ -147,7 +148,15 @@ class World {
     if (this.#rng.integer(0, 20) === 0) event({ kind: 'callbackRequested' });
     if (this.#rng.integer(0, 10) === 0) event({ kind: 'externalRequested', target: this.#external() });
     if (this.#rng.integer(0, 10) === 0) event({ kind: 'emergencyRaised', trigger: 'key 1' });
+    if (isUrgent(this.state)) this.#addSupervisorEvents(event);
     if (can.length > 0) this.#rng.pick(can)();
+  }
+
+  #addSupervisorEvents(event: (one: CallEvent) => void): void {
+    const { other, silentLegId, queuePosition: waits } = this.state;
+    if (other?.party.kind === 'seat') event({ kind: 'phoneSilent', leg: other, sinceWallMs: START_MS });
+    if (silentLegId !== undefined) event({ kind: 'phoneRecovered', legId: silentLegId });
+    event({ kind: waits?.trigger === undefined ? 'transferOverdue' : 'adviceDue' });
   }
 
   #execute(effect: CallEffect): void {
@@ -156,6 +165,7 @@ class World {
     switch (effect.kind) {
       case 'greetCaller':
       case 'answerCaller':
+      case 'answerIfPossible':
         this.#answering = true;
         break;
       case 'refuseCaller':
@@ -198,6 +208,7 @@ class World {
       case 'close':
         this.closed += 1;
         break;
+      case 'announce':
       case 'runApplication':
       case 'ringBack':
       case 'playEarlyMedia':

@@ -7,7 +7,7 @@ import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { useSeatPart } from '../../agents/ui/use-seat.ts';
+import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 
 export function EmergencyAlerts(): ReactNode {
   const { t, seat } = useTranslator();
