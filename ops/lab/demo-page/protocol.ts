@@ -26,10 +26,20 @@ export const COMMANDS = {
 
 export type DemoCommand = Static<(typeof COMMANDS)[keyof typeof COMMANDS]>;
 
+/** The part that a running node has in the site. Only a DR node has the last three. */
+export type NodeRole =
+  | 'serving'
+  | 'draining'
+  | 'isolated'
+  | 'fenced'
+  | 'standby'
+  | 'promoting'
+  | 'failingBack';
+
 export interface NodeView {
   readonly id: string;
   readonly isDr: boolean;
-  readonly state: 'serving' | 'standby' | 'starting' | 'noAnswer' | 'off';
+  readonly state: NodeRole | 'starting' | 'noAnswer' | 'off';
   readonly calls: number;
   /** The service addresses that the node holds. */
   readonly addresses: readonly string[];

@@ -2,14 +2,18 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
+import type { DrPhase, NodeReport } from '#cluster/contracts/node-service.js';
 import type { SiteNode } from '#firmware-config/schema/site.js';
 import { opsErrors } from '../../errors.js';
 import type { Box } from '../box.js';
 import type { LabMethods } from '../command/lab-methods.js';
-import type { NodeView } from './protocol.js';
+import type { NodeRole, NodeView } from './protocol.js';
 
 export interface SiteWatchOptions {
-  readonly box: Pick<Box, 'site' | 'isOn' | 'ownership' | 'requestCallControl' | 'networkFaults'>;
+  readonly box: Pick<
+    Box,
+    'site' | 'isOn' | 'nodeStatus' | 'requestNode' | 'requestCallControl' | 'networkFaults'
+  >;
   /** The commands of `npm run lab`, so that the page and a terminal cannot switch a node at the same time. */
   readonly methods: Pick<ReturnType<LabMethods['all']>, 'kill' | 'power-on' | 'wan'>;
   readonly clock: Clock;
@@ -18,7 +22,7 @@ export interface SiteWatchOptions {
 interface Reading {
   readonly calls: readonly ControlCall[];
   readonly addresses: readonly string[];
-  readonly isServing: boolean;
+  readonly role: NodeRole;
 }
 
 export interface FoundCall {
@@ -27,6 +31,13 @@ export interface FoundCall {
 }
 
 const POLL_INTERVAL_MS = 500;
+const DR_ROLES: Readonly<Record<DrPhase, NodeRole>> = {
+  waiting: 'standby',
+  promoting: 'promoting',
+  serving: 'serving',
+  returning: 'failingBack',
+  handingBack: 'failingBack',
+};
 
 export class SiteWatch {
   readonly #options: SiteWatchOptions;
@@ -100,7 +111,7 @@ export class SiteWatch {
     if (!this.#options.box.isOn(id)) return 'off';
     const reading = this.#readings.get(id);
     if (reading === undefined) return this.#readings.has(id) ? 'noAnswer' : 'starting';
-    return reading.isServing ? 'serving' : 'standby';
+    return reading.role;
   }
 
   #findReading(id: string): Reading | undefined {
@@ -110,12 +121,25 @@ export class SiteWatch {
   async #read({ id, location, serviceAddress = '' }: SiteNode): Promise<Reading> {
     const { box } = this.#options;
     const calls = await box.requestCallControl(id, 'calls');
-    const shared = await box.ownership(id);
+    const status = await box.nodeStatus(id);
+    const shared = status.ownership;
     const held = shared.filter(({ isOnInterface }) => isOnInterface).map(({ address }) => address);
     return {
       calls: calls.filter(({ name }) => name !== 'ended'),
       addresses: shared.length === 0 ? [serviceAddress] : held,
-      isServing: location !== 'dr' || (await box.requestCallControl(id, 'drStatus')).isServing,
+      role: await (location === 'dr' ? this.#readDrRole(id) : this.#readPrimaryRole(id, status)),
     };
+  }
+
+  async #readDrRole(id: string): Promise<NodeRole> {
+    const { own } = await this.#options.box.requestNode(id, 'drStatus');
+    return DR_ROLES[own.phase];
+  }
+
+  async #readPrimaryRole(id: string, { isFenced, isolatedSinceWallMs }: NodeReport): Promise<NodeRole> {
+    if (isFenced) return 'fenced';
+    if (isolatedSinceWallMs !== null) return 'isolated';
+    const { isDraining } = await this.#options.box.requestCallControl(id, 'status');
+    return isDraining === true ? 'draining' : 'serving';
   }
 }

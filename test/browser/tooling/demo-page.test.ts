@@ -41,6 +41,32 @@ spec('demo page', { deadlineMs: 90_000 }, (it, before) => {
     assert.is(await page.evaluate('document.documentElement.scrollWidth'), 390);
   });
 
+  it('says which site serves the hospital, in both languages', async (t) => {
+    const scene = await openDemoScene(t);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.goto(scene.url);
+    const fenced = { a: 'fenced', b: 'fenced' } as const;
+    for (const [off, phase, nodes, english, chinese] of [
+      ['ab', 'serving', {}, 'The DR site is serving the hospital', '灾备站点正在提供服务'],
+      ['ab', 'promoting', {}, 'is being promoted', '正在切换到灾备站点'],
+      ['', 'serving', fenced, 'fenced until you fail back', '回切之前保持隔离'],
+      ['', 'returning', fenced, 'Failback is in progress', '正在回切'],
+      ['d', 'serving', fenced, 'No site is serving', '没有站点'],
+      ['bd', 'waiting', { a: 'isolated' }, 'Node A is isolated', '节点 A 孤岛运行'],
+      ['abd', 'waiting', {}, 'The hospital has no power', '院内节点已断电'],
+    ] as const) {
+      scene.off.clear();
+      for (const node of off) scene.off.add(node);
+      Object.assign(scene.roles, { phase, nodes });
+      await page.locator('.next').getByText(english).waitFor();
+      await click('中文');
+      await page.locator('.next').getByText(chinese).waitFor();
+      await shoot(`${phase}-without-${off}`);
+      await click('English');
+      assert.is(await page.locator('.node').getByText('Fenced').count(), nodes === fenced ? 2 : 0);
+    }
+  });
+
   it('does not undo a command with the second click of a double click', async (t) => {
     const scene = await openDemoScene(t);
     await page.goto(scene.url);

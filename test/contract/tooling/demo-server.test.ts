@@ -134,6 +134,19 @@ spec('demo page server', (it, before) => {
     assert.is(scene.his.feeds, 1);
   });
 
+  it('shows the role of each node through a promotion and a failback', async () => {
+    const { until } = await connect();
+    for (const [phase, nodes, states] of [
+      ['promoting', { a: 'isolated', b: 'draining' }, 'isolated draining promoting'],
+      ['serving', { a: 'fenced', b: 'fenced' }, 'fenced fenced serving'],
+      ['handingBack', {}, 'serving serving failingBack'],
+      ['waiting', {}, 'serving serving standby'],
+    ] as const) {
+      Object.assign(scene.roles, { phase, nodes });
+      await until(states, (site) => site.nodes.map(({ state }) => state).join(' ') === states);
+    }
+  });
+
   it('reports a rejected call', async () => {
     await scene.phones.command({ do: 'policy', agent: '8005', policy: { kind: 'refuse', status: 503 } });
     const { send, until } = await connect();

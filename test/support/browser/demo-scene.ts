@@ -2,6 +2,7 @@
 import { RealClock } from '#cluster/base/clock.js';
 import type { Layout } from '#cluster/base/site-layout.js';
 import { toneFrame } from '#cluster/base/tone.js';
+import type { DrPhase } from '#cluster/contracts/node-service.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { serveDemoPage } from '#ops/lab/demo-page/demo-server.js';
 import { DemoSession, type DemoSessionOptions } from '#ops/lab/demo-page/demo-session.js';
@@ -14,14 +15,31 @@ export const SPEECH_HZ = 700;
 
 const clock = new RealClock();
 
-function fakeBox(layout: Layout, farm: UaFarm, off: ReadonlySet<unknown>): DemoSessionOptions['box'] {
+/** What the nodes report about their part in the site. A test may change it at any time. */
+export interface SiteRoles {
+  phase: DrPhase;
+  /** Keyed by node ID. A node without an entry is in service. */
+  nodes: Readonly<Record<string, 'fenced' | 'isolated' | 'draining'>>;
+}
+
+function fakeBox(
+  layout: Layout,
+  farm: UaFarm,
+  off: ReadonlySet<unknown>,
+  roles: SiteRoles,
+): DemoSessionOptions['box'] {
   return {
     site: exampleSite(layout),
     isOn: (node: string) => !off.has(node),
-    ownership: async () => [],
+    nodeStatus: async (node: string) => ({
+      ownership: [],
+      isFenced: roles.nodes[node] === 'fenced',
+      isolatedSinceWallMs: ['fenced', 'isolated'].includes(roles.nodes[node] ?? '') ? 0 : null,
+    }),
+    requestNode: async () => ({ own: { phase: roles.phase } }),
     networkFaults: () => ({ wans: [] }),
     requestCallControl: async (node: string, method: string) => {
-      if (method === 'drStatus') return { isServing: false };
+      if (method === 'status') return { isDraining: roles.nodes[node] === 'draining' };
       const calls = node === (off.has('a') ? 'b' : 'a') ? await farm.calls('8005') : [];
       return calls
         .filter(({ progress }) => progress === 'up')
@@ -38,9 +56,10 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   const server = await phones.open({ agent: '8005', address, hz: 0, policy, server: { address, port: 9 } });
   await trunk.open({ agent: 'carrier', address, hz: 0, server });
   const off = new Set<unknown>();
+  const roles: SiteRoles = { phase: 'waiting', nodes: {} };
   const his = { isUp: true, feeds: 0 };
   const session = new DemoSession({
-    box: fakeBox(layout, phones, off),
+    box: fakeBox(layout, phones, off, roles),
     methods: {
       kill: ({ node }) => off.add(node),
       'power-on': ({ node }) => off.delete(node),
@@ -63,7 +82,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   });
   const { url, close } = await serveDemoPage(session, `${projectRoot}/artefacts/demo-page`, 0);
   t.defer(close);
-  return { url, phones, off, his, agentLeg: async () => (await phones.allCalls()).at(-1) };
+  return { url, phones, off, roles, his, agentLeg: async () => (await phones.allCalls()).at(-1) };
 }
 
 export type DemoScene = Awaited<ReturnType<typeof openDemoScene>>;

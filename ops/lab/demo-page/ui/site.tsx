@@ -67,20 +67,37 @@ function Wires({
   );
 }
 
+/** Says which site serves the hospital. Returns undefined if the primary site does so normally. */
+function describeSite(demo: Demo, pair: readonly NodeView[]): ReactNode {
+  const { state, t } = demo;
+  const hasDrNode = (wanted: NodeView['state']): boolean =>
+    state.nodes.some((node) => node.isDr && node.state === wanted);
+  const withLink = (text: string, label: string): ReactNode => (
+    <>
+      {text}{' '}
+      <a href={panelLink(demo, 'dutyManager', 'promotion')} target="_blank">
+        {label}
+      </a>
+    </>
+  );
+  const isFenced = pair.some((node) => node.state === 'fenced');
+  if (hasDrNode('promoting')) return t.next.promoting;
+  if (hasDrNode('failingBack')) return t.next.failingBack;
+  if (hasDrNode('serving')) return isFenced ? withLink(t.next.fenced, t.next.failBackLink) : t.next.drServes;
+  if (pair.every(isOff))
+    return hasDrNode('standby') ? withLink(t.next.promote, t.next.promoteLink) : t.next.dark;
+  if (pair.some((node) => node.state === 'serving')) return undefined;
+  if (isFenced) return t.next.drLost;
+  const isolated = pair.find((node) => node.state === 'isolated');
+  return isolated && t.next.isolated(t.node(isolated.id));
+}
+
 function describeNextStep(demo: Demo, pair: readonly NodeView[]): ReactNode {
   const { state, t } = demo;
-  const { call, nodes } = state;
-  if (pair.every(isOff)) {
-    if (!nodes.some((node) => node.state === 'standby')) return t.next.dark;
-    return (
-      <>
-        {t.next.promote}{' '}
-        <a href={panelLink(demo, 'dutyManager', 'promotion')} target="_blank">
-          {t.next.promoteLink}
-        </a>
-      </>
-    );
-  }
+  const { call } = state;
+  const site = describeSite(demo, pair);
+  // The menu has no other explanation, so its keys are shown wherever the call runs.
+  if (site !== undefined && (call?.stage !== 'menu' || call.node === undefined)) return site;
   if (call === undefined || call.isOver) return state.isWanCut ? t.next.wan : t.next.call;
   if (call.stage === 'menu') return t.next.menu(state.patient.birthDate);
   if (call.stage === 'queue') return t.next.wait;

@@ -35,7 +35,12 @@ export const en = {
   node: (id: string) => `Node ${id.toUpperCase()}`,
   states: {
     serving: 'In service',
+    draining: 'Draining',
+    isolated: 'Isolated',
+    fenced: 'Fenced',
     standby: 'Standby',
+    promoting: 'Being promoted…',
+    failingBack: 'Failing back…',
     starting: 'Starting…',
     noAnswer: 'No answer',
     off: 'No power',
@@ -68,6 +73,17 @@ export const en = {
     dark: 'The hospital has no power. Power a node on.',
     promote: 'Both nodes are down, and their calls are lost. Power them on, or',
     promoteLink: 'promote the DR site',
+    promoting: 'The DR site is being promoted.',
+    drServes:
+      'The DR site is serving the hospital, and takes your calls. Failback needs the primary site to be running again.',
+    fenced:
+      'The DR site is serving the hospital. The primary site is back, but stays fenced until you fail back:',
+    failBackLink: 'request failback',
+    failingBack: 'Failback is in progress. The DR site takes calls until the primary site does.',
+    drLost:
+      'No site is serving ordinary calls: the primary site is fenced, and the DR site does not respond.',
+    isolated: (node: string) =>
+      `${node} is isolated: it takes calls, but saves no changes until it knows that the DR site is on standby.`,
     wan: 'The DR site is cut off. Calls continue, and it catches up when the WAN is restored.',
   },
   tour: 'The tour',
