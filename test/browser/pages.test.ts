@@ -336,14 +336,34 @@ spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['securityAdministrator'] });
     t.defer(() => pages.close());
     const { page } = pages;
+    let requests = 0;
+    page.on('request', (request) => (requests += Number(request.url().endsWith('/api/accounts'))));
+    // The page's own retry may come before the click.
+    const release = await holdBack(pages, '/api/accounts');
     await page.route('**/api/accounts', (route) => route.abort(), { times: 1 });
     await pages.goTo('accounts');
     const alert = page.getByRole('alert').filter({ hasText: 'NO_ANSWER' });
-    await alert.waitFor();
-    const release = await holdBack(pages, '/api/accounts');
-    await Promise.all([page.waitForRequest('**/api/accounts'), alert.getByRole('button').click()]);
+    await alert.getByRole('button').click();
+    await waitFor('the request is repeated', () => requests > 1);
     assert.ok(await alert.isVisible());
     release();
+    await page.getByText('someone-0').waitFor();
+    assert.is(await alert.count(), 0);
+  });
+
+  it('is asked again without a click, as is an unavailable store', async (t) => {
+    const pages = await PagesBrowser.open({ roles: ['securityAdministrator'] });
+    t.defer(() => pages.close());
+    const { page } = pages;
+    const error = { code: 'STORE_UNAVAILABLE', message: '', action: '', retryable: true };
+    // The route that was added last answers first.
+    await page.route('**/api/accounts', (route) => route.fulfill({ status: 503, json: { error } }), {
+      times: 1,
+    });
+    await page.route('**/api/accounts', (route) => route.abort(), { times: 1 });
+    await pages.goTo('accounts');
+    const alert = page.getByRole('alert').filter({ hasText: error.code });
+    await alert.waitFor();
     await page.getByText('someone-0').waitFor();
     assert.is(await alert.count(), 0);
   });

@@ -3,19 +3,23 @@ import {
   QueryClient,
   QueryClientProvider,
   useQuery,
+  type Query,
   type QueryKey,
   type UseQueryOptions,
   type UseQueryResult,
 } from '@tanstack/react-query';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import type { ApiResponse, ContractKey } from '../http/contract.ts';
 import { requestJson, toApiError, urlOf, type AnyInput, type ApiError, type Input } from './api.ts';
+
+const RECOVERY_INTERVAL_MS = 3000;
+const SERVICE_UNAVAILABLE = 503;
 
 function createQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       queries: {
-        // Report an unreachable node at once. The user or the next poll retries.
+        // Report an unreachable node at once. `QueryProvider` retries.
         retry: false,
         // The browser's online status says nothing about a node on the LAN or on loopback.
         networkMode: 'always',
@@ -30,9 +34,25 @@ function createQueryClient(): QueryClient {
   });
 }
 
-/** Provides a query cache. Mount it once per login, so that no data passes from one user to the next. */
+/** A request that took too long does not count, because repeating it would keep a busy node busy. */
+function hasFailedInOutage({ state }: Query): boolean {
+  if (state.status !== 'error' || state.fetchStatus !== 'idle') return false;
+  const { status, body } = toApiError(state.error);
+  return status === SERVICE_UNAVAILABLE || body.code === 'NO_ANSWER';
+}
+
+/**
+ * Provides a query cache. Mount it once per login, so that no data passes from one user to the next. A read that has
+ * failed because the node, the store or a service was unavailable is repeated, so that its error ends with the outage.
+ */
 export function QueryProvider({ children }: { readonly children: ReactNode }): ReactNode {
   const [client] = useState(createQueryClient);
+  useEffect(() => {
+    const timer = window.setInterval(() => {
+      if (!document.hidden) void client.refetchQueries({ type: 'active', predicate: hasFailedInOutage });
+    }, RECOVERY_INTERVAL_MS);
+    return () => window.clearInterval(timer);
+  }, [client]);
   return <QueryClientProvider client={client}>{children}</QueryClientProvider>;
 }
 

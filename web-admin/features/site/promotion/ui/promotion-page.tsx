@@ -117,7 +117,8 @@ function Promotion({ view }: Props): ReactNode {
       )}
       <Row gutter={16}>
         <Col xs={24} lg={12}>
-          {view.epoch > 0 && <HeldWork />}
+          {/* The store is down while it is being promoted. */}
+          {view.epoch > 0 && phase !== 'promoting' && <HeldWork />}
           <Evidence view={view} />
           {phase === 'promoting' ? null : <Decision view={view} />}
         </Col>
