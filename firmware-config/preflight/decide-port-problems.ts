@@ -1,5 +1,6 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
+import { TONE_ADDRESS } from '#cluster/base/tone-address.js';
 import type { DEFAULTS } from '../schema/defaults.js';
 import type { Problem } from '../schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -53,7 +54,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('control', [LOOPBACK]),
     wanted('rtpengineHttp', [LOOPBACK]),
     wanted('rtpengineHttp', [LOOPBACK], 'udp'),
-    wanted('dtmfLog', [LOOPBACK], 'udp'),
+    wanted('dtmfLog', [LOOPBACK, TONE_ADDRESS], 'udp'),
     wanted('redisOwn', [LOOPBACK, ...lan]),
     ...(partner === undefined
       ? []

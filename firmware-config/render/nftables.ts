@@ -7,6 +7,7 @@
  * minutes before it reconnects. Pure.
  */
 import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
+import { TONE_ADDRESS } from '#cluster/base/tone-address.js';
 import { HL7_PORTS } from '../schema/hl7-ports.js';
 import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -222,7 +223,7 @@ function inputChain(site: Site, node: NodeConfig): string[] {
     ...(isFull
       ? [
           '    # An SDP with a loopback address must not make rtpengine relay packets to its own control and event ports.',
-          `    iif lo ip saddr != 127.0.0.1 udp dport { ${String(site.ports.rtpengineHttp)}, ${String(site.ports.dtmfLog)} } drop`,
+          `    iif lo ip saddr != 127.0.0.1 ip daddr != ${TONE_ADDRESS} udp dport { ${String(site.ports.rtpengineHttp)}, ${String(site.ports.dtmfLog)} } drop`,
         ]
       : []),
     '    iif lo accept',
@@ -250,7 +251,7 @@ function loopbackChain(site: Site, node: NodeConfig): string[] {
   const mediaRules = [
     `    ip daddr 127.0.0.1 tcp dport ${String(rtpengineHttp)} ${onlyFor('calls', 'node')}`,
     `    ip daddr 127.0.0.1 udp dport ${String(rtpengineHttp)} ${onlyFor('calls')}`,
-    `    ip daddr 127.0.0.1 udp dport ${String(dtmfLog)} ${onlyFor('rtpengine')}`,
+    `    ip daddr { 127.0.0.1, ${TONE_ADDRESS} } udp dport ${String(dtmfLog)} ${onlyFor('rtpengine')}`,
     "    # A trunk's host name or a phone's contact must not lead SIP into the internal audio streams.",
     `    ip daddr 127.0.0.0/8 udp dport { ${String(recorderRtp)}, ${String(mixerRtp)} } meta skuid ${usersOf('sip-engine')} drop`,
   ];

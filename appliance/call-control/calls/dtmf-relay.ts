@@ -15,12 +15,24 @@ import type { Leg } from './model/call-types.js';
 export interface Digit {
   readonly legId: string;
   readonly key: string;
-  readonly transport: 'info' | 'rtp';
+  readonly transport: 'info' | 'rtp' | 'tone';
   readonly durationMs?: number | undefined;
 }
 
-/** Some phones send each key press both by INFO and in RTP. The two arrive within this time of each other. */
+interface Press {
+  readonly digit: Digit;
+  readonly atMs: number;
+  /** The transports by which the press has arrived. */
+  readonly transports: Set<Digit['transport']>;
+}
+
+/**
+ * Some phones and gateways send each key press in several ways: by INFO, as an event and as a tone. The later one starts
+ * within this time of the end of the first.
+ */
 const SAME_PRESS_MS = 250;
+/** The longest duration that one event can have (RFC 4733 2.5.1.3). A longer one is not trusted. */
+const PRESS_MS_MAX = 8192;
 /** rtpengine reports a digit that it was told to play like any other, within this time of its end. */
 const ECHO_MS = 1000;
 const DURATION_MS = { min: 100, usual: 160, max: 2000 } as const;
@@ -35,8 +47,8 @@ export class DtmfRelay {
   readonly #call: CallContext;
   readonly #options: CallSessionOptions;
   readonly #recovery: MediaRecovery;
-  /** The last digit that counted, and whether it has arrived by the other transport too. */
-  #last: { readonly digit: Digit; readonly atMs: number; isInBoth: boolean } | undefined;
+  /** The recent key presses that have counted, oldest first. */
+  #presses: readonly Press[] = [];
   /** Until when a report from rtpengine is that of a played digit, keyed by leg ID and digit. */
   readonly #echoes = new Map<string, number>();
   #forwarding: Promise<void> = Promise.resolve();
@@ -65,20 +77,18 @@ export class DtmfRelay {
   onDigit(digit: Digit): boolean {
     const { legId, key, transport } = digit;
     const atMs = this.#options.clock.monotonicMs();
-    if (transport === 'rtp' && atMs < (this.#echoes.get(`${legId} ${key}`) ?? -Infinity)) return false;
+    if (transport !== 'info' && atMs < (this.#echoes.get(`${legId} ${key}`) ?? -Infinity)) return false;
     if (transport === 'rtp') {
       this.#playsFor = '';
       this.#rtpSenders.add(legId);
     }
-    const last = this.#last;
-    const isSame = last?.digit.legId === legId && last.digit.key === key && !last.isInBoth;
-    if (isSame && last.digit.transport !== transport && atMs - last.atMs < SAME_PRESS_MS) {
-      last.isInBoth = true;
-      return false;
-    }
-    const press = { digit, atMs, isInBoth: false };
-    this.#last = press;
-    if (transport === 'rtp' || this.#findListener(legId) === undefined) return true;
+    const earlier = this.#findSamePress(digit, atMs);
+    earlier?.transports.add(transport);
+    if (earlier !== undefined) return false;
+    const press = { digit, atMs, transports: new Set([transport]) };
+    const recent = this.#presses.filter((one) => atMs - one.atMs < PRESS_MS_MAX);
+    this.#presses = [...recent.slice(-PENDING_MAX), press];
+    if (transport !== 'info' || this.#findListener(legId) === undefined) return true;
     if (this.#pending >= PENDING_MAX) {
       this.#call.log.warn({ leg: legId }, 'too many DTMF digits are waiting; the digit is not forwarded');
       return true;
@@ -86,11 +96,23 @@ export class DtmfRelay {
     this.#pending += 1;
     const waited = this.#options.clock.sleep(SAME_PRESS_MS);
     this.#forwarding = Promise.all([waited, this.#forwarding]).then(async () => {
-      if (!press.isInBoth) await this.#call.logOnError(() => this.#forward(digit));
+      if (press.transports.size === 1) await this.#call.logOnError(() => this.#forward(digit));
       this.#pending -= 1;
       if (this.#pending === 0) await this.#restoreEvents();
     });
     return true;
+  }
+
+  /** Two digits by the same transport are always two presses, however close they are. */
+  #findSamePress({ legId, key, transport, durationMs = 0 }: Digit, atMs: number): Press | undefined {
+    const startMs = transport === 'info' || durationMs > PRESS_MS_MAX ? atMs : atMs - durationMs;
+    return this.#presses.find(
+      (press) =>
+        press.digit.legId === legId &&
+        press.digit.key === key &&
+        !press.transports.has(transport) &&
+        startMs - press.atMs < SAME_PRESS_MS,
+    );
   }
 
   /**
@@ -155,12 +177,11 @@ export class DtmfRelay {
     return this.#call.offerInOrder(async () => {
       await offered;
       const state = this.#call.state();
-      const { name, caller, wasSilenced, tapStreams } = state;
+      const { name, caller, wasSilenced } = state;
       if (name !== 'waiting' || staysConnected(state)) return;
       const [leg, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
       this.#recovery.checkPort(await media.openAlone(leg, sdp));
-      // A block also stops the caller's taps.
-      if (wasSilenced && (tapStreams !== undefined || !hasOneEventType(sdp))) await media.unblock([leg]);
+      if (wasSilenced) await media.unblock([leg]);
     });
   }
 

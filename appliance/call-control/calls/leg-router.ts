@@ -140,7 +140,12 @@ export class LegRouter implements LegClaims {
     const { calls, onMediaRestored, log } = this.#options;
     if (event.kind === 'reachable') log.info({ isReachable: event.isReachable }, 'rtpengine');
     else if (event.kind === 'dtmf')
-      this.#onDigit({ legId: event.leg.legTag, key: event.key, transport: 'rtp' });
+      this.#onDigit({
+        legId: event.leg.legTag,
+        key: event.key,
+        transport: event.transport,
+        durationMs: event.durationMs,
+      });
     else if (event.kind === 'returned') {
       const mediaCallIds = new Set(event.mediaCallIds);
       for (const call of calls.sessions.values())

@@ -7,7 +7,6 @@ import { mediaErrors } from '../media/errors.js';
 import {
   answerSameMedia,
   codecOf,
-  hasOneEventType,
   isAtOtherPort,
   isHold,
   isSameKey,
@@ -255,7 +254,7 @@ export class MediaRecovery {
     this.#call.onBridged();
     if (wasSilenced && isTwoWayAudio(this.#call.state())) await this.#player.unblock();
     // A caller on hold was unblocked so that its tones are detected. Playing the music blocks it again.
-    else if (!hasOneEventType(this.#call.agreed(caller))) await this.#player.playMusic(caller.legId);
+    else await this.#player.playMusic(caller.legId);
     const lastSdp = signalling.lastSentSdp(offerer.legId);
     if (lastSdp === undefined || isSameKey(offerer.sdp, lastSdp, answer)) return;
     const answered = await this.reinvite(offerer.legId, answer);

@@ -1,5 +1,4 @@
 /** Plays music on hold and announcements to the legs of one call, and blocks the other media during playback. */
-import { hasOneEventType } from '../media/sdp.js';
 import type { Audio, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
@@ -338,8 +337,7 @@ export class PromptPlayer {
     // A caller who is being transferred sends to the placeholder peer, and a block would stop the detection of its tones
     // and its taps.
     const isTransferred = name === 'waiting' && legId === caller.legId && !staysConnected(state);
-    const isListenedTo = state.tapStreams !== undefined || !hasOneEventType(this.#call.agreed(caller));
-    if (isTransferred && isListenedTo) return others;
+    if (isTransferred) return others;
     return [this.#call.mediaLeg(legId), ...others];
   }
 

@@ -2,6 +2,7 @@
 import { createSocket } from 'node:dgram';
 import type { Log } from '#cluster/base/log.js';
 import type { MediaLeg } from '../ports/media-port.js';
+import type { RtpEndpoint } from '../ports/tap-port.js';
 
 export interface DtmfEvent {
   readonly leg: MediaLeg;
@@ -37,25 +38,35 @@ export function parseDtmfEvent(text: string): DtmfEvent | undefined {
  * Listens for DTMF datagrams on the loopback interface.
  * @throws The system error if the port is in use.
  */
-export async function openDtmfListener(
+export function openDtmfListener(
   port: number,
   log: Log,
   onPress: (press: DtmfEvent) => void,
 ): Promise<DtmfListener> {
-  const socket = createSocket('udp4');
-  socket.on('message', (datagram) => {
+  return openLoopbackSocket({ address: '127.0.0.1', port }, log, (datagram) => {
     const press = parseDtmfEvent(datagram.toString('utf8'));
-    if (press === undefined) return;
+    if (press !== undefined) onPress(press);
+  });
+}
+
+/** @throws The system error if the port is in use. */
+export async function openLoopbackSocket(
+  { address, port, ...options }: RtpEndpoint & { readonly recvBufferSize?: number },
+  log: Log,
+  onDatagram: (datagram: Buffer, source: RtpEndpoint) => void,
+): Promise<DtmfListener> {
+  const socket = createSocket({ type: 'udp4', ...options });
+  socket.on('message', (datagram, source) => {
     try {
-      onPress(press);
+      onDatagram(datagram, source);
     } catch (error) {
       // An exception in a socket handler would crash the process that handles every call.
-      log.error({ err: error, leg: press.leg.legTag }, 'failed to handle a DTMF digit');
+      log.error({ err: error }, 'failed to handle a DTMF digit');
     }
   });
   await new Promise<void>((resolve, reject) => {
     socket.once('error', reject);
-    socket.bind(port, '127.0.0.1', resolve);
+    socket.bind(port, address, resolve);
   });
   socket.removeAllListeners('error');
   socket.on('error', (error) => {

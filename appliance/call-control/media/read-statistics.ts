@@ -1,6 +1,7 @@
 /** Parses per-leg statistics from rtpengine's `query` response. Pure. */
 import { fieldsOf, type Fields } from '#cluster/base/json.js';
 import type { LegQuality, MediaStatistics } from '../ports/media-port.js';
+import type { RtpEndpoint } from '../ports/tap-port.js';
 
 function list(value: unknown): readonly Fields[] {
   return Array.isArray(value) ? value.map(fieldsOf) : [];
@@ -47,6 +48,21 @@ export function readSubscribers(
     if (!list(subscriptions).some(({ type }) => type === 'pub/sub')) return [];
     const [stream] = list(list(medias)[0]?.['streams']);
     return { tag, isAnswered: count(fieldsOf(stream?.['endpoint'])['port']) > 0 };
+  });
+}
+
+/** Lists the legs whose audio rtpengine sends to `destination`, with the address from which it does. */
+export function readCopiesTo(
+  answer: Fields,
+  destination: RtpEndpoint,
+): readonly { readonly legTag: string; readonly source: RtpEndpoint }[] {
+  return Object.values(fieldsOf(answer['tags'])).flatMap((tagInfo) => {
+    const { subscriptions, medias } = fieldsOf(tagInfo);
+    const [stream = {}] = list(list(medias)[0]?.['streams']);
+    const { address, port } = fieldsOf(stream['endpoint']);
+    if (address !== destination.address || port !== destination.port) return [];
+    const source = { address: String(stream['local address']), port: count(stream['local port']) };
+    return list(subscriptions).map(({ tag }) => ({ legTag: String(tag), source }));
   });
 }
 

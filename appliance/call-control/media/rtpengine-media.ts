@@ -21,12 +21,13 @@ import type {
 } from '../ports/media-port.js';
 import type { RtpEndpoint, TapPort } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
-import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
+import { openDtmfListener, type DtmfEvent, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
 import { isVersion12, readSource, readStatistics } from './read-statistics.js';
 import { planConversionOffers } from './conversion-offers.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
+import { ToneListener } from './tone-listener.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
   placeholderAnswer,
@@ -64,7 +65,7 @@ export interface RtpengineMediaOptions {
   readonly readReplica: (mediaCallId: string) => Promise<boolean>;
   /** Whether a party with this address in its SDP must send from exactly that address and port. */
   readonly isPinned: (sdpAddress: string) => boolean;
-  /** The port to which rtpengine sends DTMF events (dtmf-log-dest); 0 picks a free port. */
+  /** The port to which rtpengine sends DTMF events (dtmf-log-dest), and audio for the tone listener; 0 picks a free port. */
   readonly dtmfPort: number;
   readonly clock: Clock;
   readonly log: Log;
@@ -140,6 +141,7 @@ export class RtpengineMedia implements MediaPort {
   readonly taps: TapPort;
   readonly #options: RtpengineMediaOptions;
   readonly #ng: NgPool;
+  readonly #tones: ToneListener;
   readonly #open = new Set<string>();
   /** Calls whose first offer is still pending. They are not lost if missing from rtpengine's list. */
   readonly #opening = new Set<string>();
@@ -165,16 +167,22 @@ export class RtpengineMedia implements MediaPort {
         this.#hasBeenReachable ||= isReachable;
       },
     });
-    this.taps = new RtpengineTaps({ ng: this.#ng, loopbackOf: options.loopbackOf });
+    this.#tones = new ToneListener({ ng: this.#ng, onPress: this.#reportAs('tone'), clock, log });
+    this.taps = new RtpengineTaps({ ng: this.#ng, loopbackOf: options.loopbackOf, tones: this.#tones });
+  }
+
+  #reportAs(transport: 'rtp' | 'tone'): (press: DtmfEvent) => void {
+    return (press) => {
+      if (this.#open.has(press.leg.mediaCallId)) this.#options.onEvent({ kind: 'dtmf', transport, ...press });
+    };
   }
 
   /** Starts without waiting for rtpengine, which may come up later or restart. */
   async start(): Promise<void> {
-    const { dtmfPort, log, onEvent } = this.#options;
+    const { dtmfPort, log } = this.#options;
     this.#ng.open();
-    this.#dtmfListener = await openDtmfListener(dtmfPort, log, (press) => {
-      if (this.#open.has(press.leg.mediaCallId)) onEvent({ kind: 'dtmf', ...press });
-    });
+    this.#dtmfListener = await openDtmfListener(dtmfPort, log, this.#reportAs('rtp'));
+    await this.#tones.open(dtmfPort);
     void this.#watch();
   }
 
@@ -182,6 +190,11 @@ export class RtpengineMedia implements MediaPort {
     this.#isStopped = true;
     this.#ng.close();
     this.#dtmfListener?.close();
+    this.#tones.close();
+  }
+
+  get toneListener(): RtpEndpoint {
+    return this.#tones.endpoint;
   }
 
   get isReachable(): boolean {
@@ -203,6 +216,7 @@ export class RtpengineMedia implements MediaPort {
 
   adopt(mediaCallId: string): void {
     this.#open.add(mediaCallId);
+    this.#tones.adopt(mediaCallId);
   }
 
   /** The media call IDs that this node's calls have, or should have, in rtpengine. */
@@ -222,6 +236,7 @@ export class RtpengineMedia implements MediaPort {
   async giveBack(mediaCallId: string): Promise<boolean> {
     const { readReplica, log } = this.#options;
     this.#open.delete(mediaCallId);
+    this.#tones.forget(mediaCallId);
     try {
       await this.#ng.send('delete', { 'call-id': mediaCallId }).catch((error: unknown) => {
         // MEDIA_REFUSED means that rtpengine has already deleted the call.
@@ -274,7 +289,8 @@ export class RtpengineMedia implements MediaPort {
     const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': legTag, 'via-branch': placeholderTag };
     const toRtp = {
       ...call,
-      ...this.#interfaceOptions(leg),
+      // From the service address, the SDP would name the public address instead of the source of the packets.
+      ...this.#interfaceOptions(leg, this.#options.loopbackOf),
       'transport-protocol': TRANSPORTS.rtp,
       sdp: own,
       // This also detects in-band DTMF from a carrier, and causes no transcoding for a party that sends telephone
@@ -284,7 +300,13 @@ export class RtpengineMedia implements MediaPort {
     // rtpengine 12.5 does not detect tones for an event type that it has restored, so remove that type first.
     if (withoutEvents(own) === own && this.#open.has(mediaCallId) && (await this.#hasVersion12(rankOf(leg))))
       await this.#offer(mediaCallId, { ...toRtp, codec: {} }, rankOf(leg));
-    const answered = placeholderAnswer(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
+    const offer = await this.#offer(mediaCallId, toRtp, rankOf(leg));
+    // rtpengine does not look for tones from a party that has telephone events, so the placeholder does.
+    const isListenedTo = withoutEvents(own) !== own && ['PCMA', 'PCMU'].includes(codecOf(own) ?? '');
+    if (isListenedTo) this.#tones.expect(endpointOf(offer), leg);
+    const answered = isListenedTo
+      ? withSendRecv(receiverAnswer(offer, this.#tones.endpoint))
+      : placeholderAnswer(offer);
     const answer = await this.#negotiate(
       'answer',
       { ...call, 'to-tag': placeholderTag, sdp: answered },
@@ -542,6 +564,7 @@ export class RtpengineMedia implements MediaPort {
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {
     this.#open.delete(mediaCallId);
+    this.#tones.forget(mediaCallId);
     // Identify the call by call-id only: with a tag, a call that was taken over is not deleted (docs/developer/media-relay.md,
     // trap E).
     const call = { 'call-id': mediaCallId };
@@ -586,10 +609,9 @@ export class RtpengineMedia implements MediaPort {
     return this.#ng.send(command, { ...message, flags }, rank);
   }
 
-  #interfaceOptions({ homeNodeId }: MediaLeg): object {
+  #interfaceOptions({ homeNodeId }: MediaLeg, peerInterfaceOf = this.#options.interfaceOf): object {
     if (homeNodeId === undefined) return {};
-    const interfaceName = this.#options.interfaceOf(homeNodeId);
-    return { direction: [interfaceName, interfaceName] };
+    return { direction: [this.#options.interfaceOf(homeNodeId), peerInterfaceOf(homeNodeId)] };
   }
 
   async #block(legs: readonly MediaLeg[]): Promise<void> {

@@ -6,11 +6,13 @@ import type { NgAnswer } from './ng-connection.js';
 import type { Command, NgPool } from './ng-pool.js';
 import { readSubscribers } from './read-statistics.js';
 import { codecOf, endpointOf, receiverAnswer, withAgreedCodec, withSendRecv } from './sdp.js';
+import type { ToneListener } from './tone-listener.js';
 
 export interface RtpengineTapsOptions {
   readonly ng: Pick<NgPool, 'send'>;
   /** Returns the name of the rtpengine interface from which a home node's calls are copied. */
   readonly loopbackOf: (homeNodeId: string) => string;
+  readonly tones: Pick<ToneListener, 'endpoint' | 'expect'>;
 }
 
 const PLAIN_RTP = { flags: ['trust-address'], ICE: 'remove', 'transport-protocol': 'RTP/AVP' } as const;
@@ -23,7 +25,7 @@ export class RtpengineTaps implements TapPort {
   }
 
   async prepare(request: TapRequest): Promise<PreparedTap | undefined> {
-    const { loopbackOf } = this.#options;
+    const { loopbackOf, tones } = this.#options;
     const { mediaCallId, legTag, homeNodeId, tapId, destination } = request;
     const subscription = { ...PLAIN_RTP, 'call-id': mediaCallId, 'to-tag': tapId };
     const { sdp: offer } = await this.#send('subscribeRequest', {
@@ -37,6 +39,7 @@ export class RtpengineTaps implements TapPort {
       codec === 'PCMA' || codec === 'PCMU'
         ? { source: endpointOf(offer), input: destination }
         : await this.#openTranscoder(request, offer);
+    if (destination.address === tones.endpoint.address) tones.expect(source, request);
     const start = async (): Promise<void> => {
       await this.#send('subscribeAnswer', { ...subscription, sdp: receiverAnswer(offer, input) });
     };

@@ -52,8 +52,14 @@ export interface LegQuality {
 export type MediaStatistics = Readonly<Record<string, LegStatistics>>;
 
 export type MediaEvent =
-  /** A DTMF digit (RFC 4733 or in-band), reported once when it ends. */
-  | { readonly kind: 'dtmf'; readonly leg: MediaLeg; readonly key: string; readonly durationMs: number }
+  /** A DTMF digit that has ended. rtpengine (`rtp`) and the tone listener (`tone`) may both report one key press. */
+  | {
+      readonly kind: 'dtmf';
+      readonly transport: 'rtp' | 'tone';
+      readonly leg: MediaLeg;
+      readonly key: string;
+      readonly durationMs: number;
+    }
   /** rtpengine no longer has this call: the media timed out, or rtpengine restarted without it. */
   | { readonly kind: 'lost'; readonly mediaCallId: string }
   /** rtpengine is reachable again and has restored these calls from its saved state. */
@@ -99,6 +105,8 @@ export interface MixedLeg {
 
 export interface MediaPort {
   readonly taps: TapPort;
+  /** A tap to this destination has the keys reported that its leg sends as tones. A leg that is alone needs none. */
+  readonly toneListener?: RtpEndpoint;
   /** True if rtpengine is connected but not responding. Calls that can be served elsewhere should be sent there. */
   readonly isHung: boolean;
   /** True if rtpengine cannot convert digits for a party that has two payload types for them. */

@@ -14,6 +14,7 @@ import type { CallSession } from '../calls/call-session.js';
 import { connectedLegs } from '../calls/model/call-media.js';
 import type { CallState, Leg, QueuePosition } from '../calls/model/call-types.js';
 import type { RtpEndpoint } from '../ports/tap-port.js';
+import type { MediaPort } from '../ports/media-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { RecordingPolicy, RoutingConfig } from '../routing/model/routing-types.js';
 import { ConsentNotices } from './consent-notices.js';
@@ -50,6 +51,7 @@ export interface CallRecordingOptions {
   /** Passes a call to the ACD. */
   readonly enqueue: (callId: string, queuePosition: QueuePosition) => void;
   readonly recorder: RecorderAccess;
+  readonly media: Pick<MediaPort, 'toneListener'>;
   readonly prompts: PromptResolver;
   readonly clock: Clock;
   readonly log: Log;
@@ -57,6 +59,8 @@ export interface CallRecordingOptions {
 
 /** The number of call IDs that an alarm lists. */
 const ALARM_CALLS_MAX = 5;
+/** The decline key is the only one that acts during a conversation, so tones are listened for only while it does. */
+const TONE_TAP = 'tones';
 
 export class CallRecording {
   readonly #options: CallRecordingOptions;
@@ -187,7 +191,7 @@ export class CallRecording {
   }
 
   #onState(call: CallState): void {
-    const { calls, recorder } = this.#options;
+    const { calls, recorder, media } = this.#options;
     const session = calls.sessions.get(call.callId);
     if (session === undefined) return;
     const policy = this.#policyOf(call);
@@ -195,6 +199,9 @@ export class CallRecording {
     // The notice and the tap stop before the effects of this transition run.
     this.#notices.update(session, status === 'notice' ? findAudience(call) : undefined);
     if (call.name === 'ended') return;
+    if (status === 'notice' && media.toneListener !== undefined)
+      session.taps.add(TONE_TAP, { destination: media.toneListener, announce: () => Promise.resolve() });
+    else session.taps.remove(TONE_TAP);
     const isWanted = status === 'recording' || this.#notices.hasFailed(call.callId);
     this.#check.update(call.callId, isWanted && isAudible(call));
     if (status === 'recording' || status === 'paused') {

@@ -318,6 +318,7 @@ export function wireRecording(
     departmentsOf: seats.departmentsOf.bind(seats),
     enqueue: queue.enqueue.bind(queue),
     recorder,
+    media: options.media,
     prompts,
     clock,
     log,

@@ -201,6 +201,7 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     ['TCP', '127.0.0.1', rtpengineHttp, ['root', 'wardline-calls', 'wardline-node']],
     ['UDP', '127.0.0.1', rtpengineHttp, ['root', 'wardline-calls']],
     ['UDP', '127.0.0.1', dtmfLog, ['root', 'rtpengine']],
+    ['UDP', '127.0.0.40', dtmfLog, ['root', 'rtpengine']],
     ['TCP', '127.0.1.101', rqliteRaft + 1, ['root', 'rqlite']],
     ['UDP', '127.0.0.31', recorderRtp, users.filter((user) => user !== 'wardline-sip')],
   ] as const)

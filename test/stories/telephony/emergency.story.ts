@@ -1,6 +1,7 @@
 import { rings } from '#test/support/box/call-lab.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
+import { soxTones } from '#test/support/speech/sox-tones.js';
 import { eventually, notYet, waitFor } from '#test/support/wait.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 
@@ -70,3 +71,14 @@ story('an emergency caller is answered after a burst of one-ring calls', async (
   for (const { callId } of await callbacks())
     await site.box.requestCallControl('a', 'endCallback', { call: callId });
 });
+
+story(
+  'the emergency key counts as a tone from a gateway that has negotiated telephone events',
+  async (site) => {
+    const phone = await site.logInAgent('8001');
+    const callerLeg = await site.dial(MAIN_NUMBER, '13800130166');
+    await site.hearsMusic(callerLeg);
+    await site.lab.trunk.command({ do: 'say', call: callerLeg, audio: soxTones('1').toString('base64') });
+    await site.answer(phone, callerLeg);
+  },
+);

@@ -133,6 +133,11 @@ export class RtpParty {
     this.#speech = this.#type === 0 ? audio : audio.map((byte) => encodeALaw(decodeMuLaw(byte)));
   }
 
+  /** Whether a part of the audio given to `say` has not been sent yet. */
+  get isSpeaking(): boolean {
+    return this.#speech.length > 0;
+  }
+
   /** The frequency in `lastAudio`; 0 for silence, another codec or no packet. */
   get heardHz(): number {
     const packet = this.lastAudio;
